@@ -10,7 +10,7 @@
     <groupId>dev.talma</groupId>
     <artifactId>talma-bom</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-    <relativePath>bom/pom.xml</relativePath>
+    <relativePath>modules/bom/pom.xml</relativePath>
   </parent>
 
   <artifactId>talma-parent</artifactId>
@@ -20,25 +20,29 @@
   <description>An actor framework for Java 25: typed actors on virtual threads, with OTP's supervision.</description>
 
   <modules>
-    <module>bom</module>
-    <module>core</module>
-    <module>testkit</module>
-    <module>testkit-junit</module>
-    <module>otp</module>
-    <module>codec</module>
-    <module>cluster</module>
-    <module>store</module>
-    <module>micrometer</module>
-    <module>postgres</module>
-    <module>opentelemetry</module>
-    <module>observer</module>
-    <module>spring</module>
-    <module>spring-test</module>
-    <module>sample</module>
-    <module>examples</module>
+    <module>modules/bom</module>
+    <module>modules/core</module>
+    <module>modules/testkit</module>
+    <module>modules/testkit-junit</module>
+    <module>modules/otp</module>
+    <module>modules/codec</module>
+    <module>modules/store</module>
+    <module>modules/cluster</module>
+    <module>modules/micrometer</module>
+    <module>modules/opentelemetry</module>
+    <module>modules/observer</module>
+    <module>modules/spring-boot-starter</module>
+    <module>modules/spring-boot-starter-test</module>
+    <module>examples/gallery</module>
+    <module>examples/spring-service</module>
+    <module>examples/template</module>
     <module>benchmarks</module>
-    <module>verification</module>
-    <module>starter</module>
+    <module>tests/support</module>
+    <module>tests/core</module>
+    <module>tests/chaos</module>
+    <module>tests/durable</module>
+    <module>tests/jcstress</module>
+    <module>tests/integration</module>
   </modules>
 
   <properties>
@@ -108,7 +112,12 @@
     <dependencies>
       <dependency>
         <groupId>dev.talma</groupId>
-        <artifactId>talma-postgres</artifactId>
+        <artifactId>talma-tests-support</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.talma</groupId>
+        <artifactId>talma-tests-chaos</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -299,7 +308,7 @@
             <!-- A test that hangs is a failure that names itself, with the threads' stacks. -->
             <forkedProcessTimeoutInSeconds>${talma.fork.timeout}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
-              <logback.configurationFile>${maven.multiModuleProjectDirectory}/config/logback-test.xml</logback.configurationFile>
+              <logback.configurationFile>${maven.multiModuleProjectDirectory}/tests/support/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>

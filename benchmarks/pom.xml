@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
-      <artifactId>talma-postgres</artifactId>
+      <artifactId>talma-tests-support</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>

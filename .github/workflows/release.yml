@@ -27,7 +27,7 @@ jobs:
           server-username: CENTRAL_USERNAME
           server-password: CENTRAL_PASSWORD
       - name: Check that the tag names the version of the poms
-        run: grep -F "<version>${GITHUB_REF_NAME#v}</version>" bom/pom.xml
+        run: grep -F "<version>${GITHUB_REF_NAME#v}</version>" modules/bom/pom.xml
       - name: Write the release notes
         run: .ci/notes "${GITHUB_REF_NAME#v}" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME" >notes.md
       - name: Upload to Maven Central

@@ -1,0 +1,124 @@
+package dev.talma.micrometer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.spi.Metrics.AskOutcome;
+import dev.talma.store.MemoryStore;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.exporter.httpserver.HTTPServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Compares the page `docs/metrics.md` with the metrics of a node that has a store.
+class MetricsPageTest {
+  private static final Pattern ROW =
+      Pattern.compile("(?m)^\\| `(talma\\.[a-z.]+)` \\| (\\w+) \\| [^|]* \\| ([^|]*)\\|");
+  private static final Pattern OUTCOME = Pattern.compile("(?m)^\\| `(\\w+)` ");
+  private static final Pattern IN_PROMETHEUS = Pattern.compile("talma_\\w+");
+
+  record Save() implements Request<Save, Integer> {}
+
+  private static final ActorType<Save> SAVED =
+      ActorType.of("saved", Save.class, MetricsPageTest::saved).withState(Integer.class).durable();
+
+  private static Actor<Save> saved() {
+    return Actor.stateful(
+        () -> 0,
+        (saves, save, ctx) -> {
+          ctx.reply(save, saves + 1);
+          return saves + 1;
+        });
+  }
+
+  @Test
+  void pageListsAllMetrics() throws IOException {
+    String page = Files.readString(Path.of("../../docs/metrics.md"));
+    var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    try (var cluster =
+        DevelopmentCluster.start(
+            1,
+            c ->
+                c.withTypes(SAVED)
+                    .withSystem(
+                        s ->
+                            s.withStore(new MemoryStore())
+                                .withMetrics(new TalmaMetrics(registry))))) {
+      int _ = cluster.actor(SAVED, "1").ask(new Save());
+      assertEquals(
+          registry.getMeters().stream()
+              .map(meter -> meter.getId().getName() + type(meter) + tags(meter))
+              .collect(Collectors.toCollection(TreeSet::new)),
+          all(ROW, page, row -> row.group(1) + " " + row.group(2) + " " + row.group(3).strip()));
+      assertEquals(
+          Stream.of(AskOutcome.values()).map(SystemMeters::lowerCase).collect(Collectors.toSet()),
+          all(
+              OUTCOME,
+              page.substring(page.indexOf("| outcome |"), page.indexOf("**`reason`**")),
+              row -> row.group(1)));
+      Set<String> unknown =
+          all(
+              IN_PROMETHEUS,
+              page,
+              name -> name.group().replaceFirst("_seconds_(count|bucket)$", "_seconds"));
+      unknown.removeAll(Scrape.of(registry).names());
+      assertEquals(Set.of(), unknown, "names that Prometheus does not get");
+    }
+  }
+
+  private static Set<String> all(Pattern pattern, String page, Function<MatchResult, String> text) {
+    return pattern.matcher(page).results().map(text).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static String type(Meter meter) {
+    return switch (meter.getId().getType()) {
+      case COUNTER -> " counter ";
+      case GAUGE -> " gauge ";
+      case TIMER -> " timer ";
+      case DISTRIBUTION_SUMMARY -> " summary ";
+      default -> " unknown ";
+    };
+  }
+
+  private static String tags(Meter meter) {
+    return meter.getId().getTags().stream()
+        .map(Tag::getKey)
+        .filter(key -> !key.equals("system"))
+        .sorted(Comparator.reverseOrder())
+        .map(key -> "`" + key + "`")
+        .collect(Collectors.joining(", "));
+  }
+
+  // --- the code on the page
+
+  static ActorSystem shop() throws IOException {
+    var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    HTTPServer.builder().port(9400).registry(registry.getPrometheusRegistry()).buildAndStart();
+
+    return ActorSystem.create("shop", s -> s.withMetrics(new TalmaMetrics(registry)));
+  }
+
+  static Cluster node(MeterRegistry registry) {
+    return Cluster.join(
+        c -> c.withNode("node-1").withSystem(s -> s.withMetrics(new TalmaMetrics(registry))));
+  }
+}

@@ -1,0 +1,276 @@
+package dev.talma.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.ReplyTo;
+import dev.talma.Request;
+import dev.talma.Restart;
+import dev.talma.store.MemoryStore;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Tests durable actors at unusual moments: crashes, late replies, and changes that the store
+/// refuses.
+class BadDaysTest {
+  /// The messages of a book, an actor that keeps its pages in the order in which it gets them.
+  sealed interface Book {
+    record Write(int page) implements Book {}
+
+    /// Makes the book send the given pages to another book.
+    record Copy(ActorRef<Book> to, List<Integer> pages) implements Book, Request<Book, Integer> {}
+
+    /// Writes a page. Another thread replies.
+    record WriteLater(int page) implements Book, Request<Book, Integer> {}
+
+    /// Writes a page, and prints it when it is stored.
+    record Print(int page) implements Book, Request<Book, Integer> {}
+
+    record Read() implements Book, Request<Book, Pages> {}
+  }
+
+  record Pages(List<Integer> numbers) {
+    Pages and(int page) {
+      return new Pages(Stream.concat(numbers.stream(), Stream.of(page)).toList());
+    }
+  }
+
+  private static final Pages NONE = new Pages(List.of());
+
+  private final MemoryStore store = new MemoryStore();
+  private final VirtualTime time = new VirtualTime();
+  private final LinkedBlockingQueue<ReplyTo<Integer>> deferred = new LinkedBlockingQueue<>();
+  private final Queue<Integer> printed = new ConcurrentLinkedQueue<>();
+  private ActorSystem system;
+
+  private final ActorType<Book> book =
+      ActorType.of("book", Book.class, this::writer).withState(Pages.class).durable();
+
+  private final ActorType<Book> restarted =
+      ActorType.of("restarted", Book.class, () -> writer().supervised(Restart.always()))
+          .withState(Pages.class)
+          .durable();
+
+  private Actor<Book> writer() {
+    return Actor.<Book, Pages>stateful(
+        () -> new Pages(List.of()),
+        (pages, message, ctx) ->
+            switch (message) {
+              case Book.Write(int page) -> pages.and(page);
+              case Book.Copy copy -> {
+                copy.pages.forEach(page -> copy.to.send(new Book.Write(page)));
+                ctx.reply(copy, copy.pages.size());
+                yield pages;
+              }
+              case Book.WriteLater write -> {
+                deferred.add(ctx.deferReply(write));
+                yield pages.and(write.page);
+              }
+              case Book.Print print -> {
+                ctx.save(pages.and(print.page));
+                ctx.stored();
+                printed.add(print.page);
+                ctx.reply(print, print.page);
+                yield pages.and(print.page);
+              }
+              case Book.Read read -> {
+                ctx.reply(read, pages);
+                yield pages;
+              }
+            });
+  }
+
+  @BeforeEach
+  void start() {
+    system =
+        ActorSystem.create("books", settings -> settings.withStore(store).withTimeSource(time));
+  }
+
+  @AfterEach
+  void close() {
+    store.reconnect();
+    store.release();
+    system.close();
+  }
+
+  private ActorRef<Book> book(String name) {
+    return system.actor(book, name);
+  }
+
+  private void awaitPages(ActorType<Book> type, List<Integer> expected) {
+    Await.untilPasses(
+        () -> {
+          time.advance(Duration.ofSeconds(1)); // until the messages are sent again
+          Pages pages =
+              system.actor(type, "b").askAsync(new Book.Read()).exceptionally(_ -> NONE).join();
+          assertEquals(expected, pages.numbers());
+        });
+  }
+
+  @Test
+  void restartedReceiverGetsMessagesWhoseEffectWasRefusedAgain() {
+    ActorRef<Book> receiver = system.actor(restarted, "b");
+    receiver.ask(new Book.Read());
+    store.rejectNext(new ActorId("restarted", "b"));
+    book("a").ask(new Book.Copy(receiver, List.of(1)));
+    awaitPages(restarted, List.of(1));
+  }
+
+  @Test
+  void storedDoesNotReturnIfStoreRefusesChange() {
+    ActorId id = new ActorId("book", "a");
+    book("a").ask(new Book.Read());
+    store.rejectNext(id);
+    assertThrows(AskException.class, () -> book("a").ask(new Book.Print(1)));
+    book("a").ask(new Book.Read());
+    store.takeOver(id);
+    assertThrows(AskException.class, () -> book("a").ask(new Book.Print(2)));
+    assertEquals(List.of(), List.copyOf(printed));
+    assertEquals(3, book("a").ask(new Book.Print(3)));
+    assertEquals(List.of(3), book("a").ask(new Book.Read()).numbers());
+  }
+
+  @Test
+  void messagesOfReceiverThatHasEndedComeAgainInTheirOrder() {
+    List<Integer> pages = IntStream.range(0, 50).boxed().toList();
+    book("b").ask(new Book.Read());
+    store.rejectNext(new ActorId("book", "b"));
+    book("a").ask(new Book.Copy(book("b"), pages));
+    awaitPages(book, pages);
+  }
+
+  @Test
+  void messagesComeAgainInTheirOrderAfterRestartOfProcess() {
+    List<Integer> pages = IntStream.range(0, 50).boxed().toList();
+    book("b").ask(new Book.Read());
+    store.rejectNext(new ActorId("book", "b"));
+    book("a").ask(new Book.Copy(book("b"), pages));
+    Await.until("the sender waits to send again", () -> time.pending() > 0);
+    system.close();
+    start();
+    book("a").ask(new Book.Read());
+    awaitPages(book, pages);
+  }
+
+  @Test
+  void messageThatEndsItsReceiverDoesNotComeAgain() {
+    ActorType<Book> brief =
+        ActorType.of("brief", Book.class, () -> BadDaysTest.readsOne())
+            .withState(Pages.class)
+            .durable();
+    ActorRef<Book> receiver = system.actor(brief, "b");
+    book("a").ask(new Book.Copy(receiver, List.of(1)));
+    Await.until("the receiver has ended", () -> !receiver.isAlive());
+    system.close();
+    assertEquals(
+        List.of(), store.load(List.of(new ActorId("book", "a")), time.now()).getFirst().outbox());
+  }
+
+  private static Actor<Book> readsOne() {
+    return (mailbox, ctx) -> {
+      for (Book _ : mailbox) {
+        return;
+      }
+    };
+  }
+
+  @Test
+  void deferredReplyOfOtherThreadWaitsForStore() throws Exception {
+    book("a").ask(new Book.Read());
+    store.hold();
+    CompletableFuture<Integer> reply = book("a").askAsync(new Book.WriteLater(1));
+    deferred.take().reply(7);
+    Await.until("a call waits", () -> store.waiting() == 1);
+    assertFalse(reply.isDone());
+    store.release();
+    assertEquals(7, reply.join());
+    assertEquals(Optional.of("{\"numbers\":[1]}"), store.state(new ActorId("book", "a")));
+  }
+
+  /// Four threads call the store at the same time, and the call of each thread fails.
+  @Test
+  void outageOfStoreIsLoggedOnce() {
+    int lanes = 4;
+    Map<Thread, Integer> failures = new ConcurrentHashMap<>();
+    try (LoggedErrors errors = new LoggedErrors();
+        ActorSystem parallel =
+            ActorSystem.create("parallel", s -> s.withStore(withLanes(lanes, failures)))) {
+      List<ActorRef<Book>> books =
+          IntStream.range(0, 20).mapToObj(i -> parallel.actor(book, "b" + i)).toList();
+      books.forEach(each -> each.ask(new Book.Read()));
+      store.hold();
+      books.forEach(each -> each.send(new Book.Write(1)));
+      Await.until("all threads call the store", () -> store.waiting() == lanes);
+      store.disconnect();
+      store.release();
+      Await.until(
+          "each thread has tried again",
+          () -> failures.size() == lanes && failures.values().stream().allMatch(n -> n > 1));
+      store.reconnect();
+      books.forEach(each -> assertEquals(List.of(1), each.ask(new Book.Read()).numbers()));
+      assertEquals(1, errors.messages().size(), () -> errors.messages().toString());
+    }
+  }
+
+  private Store withLanes(int lanes, Map<Thread, Integer> failures) {
+    return (Store)
+        Proxy.newProxyInstance(
+            Store.class.getClassLoader(),
+            new Class<?>[] {Store.class},
+            (_, method, arguments) -> {
+              if (method.getName().equals("lanes")) {
+                return lanes;
+              }
+              try {
+                return method.invoke(store, arguments);
+              } catch (InvocationTargetException e) {
+                int _ = failures.merge(Thread.currentThread(), 1, Integer::sum);
+                throw e.getCause();
+              }
+            });
+  }
+
+  @Test
+  void idleActorEndsAndGoesOnFromItsState() {
+    ActorType<Book> brief =
+        ActorType.of("brief", Book.class, this::writer)
+            .withState(Pages.class)
+            .withIdleTimeout(Duration.ofMinutes(1))
+            .durable();
+    ActorRef<Book> first = system.actor(brief, "a");
+    first.send(new Book.Write(1));
+    first.ask(new Book.Read());
+    Await.until(
+        "the actor has ended",
+        () -> {
+          time.advance(Duration.ofMinutes(1));
+          return !first.isAlive();
+        });
+    assertTrue(store.state(new ActorId("brief", "a")).isPresent());
+    assertEquals(List.of(1), system.actor(brief, "a").ask(new Book.Read()).numbers());
+  }
+}

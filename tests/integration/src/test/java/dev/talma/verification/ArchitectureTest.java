@@ -1,0 +1,185 @@
+package dev.talma.verification;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaCall;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.lang.ArchCondition;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.ConditionEvents;
+import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/// Checks the project's rules for packages and calls, which the compiler cannot check.
+class ArchitectureTest {
+
+  /// The package of the tests in which actors really block. Only tests in this package may sleep.
+  private static final String MAY_SLEEP = "dev.talma.verification.blocking..";
+
+  private static final JavaClasses MAIN = Modules.mainClasses();
+  private static final JavaClasses TESTS = Modules.testClasses();
+
+  @Test
+  void architectureTestReadsClasses() {
+    assertTrue(Modules.sizes(MAIN).getOrDefault("core", 0L) > 0, "no class of the core was found");
+    assertTrue(TESTS.contain(ArchitectureTest.class), "the class of this test was not found");
+    assertEquals(Set.of(), unknownModules(), "modules that Modules.MAY_USE does not name");
+  }
+
+  @Test
+  void moduleUsesOnlyModulesBelowIt() {
+    classes()
+        .should(
+            useOnly(
+                "modules below their own",
+                used -> {
+                  String from = Modules.moduleOf(used.getOriginClass());
+                  String to = Modules.moduleOf(used.getTargetClass());
+                  return from.equals(to)
+                      || Modules.MAY_USE.getOrDefault(from, Set.of()).contains(to);
+                }))
+        .check(MAIN);
+  }
+
+  @Test
+  void internalPackagesStayInTheirModule() {
+    classes()
+        .should(
+            useOnly(
+                "their own module's internals",
+                used ->
+                    !resideInAPackage("..internal..").test(used.getTargetClass())
+                        || Modules.moduleOf(used.getOriginClass())
+                            .equals(Modules.moduleOf(used.getTargetClass()))))
+        .check(MAIN);
+  }
+
+  @Test
+  void noPublicTypeOfOtpHasTheNameOfOneInCore() {
+    Set<String> both = publicTypes("dev.talma");
+    both.retainAll(publicTypes("dev.talma.otp"));
+    assertEquals(Set.of(), both, "names that a program cannot import from both packages");
+  }
+
+  private static Set<String> publicTypes(String packageName) {
+    return MAIN.stream()
+        .filter(type -> type.getPackageName().equals(packageName))
+        .filter(type -> type.isTopLevelClass() && type.getModifiers().contains(PUBLIC))
+        .map(JavaClass::getSimpleName)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  @Test
+  void noClassUsesJavaUtilDate() {
+    ArchRule rule =
+        noClasses()
+            .that()
+            .doNotHaveSimpleName("ADate") // an example, which has to use a Date
+            .should()
+            .dependOnClassesThat()
+            .haveFullyQualifiedName("java.util.Date");
+    rule.check(MAIN);
+    rule.check(TESTS);
+  }
+
+  @Test
+  void loggersAreNotNamedAfterClasses() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.talma..")
+        .should()
+        .callMethod(LoggerFactory.class, "getLogger", Class.class)
+        .because("users configure logging by these names, so they must not name internal classes")
+        .check(MAIN);
+  }
+
+  @Test
+  void noTestSleeps() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(MAY_SLEEP)
+        .should()
+        .callMethodWhere(describe("it sleeps", ArchitectureTest::sleeps))
+        .because("a test waits for what it needs: a probe, virtual time, or a bounded await")
+        .check(TESTS);
+  }
+
+  /// Programmers read the package `dev.talma` first, so it stays small. Types that few programs
+  /// need are in other packages.
+  @Test
+  void theFirstPackageHasAtMost42PublicTypes() {
+    Set<String> types =
+        MAIN.stream()
+            .filter(type -> type.getPackageName().equals("dev.talma") && type.isTopLevelClass())
+            .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+            .map(JavaClass::getSimpleName)
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertTrue(types.contains("Actor"), () -> "the types were not found: " + types);
+    assertTrue(types.size() <= 42, () -> types.size() + " public types: " + types);
+  }
+
+  /// On the class path, the JVM refuses a sealed type with a subclass in another package.
+  @Test
+  void aSealedTypeHasItsSubclassesInItsOwnPackage() {
+    Set<String> elsewhere = new TreeSet<>();
+    int sealed = 0;
+    for (JavaClass each : MAIN) {
+      if (each.getPackageName().startsWith("dev.talma.benchmarks")
+          || each.getPackageName().startsWith("dev.talma.sample")
+          || each.getPackageName().startsWith("dev.talma.spring")) {
+        continue; // the libraries of these classes are not on the class path of this test
+      }
+      Class<?> type = each.reflect();
+      if (type.isSealed()) {
+        sealed++;
+        Stream.of(type.getPermittedSubclasses())
+            .filter(permitted -> !permitted.getPackageName().equals(type.getPackageName()))
+            .forEach(
+                permitted -> elsewhere.add(type.getName() + " permits " + permitted.getName()));
+      }
+    }
+    assertTrue(sealed > 10, "the sealed types were not found");
+    assertEquals(Set.of(), elsewhere);
+  }
+
+  private static boolean sleeps(JavaCall<?> call) {
+    JavaClass owner = call.getTargetOwner();
+    return call.getName().equals("sleep")
+        && (owner.isEquivalentTo(Thread.class) || owner.isEquivalentTo(TimeUnit.class));
+  }
+
+  private static Set<String> unknownModules() {
+    Set<String> modules = new TreeSet<>(Modules.sizes(MAIN).keySet());
+    modules.removeAll(Modules.MAY_USE.keySet());
+    return modules;
+  }
+
+  private static ArchCondition<JavaClass> useOnly(String what, Predicate<Dependency> permitted) {
+    return new ArchCondition<>("use only " + what) {
+      @Override
+      public void check(JavaClass type, ConditionEvents events) {
+        for (Dependency used : type.getDirectDependenciesFromSelf()) {
+          if (Modules.isOurs(used.getTargetClass()) && !permitted.test(used)) {
+            events.add(SimpleConditionEvent.violated(used, used.getDescription()));
+          }
+        }
+      }
+    };
+  }
+}

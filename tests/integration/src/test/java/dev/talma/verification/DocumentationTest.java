@@ -1,0 +1,193 @@
+package dev.talma.verification;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/// Checks the documentation. Empty lines divide Java code into pieces, and each piece must be part
+/// of a compiled source. The target of each link must exist. Each test that a document names must
+/// exist.
+class DocumentationTest {
+  private static final Path ROOT = Modules.ROOT;
+  private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
+  private static final String SNIPPET = "{@snippet :\n";
+  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(#[^)]*)?\\)");
+
+  private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*Test)#(\\w+)`");
+
+  @TestFactory
+  Stream<DynamicTest> javaInDocumentsIsCompiled() throws IOException {
+    String compiled = compiledSources();
+    return documents()
+        .map(
+            document ->
+                DynamicTest.dynamicTest(
+                    name(document),
+                    () -> assertShown(compiled, blocks(JAVA_BLOCK, read(document)))));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> javaInJavadocIsCompiled() throws IOException {
+    String compiled = compiledSources();
+    return sources()
+        .map(
+            source ->
+                DynamicTest.dynamicTest(
+                    name(source),
+                    () -> {
+                      assertShown(compiled, snippets(read(source).replaceAll("(?m)^ */// ?", "")));
+                    }));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> linksPointToExistingFiles() throws IOException {
+    return documents()
+        .map(
+            document ->
+                DynamicTest.dynamicTest(
+                    name(document),
+                    () -> {
+                      List<Path> missing = links(document).filter(Files::notExists).toList();
+                      assertEquals(List.of(), missing, "links without a target");
+                    }));
+  }
+
+  /// {@return the files and folders of the project that a document links to}
+  private static Stream<Path> links(Path document) {
+    return LINK.matcher(read(document))
+        .results()
+        .map(link -> link.group(1))
+        .filter(link -> !link.contains("://"))
+        .map(link -> document.resolveSibling(link).normalize());
+  }
+
+  @TestFactory
+  Stream<DynamicTest> testsThatAreNamedExist() throws IOException {
+    String tests = read(sources());
+    return documents()
+        .map(
+            document ->
+                DynamicTest.dynamicTest(
+                    name(document),
+                    () -> {
+                      List<String> missing =
+                          TEST.matcher(read(document))
+                              .results()
+                              .filter(named -> !exists(tests, named))
+                              .map(MatchResult::group)
+                              .toList();
+                      assertEquals(List.of(), missing, "named tests that do not exist");
+                    }));
+  }
+
+  private static boolean exists(String tests, MatchResult named) {
+    return tests.contains("class " + named.group(1) + " ")
+        && Pattern.compile("void " + named.group(2) + "\\(").matcher(tests).find();
+  }
+
+  private static void assertShown(String compiled, List<String> blocks) {
+    assertAll(
+        blocks.stream()
+            .flatMap(block -> Stream.of(block.split("\n\\s*\n")))
+            .map(
+                block ->
+                    () -> {
+                      String wanted = normalized(block);
+                      assertFalse(wanted.isBlank(), "an empty example");
+                      if (!compiled.contains(wanted)) {
+                        fail("no compiled source has these lines:\n" + block);
+                      }
+                    }));
+  }
+
+  private static List<String> blocks(Pattern pattern, String text) {
+    return pattern.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  /// Finds the snippets in a javadoc. A snippet ends at the closing brace.
+  private static List<String> snippets(String text) {
+    List<String> found = new ArrayList<>();
+    for (int at = text.indexOf(SNIPPET); at >= 0; at = text.indexOf(SNIPPET, at)) {
+      int begin = at + SNIPPET.length();
+      int open = 1;
+      for (at = begin; open > 0; at++) {
+        char c = text.charAt(at);
+        open += c == '{' ? 1 : c == '}' ? -1 : 0;
+      }
+      found.add(text.substring(begin, at - 1));
+    }
+    return found;
+  }
+
+  private static String compiledSources() throws IOException {
+    return normalized(read(sources()));
+  }
+
+  /// Removes the javadoc of a source, because a snippet in the javadoc must not count as its own
+  /// source. Removes comments that mark the beginning or the end of a snippet. Removes all white
+  /// space, because the same code can have other line breaks in a document than in its source.
+  private static String normalized(String text) {
+    return text.lines()
+        .filter(line -> !line.strip().matches("///.*|// @(start|end)\\b.*"))
+        .collect(Collectors.joining("\n"))
+        .replaceAll("\\s+", "");
+  }
+
+  private static Stream<Path> documents() throws IOException {
+    List<Path> found = new ArrayList<>(List.of(ROOT.resolve("README.md")));
+    found.add(ROOT.resolve("CONTRIBUTING.md"));
+    found.add(ROOT.resolve("SECURITY.md"));
+    try (Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+      docs.filter(
+              path ->
+                  path.toString().endsWith(".md") && !path.startsWith(ROOT.resolve("docs/site")))
+          .sorted()
+          .forEach(found::add);
+    }
+    return found.stream();
+  }
+
+  /// {@return the Java files of all Maven modules}
+  static Stream<Path> sources() throws IOException {
+    List<Path> found = new ArrayList<>();
+    for (Path module : Modules.folders().toList()) {
+      try (Stream<Path> files = Files.walk(module)) {
+        files
+            .filter(path -> path.toString().endsWith(".java"))
+            .filter(path -> path.toString().contains("/src/"))
+            .sorted()
+            .forEach(found::add);
+      }
+    }
+    return found.stream();
+  }
+
+  static String read(Stream<Path> files) {
+    return files.map(DocumentationTest::read).collect(Collectors.joining("\n"));
+  }
+
+  static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  private static String name(Path file) {
+    return ROOT.relativize(file).toString();
+  }
+}

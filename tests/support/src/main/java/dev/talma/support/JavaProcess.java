@@ -1,0 +1,35 @@
+package dev.talma.support;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Starts main classes of the tests in new processes.
+public final class JavaProcess {
+  private JavaProcess() {}
+
+  /// {@return a new JVM with a small heap, which runs the main method of a class} The caller must
+  /// read the output of the JVM. The JVM has the same log settings as this process.
+  ///
+  /// @param main the class
+  /// @param errors the destination of the JVM's error output
+  /// @param args the arguments
+  /// @throws IOException if no process can be started
+  public static Process start(Class<?> main, ProcessBuilder.Redirect errors, String... args)
+      throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.add("--enable-native-access=ALL-UNNAMED");
+    for (String property : List.of("logback.configurationFile", "talma.log")) {
+      String value = System.getProperty(property);
+      if (value != null) {
+        command.add("-D" + property + "=" + value);
+      }
+    }
+    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of(args));
+    return new ProcessBuilder(command).redirectError(errors).start();
+  }
+}

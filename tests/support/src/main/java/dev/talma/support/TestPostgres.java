@@ -1,0 +1,60 @@
+package dev.talma.support;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.talma.postgres.PostgresServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// Starts PostgreSQL servers for tests. If PostgreSQL is not installed, the tests are skipped.
+public final class TestPostgres {
+  private static final AtomicInteger SCHEMAS = new AtomicInteger();
+
+  /// The server of all tests that do not kill it.
+  private static final class Shared {
+    static final PostgresServer SERVER = launch();
+  }
+
+  private TestPostgres() {}
+
+  private static PostgresServer launch() {
+    try {
+      return PostgresServer.start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void assumeInstalled() {
+    assumeTrue(
+        PostgresServer.programs().isPresent(),
+        "PostgreSQL is not installed. Install it, for example with `apt install postgresql`, or set TALMA_POSTGRES to the folder with its programs");
+  }
+
+  /// {@return a new server, which the test can kill}
+  public static PostgresServer start() {
+    assumeInstalled();
+    return launch();
+  }
+
+  /// {@return a data source with an empty schema}
+  ///
+  /// @throws SQLException if the server refuses to create a schema
+  public static PGSimpleDataSource newSchema() throws SQLException {
+    assumeInstalled();
+    PGSimpleDataSource source = new PGSimpleDataSource();
+    source.setUrl(Shared.SERVER.url());
+    String schema = "test" + SCHEMAS.incrementAndGet();
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("create schema " + schema);
+    }
+    source.setCurrentSchema(schema);
+    return source;
+  }
+}

@@ -1,0 +1,5 @@
+/// Fixtures that the tests of several modules share.
+@NullMarked
+package dev.talma.support;
+
+import org.jspecify.annotations.NullMarked;
