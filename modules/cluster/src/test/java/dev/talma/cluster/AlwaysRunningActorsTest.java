@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests named actors that always run, even if no actor sends them a message. The actors are spread
@@ -31,6 +32,7 @@ class AlwaysRunningActorsTest {
   }
 
   @Test
+  @Tag("C-37")
   void eachRunsOnOneNodeAndOnAnotherOneAfterCrash() {
     try (var cluster = DevelopmentCluster.start(2, sweeper)) {
       Await.until("all run", LONG, () -> running.size() == NAMES.length);

@@ -11,6 +11,7 @@ import dev.talma.Request;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the name of a named actor can be any text.
@@ -78,6 +79,7 @@ class AnyNameTest {
   }
 
   @Test
+  @Tag("C-34")
   void anActorIsReachedByAnyNameFromEachNodeAndAfterAMove() {
     try (var cluster = DevelopmentCluster.start(2, DEVICE)) {
       for (Cluster node : cluster.nodes()) {
@@ -89,6 +91,7 @@ class AnyNameTest {
   }
 
   @Test
+  @Tag("C-34")
   void childIsReachedByAnyNameFromEachNode() {
     try (var cluster = DevelopmentCluster.start(2, DEVICE)) {
       for (Cluster node : cluster.nodes()) {
@@ -104,6 +107,7 @@ class AnyNameTest {
   }
 
   @Test
+  @Tag("C-34")
   void aNameThatIsEmptyOrTooLongIsRefusedAtTheCall() {
     try (var cluster = DevelopmentCluster.start(1, DEVICE)) {
       for (String name : List.of("", "x".repeat(256))) {

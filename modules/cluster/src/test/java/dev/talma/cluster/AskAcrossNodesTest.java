@@ -15,12 +15,14 @@ import dev.talma.TargetStoppedException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests asks between two nodes. Asks between nodes have the same results as asks on one node.
 class AskAcrossNodesTest extends TwoNodes {
 
   @Test
+  @Tag("C-12")
   void remoteAskGetsItsReply() {
     assertEquals("node-2", remoteRoom().ask(new Chat.Host()));
   }
@@ -31,6 +33,7 @@ class AskAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void remoteAskFailsWithCauseWhenTargetCrashes() {
     var thrown =
         assertThrows(
@@ -47,11 +50,13 @@ class AskAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void remoteAskFailsWhenTargetIgnoresIt() {
     assertThrows(NotAnsweredException.class, () -> remoteRoom().ask(new Chat.Ignore()));
   }
 
   @Test
+  @Tag("C-12")
   void remoteAskFailsWhenTargetRepliesWithFailure() {
     var thrown =
         assertThrows(RequestFailedException.class, () -> remoteRoom().ask(new Chat.Fail("bad")));
@@ -59,6 +64,7 @@ class AskAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void remoteAskTimesOut() {
     assertThrows(
         AskTimeoutException.class,
@@ -66,6 +72,7 @@ class AskAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void remoteTargetSeesTimeLeft() {
     Duration left = remoteRoom().ask(new Chat.TimeLeft(), Duration.ofSeconds(50)).orElseThrow();
     assertTrue(left.compareTo(Duration.ofSeconds(50)) <= 0, left::toString);
@@ -73,12 +80,14 @@ class AskAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-13")
   void remoteAskCanBeForwardedToAnotherNodeAndBack() {
     assertEquals("node-1", remoteRoom().ask(new Chat.PassOn(localRoom())));
     assertEquals("node-2", localRoom().ask(new Chat.PassOn(remoteRoom())));
   }
 
   @Test
+  @Tag("C-12")
   void askToEndedRemoteActorFailsWithNoProcess() throws Exception {
     ActorRef<Chat> far = there().spawn(Chat.room());
     ActorRef<Chat> near = remote(far);
@@ -101,6 +110,7 @@ class AskAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-9")
   void messageThatCannotBeSentIsRefusedAtCall() {
     @SuppressWarnings({"unchecked", "rawtypes"})
     ActorRef<Object> any = (ActorRef) remoteRoom();

@@ -118,6 +118,7 @@ class BusyMovesTest {
   }
 
   @Test
+  @Tag("C-17")
   void movingActorCanAskAnotherMovingActor() throws Exception {
     String asker = movingFrom("node-1");
     String asked = movingFrom("node-2");
@@ -168,6 +169,7 @@ class BusyMovesTest {
   }
 
   @Test
+  @Tag("C-17")
   void busyActorMovesAfterItsMessageAndNeverRunsTwice() throws Exception {
     String busy = movingFrom("node-1");
     String other = movingFrom("node-2");

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests rolling upgrades in which an actor type gets other messages, another state or another
@@ -149,6 +150,7 @@ class ChangedTypesTest {
   }
 
   @Test
+  @Tag("C-29")
   void actorsMoveBetweenNodesWithOldAndNewFields() throws InterruptedException {
     Cluster older = join("a", s -> s.withTypes(OLD));
     deposit(older, 1);
@@ -171,6 +173,7 @@ class ChangedTypesTest {
   }
 
   @Test
+  @Tag("C-32")
   void nodeThatCannotReadStatesOfMembersIsRefused() throws InterruptedException {
     Cluster older = join("a", s -> s.withTypes(OLD));
     deposit(older, 1);
@@ -181,6 +184,7 @@ class ChangedTypesTest {
   }
 
   @Test
+  @Tag("C-32")
   void nodeWithOtherProtocolOfActorTypeIsRefused() throws InterruptedException {
     Cluster older = join("a", s -> s.withTypes(OLD));
     deposit(older, 1);
@@ -207,6 +211,7 @@ class ChangedTypesTest {
   }
 
   @Test
+  @Tag("C-4")
   void actorsMoveToNodesWithNewRoleWhenAllNodesHaveIt() throws InterruptedException {
     ActorType<Old.Account> next = OLD.withRole("back");
     for (String name : List.of("a", "b", "c")) {

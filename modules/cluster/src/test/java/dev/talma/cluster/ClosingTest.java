@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests asks that are pending when the node of the asker or the node of the actor closes.
@@ -36,6 +37,7 @@ class ClosingTest {
   }
 
   @Test
+  @Tag("C-33")
   void openAskFailsWhenNodeOfAskerCloses() {
     try (var cluster = DevelopmentCluster.start(2, Chat.ROOM)) {
       Cluster asks = cluster.node(0);
@@ -57,6 +59,7 @@ class ClosingTest {
   }
 
   @Test
+  @Tag("C-33")
   void askThatWaitsForSeedsFailsWhenItsNodeCloses() throws Exception {
     try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Cluster node =
@@ -73,6 +76,8 @@ class ClosingTest {
   }
 
   @Test
+  @Tag("C-33")
+  @Tag("C-26")
   void askThroughRefusedNodeFailsWithReason() {
     try (var first = Cluster.join(s -> s.withNode("same").withTypes(Chat.ROOM));
         var second =
@@ -88,6 +93,7 @@ class ClosingTest {
   }
 
   @Test
+  @Tag("C-33")
   void leavingNodeAnswersWaitingAsksIfNoOtherNodeCanRunActor() throws Exception {
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch open = new CountDownLatch(1);
@@ -125,6 +131,7 @@ class ClosingTest {
   }
 
   @Test
+  @Tag("C-39")
   void nodeThatHasLeftIsRemovedBeforeItsLeaseEnds() throws Exception {
     Duration lease = Duration.ofSeconds(16);
     Timing timing = Timing.local().withLease(lease);

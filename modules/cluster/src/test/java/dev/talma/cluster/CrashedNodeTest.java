@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests [DevelopmentCluster#crash]: the node ends like a killed process.
@@ -73,6 +74,7 @@ class CrashedNodeTest {
   }
 
   @Test
+  @Tag("C-36")
   void noCleanUpRunsAndNothingIsSentAndTheOthersLoseTheConnection() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, worker)) {
       Cluster home = cluster.node(0);

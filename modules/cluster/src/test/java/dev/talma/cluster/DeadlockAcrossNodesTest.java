@@ -8,6 +8,7 @@ import dev.talma.Request;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that asks fail early if actors of different nodes wait for each other.
@@ -63,6 +64,7 @@ class DeadlockAcrossNodesTest {
   }
 
   @Test
+  @Tag("C-51")
   void actorsOfThreeNodesThatWaitForEachOtherGetException() {
     try (var cluster = DevelopmentCluster.start(3, STEPS)) {
       List<String> names = namesOnAllNodes(cluster);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests [DevelopmentCluster] with up to three nodes in one JVM.
@@ -20,6 +21,7 @@ class DevelopmentClusterTest {
       ActorType.of("back", Counter.class, Counters::counter).withRole("back");
 
   @Test
+  @Tag("C-1")
   void everyNodeReachesSameNamedActor() {
     try (var cluster = DevelopmentCluster.start(3, Counters.COUNTER)) {
       for (int i = 0; i < 20; i++) {
@@ -38,6 +40,7 @@ class DevelopmentClusterTest {
   }
 
   @Test
+  @Tag("C-18")
   void actorsMoveWithTheirStateWhenNodeJoinsOrLeaves() {
     try (var cluster = DevelopmentCluster.start(2, Counters.COUNTER)) {
       for (int i = 0; i < 50; i++) {

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests special cases in a cluster: links between nodes, crashes, large messages, and references
@@ -215,6 +216,7 @@ class EdgesTest {
   }
 
   @Test
+  @Tag("C-10")
   void selfOfNamedActorIsReferenceToItsName() {
     for (int node = 0; node < 2; node++) {
       ActorRef<Edge> named = on(node, EDGE);
@@ -223,6 +225,7 @@ class EdgesTest {
   }
 
   @Test
+  @Tag("C-15")
   void onExitOfNamedActorGivesItsExitReason() throws Exception {
     for (int node = 0; node < 2; node++) {
       ActorRef<Edge> named = on(node, EDGE);
@@ -245,6 +248,7 @@ class EdgesTest {
   /// The first ask fails because the actor crashes. When the asker knows of this failure, its next
   /// ask must reach the next actor of the same name.
   @Test
+  @Tag("C-52")
   void askAfterCrashReachesNextActorOfThatName() {
     for (int node = 0; node < 2; node++) {
       ActorRef<Edge> named = on(node, EDGE);

@@ -19,6 +19,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests factories of actor types that throw exceptions or block. Such a factory may affect only
@@ -57,6 +58,7 @@ class FactoriesTest {
   }
 
   @Test
+  @Tag("C-12")
   void exceptionInFactoryAffectsOnlyItsOwnActor() throws Exception {
     ActorType<Work> broken =
         ActorType.of(
@@ -78,6 +80,7 @@ class FactoriesTest {
   }
 
   @Test
+  @Tag("C-12")
   void factoryThatBlocksDelaysOnlyItsOwnActor() throws Exception {
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch go = new CountDownLatch(1);

@@ -96,6 +96,7 @@ class LastWordsTest {
 
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // -Dtalma.rounds can make this test long
+  @Tag("C-7")
   void lastMessagesOfLeavingNodeAllArrive() throws Exception {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);

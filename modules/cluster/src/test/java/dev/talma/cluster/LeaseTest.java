@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,7 @@ class LeaseTest {
   // --- locks
 
   @Test
+  @Tag("C-41")
   void lockTimesOutWhileAnotherNodeOrThreadHasLease() throws Exception {
     try (var cluster = DevelopmentCluster.start(2)) {
       try (Lease lease = lock(cluster.node(0))) {
@@ -73,6 +75,7 @@ class LeaseTest {
   }
 
   @Test
+  @Tag("C-41")
   void viewShowsHolderOfLease() throws Exception {
     try (var cluster = DevelopmentCluster.start(2);
         Lease lease = lock(cluster.node(1))) {
@@ -100,6 +103,7 @@ class LeaseTest {
   }
 
   @Test
+  @Tag("C-43")
   void leaseOfCrashedNodeGoesToNextNodeWithHigherToken() throws Exception {
     try (var cluster = DevelopmentCluster.start(2)) {
       Cluster doomed = cluster.node(1);
@@ -113,6 +117,7 @@ class LeaseTest {
   }
 
   @Test
+  @Tag("C-41")
   void onlyOneThreadOfAllNodesHasLeaseAtOnce() throws Exception {
     AtomicInteger inside = new AtomicInteger();
     List<Long> tokens = new ArrayList<>(); // only the thread with the lease changes this list
@@ -151,6 +156,7 @@ class LeaseTest {
   // --- leaders
 
   @Test
+  @Tag("C-42")
   void anotherNodeLeadsAfterLeaderHasCrashed() throws Exception {
     try (var cluster = DevelopmentCluster.start(3)) {
       cluster.nodes().forEach(this::stand);
@@ -174,6 +180,7 @@ class LeaseTest {
   }
 
   @Test
+  @Tag("C-42")
   void cancelledLeaderIsInterruptedAndAnotherNodeLeads() throws Exception {
     try (var cluster = DevelopmentCluster.start(2)) {
       Cancellable first = stand(cluster.node(0));

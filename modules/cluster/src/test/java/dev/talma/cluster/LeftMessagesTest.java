@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -107,6 +108,7 @@ class LeftMessagesTest {
 
   @ParameterizedTest
   @FieldSource("TYPES")
+  @Tag("C-52")
   void eachWaitingRequestGetsReply(ActorType<Work> type) {
     for (ActorRef<Work> actor : references(type)) {
       List<CompletableFuture<Integer>> replies = new ArrayList<>();
@@ -119,6 +121,7 @@ class LeftMessagesTest {
 
   @ParameterizedTest
   @FieldSource("TYPES")
+  @Tag("C-52")
   void messagesOfSenderStayInOrder(ActorType<Work> type) throws Exception {
     int count = 500;
     for (ActorRef<Work> actor : references(type)) {
@@ -147,6 +150,7 @@ class LeftMessagesTest {
   /// idle. None of these events may affect its next request.
   @ParameterizedTest
   @FieldSource("TYPES")
+  @Tag("C-52")
   void requestAfterEndReachesNextActor(ActorType<Work> type) {
     List<ActorRef<Work>> actors = references(type);
     for (int i = 0; i < 60; i++) {

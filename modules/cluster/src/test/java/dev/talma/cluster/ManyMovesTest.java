@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Moves very many actors at once, and sends messages to them during the move. `-Dtalma.many=N`
@@ -69,6 +70,7 @@ class ManyMovesTest {
   }
 
   @Test
+  @Tag("C-17")
   void movedActorsKeepTheirState() {
     try (var cluster = DevelopmentCluster.start(1, JOB)) {
       Cluster first = cluster.node(0);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests messages that do not belong to the protocol of the actor that gets them.
@@ -59,11 +60,13 @@ class MisfitsTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-28")
   void spawnedActorGetsNoMessageOfAnotherProtocol() throws Exception {
     assertRefused(asSeenThere(here().spawn(Chat.room())));
   }
 
   @Test
+  @Tag("C-28")
   void namedActorGetsNoMessageOfAnotherProtocol() throws Exception {
     assertRefused(there().actor(Chat.ROOM, roomOn(here())));
   }

@@ -195,6 +195,7 @@ class MoreEdgesTest {
 
   @ParameterizedTest
   @EnumSource(Overflow.class)
+  @Tag("C-11")
   void askToFullRemoteMailboxFailsAndNodeStaysConnected(Overflow overflow) throws Exception {
     entered = new CountDownLatch(1);
     open = new CountDownLatch(1);
@@ -224,6 +225,7 @@ class MoreEdgesTest {
   @EnumSource(
       value = Overflow.class,
       names = {"BLOCK", "REJECT"})
+  @Tag("C-11")
   void messageToFullRemoteMailboxIsDeadLetterOnItsNode(Overflow overflow) throws Exception {
     entered = new CountDownLatch(1);
     open = new CountDownLatch(1);

@@ -25,6 +25,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests named actors that move, and named actors that end because they are idle. Also tests the
@@ -93,6 +94,8 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-17")
+  @Tag("C-48")
   void moveFinishesCurrentMessageAndTakesWaitingMessagesAlong() throws Exception {
     entered = new CountDownLatch(1);
     open = new CountDownLatch(1);
@@ -122,6 +125,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-17")
   void messagesOnHoldGoAlong() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, GATE)) {
       Cluster leaver = cluster.node(1);
@@ -134,6 +138,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-17")
   void messagesThroughAnAdapterThatWaitDoNotGoAlong() throws Exception {
     entered = new CountDownLatch(1);
     open = new CountDownLatch(1);
@@ -167,6 +172,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-18")
   void stateMovesAgainIfNewActorSavesNothing() throws Exception {
     Actor<Gate> saver =
         (mailbox, ctx) -> {
@@ -193,6 +199,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-18")
   void theStateThatWasSavedBeforeARestartDoesNotGoAlong() throws Exception {
     Actor<Gate> saver =
         (mailbox, ctx) -> {
@@ -273,6 +280,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-19")
   void monitorContinuesAfterMove() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, GATE)) {
       Cluster here = cluster.node(0);
@@ -310,6 +318,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-19")
   void killDuringMoveEndsActorOnItsNewNode() throws Exception {
     BlockingQueue<String> starts = new LinkedBlockingQueue<>();
     Actor<Gate> carrier =
@@ -348,6 +357,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-1")
   void selfReferenceWorksAfterMove() {
     try (var cluster = DevelopmentCluster.start(2, GATE)) {
       Cluster here = cluster.node(0);
@@ -360,6 +370,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-19")
   void moveFailsDeferredAsks() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, GATE)) {
       Cluster here = cluster.node(0);
@@ -373,6 +384,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-20")
   void idleActorIsEndedAndStartedAgainByNextMessage() throws Exception {
     ActorType<Gate> idle =
         ActorType.of("idle", Gate.class, MovesTest::gate).withIdleTimeout(Duration.ofMillis(100));
@@ -390,6 +402,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-4")
   void actorTypeWithRoleRunsOnlyOnNodesWithThatRole() {
     ActorType<Gate> type = GATE.withRole("backend");
     try (var backend =
@@ -415,6 +428,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-3")
   void heavierNodeOwnsMoreActors() {
     try (var light =
             Cluster.join(c -> c.withNode("light").withTypes(GATE).withTiming(Timing.local()));
@@ -440,6 +454,7 @@ class MovesTest {
   }
 
   @Test
+  @Tag("C-27")
   void publishedStateReachesOtherNodesAndEndsWithItsNode() {
     try (var cluster = DevelopmentCluster.start(2, GATE)) {
       cluster.node(1).publish("version", "1.4.2");

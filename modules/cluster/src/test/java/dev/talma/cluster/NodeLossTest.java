@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the loss of a node.
@@ -32,6 +33,10 @@ class NodeLossTest {
   }
 
   @Test
+  @Tag("C-14")
+  @Tag("C-16")
+  @Tag("C-21")
+  @Tag("C-48")
   void lossOfNodeFailsAsksAndNotifiesMonitorsAndRestartsNamedActor() throws Exception {
     try (var cluster = DevelopmentCluster.start(3, Chat.ROOM)) {
       Cluster here = cluster.node(0);
@@ -107,6 +112,7 @@ class NodeLossTest {
   }
 
   @Test
+  @Tag("C-22")
   void asksAreRefusedWhenNodeSeesTooFewMembers() {
     try (var cluster = DevelopmentCluster.start(3, s -> s.withTypes(Chat.ROOM).withMinMembers(2))) {
       Cluster last = cluster.node(0);

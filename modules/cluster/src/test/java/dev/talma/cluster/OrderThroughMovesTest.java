@@ -63,6 +63,7 @@ class OrderThroughMovesTest {
   }
 
   @RepeatedTest(3)
+  @Tag("C-6")
   void movesLoseNoMessageAndKeepOrder() {
     try (var cluster = DevelopmentCluster.start(2, LOG)) {
       try (var load = new Load(cluster.node(0), cluster.node(1))) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests [Cluster#isReady].
@@ -28,6 +29,7 @@ class ReadinessTest {
   }
 
   @Test
+  @Tag("C-35")
   void aNodeWithoutSeedsBecomesReadyAlone() throws Exception {
     try (Cluster node = node("alone", s -> s)) {
       assertTrue(node.awaitReady(LONG));
@@ -37,6 +39,7 @@ class ReadinessTest {
   }
 
   @Test
+  @Tag("C-35")
   void aNodeIsReadyWhenThereAreEnoughMembers() throws Exception {
     try (Cluster first = node("first", s -> s.withMinMembers(2))) {
       assertEquals(1, first.members().size());
@@ -54,6 +57,7 @@ class ReadinessTest {
   }
 
   @Test
+  @Tag("C-35")
   void aNodeStaysReadyWhileAnotherOneJoinsAndLeaves() throws Exception {
     try (Cluster first = node("first", s -> s)) {
       assertTrue(first.awaitReady(LONG));
@@ -95,6 +99,7 @@ class ReadinessTest {
   }
 
   @Test
+  @Tag("C-35")
   void aNodeThatIsClosedIsNotReady() {
     Cluster node = node("closed", s -> s);
     node.close();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests monitors, links and senders between two nodes, and references in messages.
@@ -68,6 +69,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-10")
   void referenceInMessageWorksOnOtherNode() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     room.send(new Chat.Join(listener(false)));
@@ -76,6 +78,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-10")
   void referenceThatComesBackEqualsOriginal() {
     ActorRef<Chat> room = remoteRoom();
     ActorRef<Chat.Heard> listener = listener(false);
@@ -85,6 +88,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-10")
   void remoteReceiverSeesSender() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     ActorRef<Chat.Heard> listener = listener(false);
@@ -106,6 +110,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-15")
   void monitorReportsCauseOfRemoteCrash() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     assertTrue(listener(false).ask(new Chat.Heard.Watch(room)));
@@ -115,6 +120,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-15")
   void monitorReportsEndOfSpawnedRemoteActor() throws Exception {
     ActorRef<Chat> far = there().spawn(Chat.room());
     ActorRef<Chat> near = AskAcrossNodesTest.remote(far);
@@ -127,6 +133,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-15")
   void killReachesRemoteActor() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     assertTrue(listener(false).ask(new Chat.Heard.Watch(room)));
@@ -136,6 +143,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-15")
   void crashOfRemoteActorReachesLinkedLocalActor() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     assertTrue(listener(true).ask(new Chat.Heard.Link(room)));
@@ -144,6 +152,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-15")
   void crashOfLocalActorReachesLinkedRemoteActor() throws Exception {
     ActorRef<Chat> far = there().spawn(Chat.room());
     ActorRef<Chat> near = AskAcrossNodesTest.remote(far);
@@ -156,6 +165,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-15")
   void linkToEndedRemoteActorGivesNoProcess() throws Exception {
     ActorRef<Chat> far = there().spawn(Chat.room());
     ActorRef<Chat> near = AskAcrossNodesTest.remote(far);
@@ -166,6 +176,7 @@ class RelationsAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-6")
   void messagesAndStopFromOneSenderArriveInOrder() throws Exception {
     ActorRef<Chat> far = there().spawn(Chat.room());
     ActorRef<Chat> near = AskAcrossNodesTest.remote(far);

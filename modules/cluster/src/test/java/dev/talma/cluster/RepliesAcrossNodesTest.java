@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests replies that arrive as messages, between two nodes.
@@ -39,6 +40,7 @@ class RepliesAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void theReplyToASentRequestComesFromTheOtherNode() throws Exception {
     ActorRef<Object> replies = here().spawn(listener(_ -> {}));
     remoteRoom().send(new Chat.Host(), replies);
@@ -48,6 +50,7 @@ class RepliesAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void theReplyToASentRequestGoesToTheOtherNode() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     room.send(new Chat.Join(as(there().spawn(listener(_ -> {})))));
@@ -62,12 +65,14 @@ class RepliesAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void aSentRequestHasNoDeadlineThereEither() throws Exception {
     remoteRoom().send(new Chat.TimeLeft(), here().spawn(listener(_ -> {})));
     assertEquals(Optional.empty(), next());
   }
 
   @Test
+  @Tag("C-12")
   void theOutcomeOfAnAskBecomesAMessage() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     here().spawn(listener(ctx -> ctx.ask(room, new Chat.Host(), reply -> reply)));
@@ -85,6 +90,7 @@ class RepliesAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void anAdapterTakesMessagesFromTheOtherNode() throws Exception {
     ActorRef<Chat> room = remoteRoom();
     here()
@@ -102,6 +108,7 @@ class RepliesAcrossNodesTest extends TwoNodes {
   }
 
   @Test
+  @Tag("C-12")
   void theLossOfTheNodeIsToldToTheAskerOnly() throws Exception {
     try (var three = DevelopmentCluster.start(3, Chat.ROOM)) {
       Cluster near = three.node(0);

@@ -120,6 +120,7 @@ class RollingUpgradeTest {
   }
 
   @Test
+  @Tag("C-50")
   void actorsMoveBetweenOldAndNewNodesAndLoseNothing() throws InterruptedException {
     for (String name : List.of("a", "b", "c")) {
       join(name, OLD);
@@ -134,6 +135,7 @@ class RollingUpgradeTest {
   }
 
   @Test
+  @Tag("C-50")
   void nodeWithoutCommonVersionIsRefusedWithAdvice() throws InterruptedException {
     join("a", OLD);
     try (Cluster newer = start("b", new Versions(2, 3))) {
@@ -151,6 +153,7 @@ class RollingUpgradeTest {
 
   /// The new node has a version in common with one member, but not with the other member.
   @Test
+  @Tag("C-50")
   void nodeIsRefusedIfItDoesNotFitOneOfTheMembers() throws InterruptedException {
     timing = timing.withLease(Duration.ofSeconds(2)); // the new node waits three times as long
     join("a", NEW);

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the trace of a message reaches actors on other nodes.
@@ -147,6 +148,7 @@ class TracingAcrossNodesTest {
   }
 
   @Test
+  @Tag("C-49")
   void traceOfRequestReachesOtherNode() {
     try (var cluster =
         DevelopmentCluster.start(

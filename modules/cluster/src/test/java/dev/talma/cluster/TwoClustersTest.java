@@ -42,6 +42,7 @@ class TwoClustersTest {
   }
 
   @Test
+  @Tag("C-23")
   void youngerClusterJoinsOlderClusterWhoseActorsKeepTheirStates() throws Exception {
     try (Cluster older = join("older")) {
       assertTrue(older.awaitReady(LONG));

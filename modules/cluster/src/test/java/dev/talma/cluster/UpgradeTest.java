@@ -23,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests two nodes during an upgrade: one node does not have all actor types of the other node.
@@ -142,6 +143,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("C-29")
   void messageFromActorOfUnknownTypeArrivesAndCanBeAnswered() throws Exception {
     ActorRef<Talk> there = on(older, OLD);
     on(upgraded, NEW).send(new Talk.Tell(there, new Talk.News("heard")));
@@ -156,6 +158,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("C-10")
   void referenceToActorOfUnknownTypeWorks() throws Exception {
     ActorRef<Talk> there = on(older, OLD);
     for (ActorType<Talk> type : List.of(NEW, BACK)) {
@@ -171,6 +174,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("C-29")
   void messageToNodeWithoutActorTypeIsDeadLetterThere() throws Exception {
     BlockingQueue<DeadLetter> dead = new LinkedBlockingQueue<>();
     Cancellable listening =
@@ -198,6 +202,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("C-29")
   void messageUnknownToOwnerNodeIsRefusedAtCall() throws Exception {
     ActorRef<Fresh> homeless = on(older, FRESH);
     var sent = assertThrows(NotSendableException.class, () -> homeless.send(new Fresh.Hint()));
@@ -209,6 +214,7 @@ class UpgradeTest {
   }
 
   @Test
+  @Tag("C-29")
   void askIsRefusedWhenNodeWithRoleLacksActorType() throws Exception {
     try (var front =
             Cluster.join(s -> s.withTiming(Timing.local()).withNode("front").withTypes(OLD, BACK));

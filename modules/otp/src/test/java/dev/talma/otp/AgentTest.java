@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests agents: updates, failures, and calls that wait.
@@ -33,6 +34,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-1")
   void agentOfTheDocumentationWorks() {
     Agent<Integer> stock = Agent.start(system, "stock", () -> 10);
     stock.update(books -> books - 1);
@@ -61,6 +63,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-1")
   void updatesOfManyCallersRunOneAfterTheOther() throws InterruptedException {
     Agent<Integer> counter = Agent.start(system, () -> 0);
     List<Thread> threads = new ArrayList<>();
@@ -84,6 +87,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-2")
   void functionThatThrowsCrashesAgentAndItsCallerGetsTheCause() {
     Agent<Integer> agent = Agent.start(system, () -> 0);
     var failed =
@@ -101,6 +105,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-2")
   void failedStartThrowsWithTheCause() {
     var failed =
         assertThrows(
@@ -117,6 +122,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-2")
   void restartedAgentBeginsWithItsFirstState() {
     Agent<Integer> agent =
         Agent.of(system.spawn("agent", Agent.actor(() -> 7).supervised(Restart.upTo(1))));
@@ -127,6 +133,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-2")
   void crashOfLinkedAgentEndsItsOwner() {
     var agent = new CompletableFuture<Agent<Integer>>();
     ActorRef<TaskTest.Code> owner =
@@ -137,6 +144,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-3")
   void nullAsStateOrValueCrashesAgent() {
     Agent<Integer> agent =
         Agent.of(system.spawn("agent", Agent.actor(() -> 7).supervised(Restart.upTo(5))));
@@ -152,6 +160,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-4")
   void callToBusyAgentTimesOut() {
     try (var virtual = TestSystem.create("virtual", TestSettings::withVirtualTime)) {
       Agent<Integer> agent = Agent.start(virtual, () -> 1);
@@ -181,6 +190,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-4")
   void callOfAgentToItselfIsRefused() {
     Agent<Integer> agent = Agent.start(system, () -> 1);
     var failed =
@@ -189,6 +199,7 @@ class AgentTest {
   }
 
   @Test
+  @Tag("AG-5")
   void sysReadsAndReplacesStateOfAgent() {
     Agent<Integer> agent = Agent.start(system, "agent", () -> 1);
     assertEquals(1, Sys.getState(agent.ref()));

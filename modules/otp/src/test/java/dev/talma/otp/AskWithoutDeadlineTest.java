@@ -10,6 +10,7 @@ import dev.talma.testkit.Gate;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests asks that another thread makes for the caller.
@@ -20,6 +21,7 @@ class AskWithoutDeadlineTest extends SupervisorFixture {
   /// Tests that the target cannot handle a request after the caller has got an exception for this
   /// request.
   @Test
+  @Tag("SU-16")
   void failedCallReturnsAfterItsRequestIsWithdrawn() throws InterruptedException {
     ActorRef<Command> target = system.spawn("a", child("a").actor(new Start.Report()));
     Gate asked = system.gate("the request is sent");

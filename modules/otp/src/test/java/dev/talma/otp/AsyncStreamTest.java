@@ -21,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests [Task#asyncStream] with failures, timeouts, and results without an order.
@@ -50,6 +51,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void failureOfOneItemIsAResultAndOtherItemsContinue() {
     List<String> items = List.of("pen", "", "table");
     var options = ParallelOptions.limit(2).withTimeout(Duration.ofSeconds(5));
@@ -62,6 +64,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void itemThatTakesTooLongIsCancelledAndFails() {
     Gate gate = system.gate("slow");
     CompletableFuture<List<TaskResult<Integer>>> all =
@@ -87,6 +90,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void parallelMapFailsWhenAnItemTakesTooLong() {
     Gate gate = system.gate("slow");
     CompletableFuture<List<Integer>> all =
@@ -108,6 +112,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void withoutOrderSlowItemDoesNotDelayOtherResults() {
     Gate gate = system.gate("slow");
     var options = ParallelOptions.limit(2).withoutOrder();
@@ -131,6 +136,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void streamIsLazyAndCloseCancelsItsTasks() {
     AtomicInteger started = new AtomicInteger();
     Iterable<Integer> endless = () -> Stream.iterate(0, n -> n + 1).iterator();
@@ -150,6 +156,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void interruptEndsStreamAndItsTasks() {
     Gate gate = system.gate("slow");
     Stream<TaskResult<Integer>> stream =
@@ -168,6 +175,7 @@ class AsyncStreamTest {
   }
 
   @Test
+  @Tag("TK-11")
   void illegalOptionsAreRefused() {
     assertThrows(IllegalArgumentException.class, () -> ParallelOptions.limit(0));
     assertThrows(

@@ -14,6 +14,7 @@ import dev.talma.otp.ChildException.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +34,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("DS-1")
   void childrenStartAndEndAtAnyTime(Kind kind) {
     var sup = start(SPEC);
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a", kind));
@@ -52,6 +54,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-1")
   void secondChildWithSameIdGetsGeneratedName() {
     var sup = start(SPEC);
     ActorRef<Command> first = DynamicSupervisor.startChild(sup, child("a"));
@@ -65,6 +68,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(RestartType.class)
+  @Tag("DS-2")
   void crashedChildRestartsAloneOrIsForgotten(RestartType type) {
     var sup = start(SPEC.withIntensity(9, LONG));
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a").withRestart(type));
@@ -88,6 +92,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-2")
   void supervisorEndsWithAllChildrenWhenRestartLimitIsReached() {
     var sup = start(SPEC);
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a"));
@@ -101,6 +106,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-3")
   void startBeyondMaximumOfChildrenIsRefused() {
     var sup = start(SPEC.withMaxChildren(2).withBackoff(Backoff.fixed(Duration.ofSeconds(1))));
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a"));
@@ -117,6 +123,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-3")
   void failedOrIgnoredStartLeavesNoChild() {
     var sup = start(SPEC);
     onInit(
@@ -140,6 +147,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-2")
   void failedRestartIsTriedAgainAndIgnoredChildIsForgotten() {
     var sup = start(SPEC.withIntensity(9, LONG));
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a"));
@@ -165,6 +173,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-4")
   void childrenStopTogetherEachWithItsOwnShutdown() {
     var sup = start(SPEC);
     List<ActorRef<Command>> slow = new ArrayList<>();
@@ -198,6 +207,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-1")
   void dynamicSupervisorCanBeAChild() {
     ChildSpec<DynamicSupervisor.Message> sessions = ChildSpec.supervisor("sessions", SPEC);
     var top =
@@ -216,12 +226,14 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-1")
   void supervisorCanBeSpawnedAsAnActor() {
     ActorRef<DynamicSupervisor.Message> sup = system.spawn("dyn", DynamicSupervisor.actor(SPEC));
     assertTrue(DynamicSupervisor.startChild(sup, child("a")).isAlive());
   }
 
   @Test
+  @Tag("DS-5")
   void childThatWaitsForRestartIsTerminatedByItsFormerReference() {
     var sup =
         start(SPEC.withMaxChildren(1).withIntensity(9, LONG).withBackoff(Backoff.fixed(SECOND)));
@@ -244,6 +256,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-5")
   void childWhoseRestartFailsIsTerminatedByItsFormerReference() {
     var sup = start(SPEC.withIntensity(9, LONG).withBackoff(Backoff.fixed(SECOND)));
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a"));
@@ -264,6 +277,7 @@ class DynamicSupervisorTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("DS-1")
   void childIsTerminatedByReferenceThatLooksItUp() {
     var sup = start(SPEC);
     UniqueRegistry<String, Command> names = Registry.unique(system, "names");

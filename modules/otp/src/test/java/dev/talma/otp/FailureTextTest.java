@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the texts of failures that have other failures as their causes.
@@ -27,6 +28,7 @@ class FailureTextTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-2")
   void textOfFailedStartDoesNotGrowWithDepthOfTree() {
     onInit(
         "leaf",
@@ -45,6 +47,7 @@ class FailureTextTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("TK-2")
   void textOfFailedTaskDoesNotGrowWithNestedTasks() {
     String shallow = assertThrows(TaskFailedException.class, () -> nestedTasks(3)).getMessage();
     String deep = assertThrows(TaskFailedException.class, () -> nestedTasks(DEPTH)).getMessage();
@@ -63,6 +66,7 @@ class FailureTextTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-2")
   void exceptionWhoseToStringThrowsIsNamedByItsClass() {
     onInit(
         "leaf",

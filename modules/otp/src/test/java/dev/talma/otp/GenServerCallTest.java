@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests each result of `handleCall`, and each way in which a call fails.
@@ -45,6 +46,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-13")
   void callGetsReplyAndStateChanges() {
     script.call("x", (s, ask, state) -> s.reply(ask, "answer", "1"));
     var server = start();
@@ -53,6 +55,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-6")
   void requestSentWithReferenceForReplyIsACall() {
     script.call("x", (s, ask, state) -> s.reply(ask, "now", "1"));
     script.call(
@@ -71,6 +74,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-7")
   void callCanReturnContinueAndTimeout() {
     script.call("x", (s, ask, state) -> s.reply(ask, "answer", "1", s.continueWith(say("on"))));
     script.on("continue on", (s, state) -> noReply(state + "+", GenServer.timeout(SECOND)));
@@ -82,6 +86,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-8")
   void handleContinueRunsBeforeWaitingMessages() {
     var gate = system.gate("gate");
     script.call(
@@ -102,6 +107,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-15")
   void callCanStopServerWithOrWithoutReply() {
     script.call("x", (s, ask, state) -> s.stop(ExitReason.normal(), ask, "bye", "1"));
     var server = start();
@@ -116,6 +122,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-13")
   void deferredReplyCanComeLaterAndFromAnotherActor() {
     AtomicReference<ReplyTo<String>> caller = new AtomicReference<>();
     script.call(
@@ -141,6 +148,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-14")
   void callWithoutReplyFailsAtOnce() {
     script.call("x", (s, ask, state) -> noReply(state));
     var server = start();
@@ -149,6 +157,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-14")
   void replyToAnotherRequestCrashesServer() {
     script.call("x", (s, ask, state) -> s.reply(ask("x"), "answer", state)); // equal, not the same
     var server = start();
@@ -159,6 +168,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-7")
   void nullAsResultReplyOrStateCrashesServer() {
     List<ScriptedServer.Answering> mistakes =
         List.of(
@@ -181,6 +191,7 @@ class GenServerCallTest {
   }
 
   @Test
+  @Tag("GS-16")
   void callFailsAtOnceWhenServerCrashesOrIsKilled() {
     script.call(
         "x",

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -106,6 +107,7 @@ class GenServerCallbackTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"cast x", "info x", "continue x", "timeout", "signal Down watched", "task done"})
+  @Tag("GS-7")
   void everyCallbackCanContinueStopOrCrash(String line) {
     var server = provoke(line, (s, state) -> noReply("1"));
     awaitReaction(line);
@@ -148,6 +150,7 @@ class GenServerCallbackTest {
   // --- other messages
 
   @Test
+  @Tag("GS-6")
   void plainlySentRequestGoesToHandleInfo() {
     var server = start();
     server.send(ask("x"));
@@ -156,6 +159,7 @@ class GenServerCallbackTest {
   }
 
   @Test
+  @Tag("GS-10")
   void castToActorThatIsNotAServerIsADeadLetter() {
     ActorRef<Msg> actor =
         system.spawn(
@@ -178,6 +182,7 @@ class GenServerCallbackTest {
   }
 
   @Test
+  @Tag("GS-9")
   void defaultCallbacksCrashOrLogAndDrop() {
     var silent = GenServer.start(system, "silent", Silent::new);
     silent.send(say("dropped"));
@@ -201,6 +206,7 @@ class GenServerCallbackTest {
   }
 
   @Test
+  @Tag("GS-11")
   void endsOfOtherActorsGoToHandleSignal() {
     var watched = system.<Msg>probe("watched");
     var linked = system.<Msg>probe("linked");
@@ -224,6 +230,7 @@ class GenServerCallbackTest {
   // --- tasks
 
   @Test
+  @Tag("GS-12")
   void endOfTaskGoesToHandleTaskEndWithItsResult() {
     var gate = system.gate("gate");
     List<ActorRef<?>> tasks = new ArrayList<>();
@@ -281,6 +288,7 @@ class GenServerCallbackTest {
   // --- the end
 
   @Test
+  @Tag("GS-19")
   void stopRunsTerminateAfterEarlierMessagesAndKillDoesNot() {
     script.on("cast set", (s, state) -> noReply("1"));
     var server = start();
@@ -295,6 +303,7 @@ class GenServerCallbackTest {
   }
 
   @Test
+  @Tag("GS-19")
   void serverCanStopAsKilled() {
     var probe = system.<Msg>probe("probe");
     script.on("cast x", (s, state) -> GenServer.stop(ExitReason.killed(), state));
@@ -307,6 +316,7 @@ class GenServerCallbackTest {
   }
 
   @Test
+  @Tag("GS-5")
   void restartHasNewInstanceAndWaitingMessages() {
     script.on("cast set", (s, state) -> noReply("1"));
     script.on(

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,6 +109,7 @@ class GenServerStartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("GS-1")
   void startReturnsReferenceOrThrows(Init init) {
     script.init(init::give);
     if (init.starts()) {
@@ -123,6 +125,7 @@ class GenServerStartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("GS-1")
   void startWithoutNameReturnsReferenceOrThrows(Init init) {
     script.init(init::give);
     if (init.starts()) {
@@ -137,6 +140,7 @@ class GenServerStartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("GS-1")
   void tryStartReturnsResultOfInit(Init init) {
     script.init(init::give);
     switch (GenServer.tryStart(system, "server", script.server())) {
@@ -151,6 +155,7 @@ class GenServerStartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("GS-2")
   void startLinkEndsOwnerWhenStartFailsButNotAfterIgnore(Init init) {
     script.init(init::give);
     var gate = system.gate("gate");
@@ -190,6 +195,7 @@ class GenServerStartTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("GS-3")
   void spawnedServerEndsAsItsInitReturns(Init init) {
     script.init(init::give);
     var gate = system.gate("gate");
@@ -221,6 +227,7 @@ class GenServerStartTest {
   // --- handleContinue of init
 
   @Test
+  @Tag("GS-4")
   void starterDoesNotWaitForHandleContinueButMessagesDo() {
     var gate = system.gate("gate");
     script.init(s -> GenServer.ok("0", s.continueWith(say("on"))));
@@ -240,6 +247,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-4")
   void handleContinueOfInitRunsWithoutAMessage() {
     script.init(s -> GenServer.ok("0", s.continueWith(say("on"))));
     ActorRef<Msg> server = system.spawn("server", GenServer.actor(script.server()));
@@ -249,6 +257,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-4")
   void handleContinueOfInitRunsFirstWhenMailboxIsFull() {
     var gate = system.gate("gate");
     script.init(
@@ -269,6 +278,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-4")
   void stopInHandleContinueOfInitEndsServer() {
     script.init(s -> GenServer.ok("0", s.continueWith(say("on"))));
     script.on("continue on", (s, state) -> GenServer.stop(ExitReason.shutdown("no"), "1"));
@@ -279,6 +289,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-4")
   void waitingMessageIsNotHandledAfterStopInHandleContinue() {
     var gate = system.gate("gate");
     script.init(
@@ -297,6 +308,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-17")
   void timeoutReturnedByInitRunsHandleTimeout() {
     script.init(s -> GenServer.ok("0", GenServer.timeout(Duration.ofSeconds(1))));
     var _ = script.start(system);
@@ -307,12 +319,14 @@ class GenServerStartTest {
   // --- mistakes
 
   @Test
+  @Tag("GS-1")
   void startWithTakenNameIsRefused() {
     var _ = script.start(system);
     assertThrows(NameTakenException.class, () -> script.start(system));
   }
 
   @Test
+  @Tag("GS-5")
   void instanceThatIsUsedTwiceIsRefused() {
     var server = script.server().get();
     var _ = GenServer.start(system, "first", () -> server);
@@ -324,6 +338,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-5")
   void startFailsWhenFactoryReturnsNull() {
     var failure =
         assertThrows(
@@ -334,6 +349,7 @@ class GenServerStartTest {
   }
 
   @Test
+  @Tag("GS-5")
   void contextIsNotAvailableInConstructor() {
     assertThrows(IllegalStateException.class, () -> script.server().get().ctx());
     assertThrows(IllegalStateException.class, () -> script.server().get().startTask(() -> 1));

@@ -12,11 +12,13 @@ import dev.talma.testkit.TestSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GenServerTest {
 
   @Test
+  @Tag("GS-6")
   void counterOfTheDocumentationWorks() {
     try (var system = ActorSystem.create("demo")) {
       var counter = GenServer.start(system, "counter", Counter::new);
@@ -29,6 +31,7 @@ class GenServerTest {
   }
 
   @Test
+  @Tag("GS-9")
   void callWithoutCaseFailsAtOnceWithTheCause() {
     try (var system = ActorSystem.create("demo")) {
       var counter = GenServer.start(system, "counter", Counter::new);
@@ -43,6 +46,7 @@ class GenServerTest {
   }
 
   @Test
+  @Tag("GS-20")
   void serverHasEndedWhenStopReturns() {
     try (var system = ActorSystem.create("demo")) {
       var counter = GenServer.start(system, "counter", Counter::new);
@@ -53,6 +57,7 @@ class GenServerTest {
   }
 
   @Test
+  @Tag("GS-1")
   void failedStartThrowsWithCauseAndNameIsFree() {
     try (var system = ActorSystem.create("demo")) {
       for (int i = 0; i < 1_000; i++) {
@@ -75,6 +80,7 @@ class GenServerTest {
   }
 
   @Test
+  @Tag("GS-22")
   void sysReadsReplacesAndTracesState() {
     try (var system = ActorSystem.create("demo")) {
       var counter = GenServer.start(system, "counter", Counter::new);
@@ -102,6 +108,7 @@ class GenServerTest {
   }
 
   @Test
+  @Tag("GS-15")
   void askersGetReasonOfStop() {
     try (var system = ActorSystem.create("demo")) {
       var counter = GenServer.start(system, "counter", Counter::new);

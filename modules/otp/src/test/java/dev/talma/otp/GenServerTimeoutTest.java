@@ -14,6 +14,7 @@ import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-17")
   void timeoutComesOnceAfterItsTime() {
     var _ = startWith(SECOND);
     system.advance(Duration.ofMillis(999));
@@ -46,6 +48,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-17")
   void handleTimeoutCanSetTimeoutAgain() {
     script.on("timeout", (s, state) -> noReply(state, timeout(SECOND)));
     var _ = startWith(SECOND);
@@ -55,6 +58,7 @@ class GenServerTimeoutTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"info", "cast", "call", "signal", "task"})
+  @Tag("GS-17")
   void everyMessageCancelsTimeout(String kind) {
     var watched = system.<Msg>probe("watched");
     script.init(
@@ -83,6 +87,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-17")
   void everyMessageCanSetLongerOrShorterTimeout() {
     script.on("cast long", (s, state) -> noReply(state, timeout(SECOND.multipliedBy(10))));
     script.on("cast short", (s, state) -> noReply(state, timeout(SECOND)));
@@ -96,6 +101,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-17")
   void timeoutOfZeroComesUnlessAMessageWaits() {
     var gate = system.gate("gate");
     script.on(
@@ -118,6 +124,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-17")
   void veryLongTimeoutIsAllowedAndNegativeOneIsRefused() {
     var server = startWith(Duration.ofSeconds(Long.MAX_VALUE));
     system.advance(Duration.ofDays(1_000));
@@ -126,6 +133,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-18")
   void sysCallsDoNotCancelTimeout() {
     var server = startWith(SECOND);
     system.advance(Duration.ofMillis(500));
@@ -135,6 +143,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-18")
   void timeoutDoesNotComeWhileSuspendedAndStartsAnewAfterwards() {
     var server = startWith(SECOND);
     Sys.suspend(server);
@@ -148,6 +157,7 @@ class GenServerTimeoutTest {
   }
 
   @Test
+  @Tag("GS-18")
   void messageThatCameWhileSuspendedCancelsTimeout() {
     var server = startWith(SECOND);
     Sys.suspend(server);

@@ -26,6 +26,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the start, the enter events, the crashes and the end of a state machine.
@@ -48,12 +49,14 @@ class GenStateMachineLifeTest {
   // --- init
 
   @Test
+  @Tag("SM-16")
   void initReturnsStateAndData() {
     var machine = script.init(m -> m.ok("B", 3)).start(system);
     assertEquals(new StateAndData<>("B", 3), Sys.getState(machine));
   }
 
   @Test
+  @Tag("SM-16")
   void initCanReturnIgnoreOrStopOrThrow() {
     assertEquals(
         new StartResult.Ignored<>(),
@@ -75,6 +78,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-16")
   void initCannotPostpone() {
     script.init(m -> m.ok("A", 0, GenStateMachine.postpone()));
     var failure = assertThrows(StartFailedException.class, () -> script.start(system));
@@ -83,6 +87,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-17")
   void starterDoesNotWaitForFirstEnterEvent() {
     var gate = system.gate("gate");
     script
@@ -105,6 +110,7 @@ class GenStateMachineLifeTest {
   // --- enter events
 
   @Test
+  @Tag("SM-2")
   void enterEventComesBeforeInsertedAndPostponedEvents() {
     script.entering();
     script.on("A cast later", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -117,6 +123,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-3")
   void enterEventCanSetDataAndTimeoutsAndReply() {
     List<ReplyTo<String>> callers = new ArrayList<>();
     script.entering();
@@ -141,6 +148,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-3")
   void enterEventCanRepeatState() {
     script.entering();
     script.on("A cast go", (m, e, n) -> m.nextState("B"));
@@ -151,17 +159,20 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-3")
   void enterEventCannotChangeState() {
     assertRefusedWhileEntering((m, e, n) -> m.nextState("C"), "changed its state to C");
   }
 
   @Test
+  @Tag("SM-3")
   void enterEventCannotPostpone() {
     assertRefusedWhileEntering(
         (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()), "postponed");
   }
 
   @Test
+  @Tag("SM-3")
   void enterEventCannotInsertEvents() {
     assertRefusedWhileEntering(
         (m, e, n) -> m.keepStateAndData(m.nextEvent(say("in"))), "inserted an event");
@@ -178,6 +189,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-3")
   void enterEventCanStopMachine() {
     script.entering().on("A enter A", (m, e, n) -> m.stop(ExitReason.normal(), 4));
     var machine = script.start(system);
@@ -188,6 +200,7 @@ class GenStateMachineLifeTest {
   // --- crashes
 
   @Test
+  @Tag("SM-18")
   void callerGetsCauseOfCrashAndTerminateGetsStateBefore() {
     var cause = new IllegalStateException("on purpose");
     script.on("A cast go", (m, e, n) -> m.nextState("B", 2));
@@ -207,6 +220,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-18")
   void nullAsTransitionCrashesMachine() {
     script.on("A call x", (m, e, n) -> null);
     var machine = script.start(system);
@@ -217,12 +231,14 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-10")
   void callWithoutReplyFailsAtOnce() {
     var machine = script.start(system);
     assertThrows(NotAnsweredException.class, () -> GenServer.call(machine, ask("x")));
   }
 
   @Test
+  @Tag("SM-10")
   void callWithReplyCannotBePostponed() {
     script.on(
         "A call x",
@@ -233,6 +249,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-18")
   void postponedCallsFailWhenMachineCrashes() {
     script.on("A call x", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
     script.on(
@@ -251,6 +268,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-19")
   void restartBeginsWithInitAndPostponedMessagesComeAgain() {
     script.on("A call x", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
     script.on("A cast set", (m, e, n) -> m.keepState(5, GenStateMachine.timeout("t", SECOND)));
@@ -276,6 +294,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-19")
   void messagesKeepTheirOrderAfterRestart() {
     for (String postponed : List.of("1", "2", "3")) {
       script.on("A info " + postponed, (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -302,6 +321,7 @@ class GenStateMachineLifeTest {
   // --- stops
 
   @Test
+  @Tag("SM-20")
   void stopEndsMachineAndFailsWaitingCalls() {
     script.on("A call x", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
     script.on("A cast stop", (m, e, n) -> m.stop(ExitReason.shutdown("done")));
@@ -317,6 +337,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-20")
   void noEventComesAfterStop() {
     script.on("A cast stop", (m, e, n) -> m.stop(ExitReason.normal()));
     script.on(
@@ -330,6 +351,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-20")
   void stopAndReplyRepliesBeforeTheEnd() {
     script.on(
         "A call x", (m, e, n) -> m.stopAndReply(ExitReason.normal(), 8, m.reply(asked(e), "bye")));
@@ -340,6 +362,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-20")
   void stopAndReplyKeepsData() {
     script.on(
         "A call x", (m, e, n) -> m.stopAndReply(ExitReason.normal(), m.reply(asked(e), "bye")));
@@ -350,6 +373,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-20")
   void stopRunsTerminateAndKillDoesNot() {
     var machine = script.start(system);
     GenStateMachine.stop(machine);
@@ -363,6 +387,7 @@ class GenStateMachineLifeTest {
   // --- tasks, signals, Sys
 
   @Test
+  @Tag("SM-21")
   void endOfTaskIsAnEvent() {
     script.on(
         "A cast go",
@@ -376,6 +401,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-21")
   void endOfMonitoredActorIsAnEvent() {
     var probe = system.<Msg>probe("watched");
     script.init(
@@ -391,6 +417,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-21")
   void sysInspectsMachineAsAServer() {
     script.entering();
     script.on(
@@ -435,6 +462,7 @@ class GenStateMachineLifeTest {
   }
 
   @Test
+  @Tag("SM-19")
   void instanceThatIsUsedTwiceIsRefused() {
     var machine = script.machine().get();
     var _ = GenStateMachine.start(system, "first", () -> machine);

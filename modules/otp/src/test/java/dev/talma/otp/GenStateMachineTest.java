@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -73,6 +74,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-1")
   void switchOfTheDocumentationWorks() {
     ActorSystem system = this.system;
     var light = GenStateMachine.start(system, "light", Switch::new);
@@ -85,6 +87,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-1")
   void transitionSetsStateAndData(Way way) {
     var machine = script.on("A cast go", (m, e, n) -> way.go(m)).start(system);
     GenServer.cast(machine, say("go"));
@@ -94,6 +97,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-2")
   void enterEventComesWhenStateChangesOrIsRepeated(Way way) {
     var machine = script.entering().on("A cast go", (m, e, n) -> way.go(m)).start(system);
     GenServer.cast(machine, say("go"));
@@ -107,6 +111,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-4")
   void postponedEventComesAgainOnlyAfterStateChange(Way way) {
     script.on("A cast later", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
     var machine = script.on("A cast go", (m, e, n) -> way.go(m)).start(system);
@@ -122,6 +127,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-4")
   void eventPostponedByStateChangeComesAgainAtOnce(Way way) {
     var machine =
         script.on("A cast go", (m, e, n) -> way.go(m, GenStateMachine.postpone())).start(system);
@@ -133,6 +139,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-7")
   void eachTransitionCanReply(Way way) {
     script.on("A call x", (m, e, n) -> way.go(m, m.reply(asked(e), "yes")));
     assertEquals("yes", GenServer.call(script.start(system), ask("x")));
@@ -140,6 +147,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-6")
   void eachTransitionCanInsertEvents(Way way) {
     script.on("A cast go", (m, e, n) -> way.go(m, m.nextEvent(say("1")), m.nextEvent(say("2"))));
     GenServer.cast(script.start(system), say("go"));
@@ -150,6 +158,7 @@ class GenStateMachineTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SM-11")
   void eachTransitionCanSetEachTimeout(Way way) {
     script.on(
         "A cast go",
@@ -174,6 +183,7 @@ class GenStateMachineTest {
   // --- order
 
   @Test
+  @Tag("SM-5")
   void postponedEventsComeInOrderBeforeNewerEvents() {
     var gate = system.gate("gate");
     for (String each : List.of("cast 1", "info 2", "call 3")) {
@@ -210,6 +220,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-6")
   void orderIsInsertedThenPostponedThenZeroTimeoutsThenMailbox() {
     var gate = system.gate("gate");
     script.on("A cast later", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -243,6 +254,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-6")
   void eventInsertedByInsertedEventComesFirst() {
     script.on(
         "A cast go", (m, e, n) -> m.keepStateAndData(m.nextEvent(say("1")), m.nextEvent(say("2"))));
@@ -253,6 +265,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-5")
   void eventPostponedAgainKeepsItsPlace() {
     for (String state : List.of("A", "B")) {
       script.on(state + " cast 1", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -279,6 +292,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-5")
   void postponedEventCanChangeStateBeforeOtherPostponedEvents() {
     script.on("A cast 1", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
     script.on("A cast 2", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -293,6 +307,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-5")
   void eventsThatAreNotMessagesCanBePostponed() {
     script.init(m -> m.ok("A", 0, GenStateMachine.timeout("t", Duration.ofSeconds(1), "x")));
     script.on("A timeout t x", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -312,6 +327,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-8")
   void postponedCallIsSkippedWhenItsAskerHasGivenUp() {
     for (String each : List.of("call 1", "cast 2")) {
       script.on("A " + each, (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
@@ -330,6 +346,7 @@ class GenStateMachineTest {
   // --- replies
 
   @Test
+  @Tag("SM-7")
   void requestSentWithReferenceForReplyIsACall() {
     script.on("A call x", (m, e, n) -> m.keepStateAndData(m.reply(asked(e), "reply")));
     Probe<String> replies = system.probe();
@@ -338,6 +355,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-8")
   void postponedCallGetsReplyInAnotherState() {
     script.on("A call x", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));
     script.on("A cast go", (m, e, n) -> m.nextState("B"));
@@ -351,6 +369,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-9")
   void deferredReplyCanBeSentByLaterAction() {
     List<ReplyTo<String>> callers = new ArrayList<>();
     script.on(
@@ -369,6 +388,7 @@ class GenStateMachineTest {
   }
 
   @Test
+  @Tag("SM-8")
   void postponedMessageKeepsItsSender() {
     List<String> senders = new ArrayList<>();
     script.on("A cast x", (m, e, n) -> m.keepStateAndData(GenStateMachine.postpone()));

@@ -18,6 +18,7 @@ import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class GenStateMachineTimeoutTest {
     "cancel-other, state named",
     "insert,       state named"
   })
+  @Tag("SM-12")
   void eachKindOfTimeoutIsCancelledByItsOwnEvents(String happens, String left) {
     script.on("A cast keep", (m, e, n) -> m.keepStateAndData());
     script.on("A cast repeat", (m, e, n) -> m.repeatStateAndData());
@@ -83,6 +85,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-11")
   void timeoutsComeInOrderOfTheirTimes() {
     var _ =
         startWith(
@@ -95,6 +98,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-12")
   void otherTimeoutCancelsEventTimeout() {
     var _ = startWith(timeout("t", SECOND), eventTimeout(SECOND.multipliedBy(2)));
     system.advance(SECOND.multipliedBy(5));
@@ -102,6 +106,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-12")
   void infoCallAndSignalCancelEventTimeout() {
     script.on("A cast set", (m, e, n) -> m.keepStateAndData(eventTimeout(SECOND)));
     script.on(
@@ -134,6 +139,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-13")
   void setTimeoutReplacesTimeoutWithSameKey() {
     script.on(
         "A cast again",
@@ -148,6 +154,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-13")
   void lastOfSeveralTimeoutsInOneTransitionCounts() {
     var _ = startWith(timeout("t", Duration.ZERO, "old"), timeout("t", SECOND, "new"));
     system.advance(SECOND);
@@ -155,6 +162,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-11")
   void timeoutsWithDifferentNamesAreIndependent() {
     var _ = startWith(timeout("a", SECOND), timeout(2, SECOND), timeout(List.of(), SECOND));
     system.advance(SECOND);
@@ -162,6 +170,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-13")
   void updateChangesContentButNotTime() {
     script.on(
         "A cast update",
@@ -174,6 +183,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-13")
   void updateOfUnsetTimeoutComesAtOnce() {
     script.on(
         "A cast update",
@@ -183,6 +193,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-12")
   void stateTimeoutOfTransitionBelongsToNewState() {
     script.on("A cast go", (m, e, n) -> m.nextState("B", stateTimeout(SECOND)));
     cast(startWith(stateTimeout(SECOND.dividedBy(2))), "go");
@@ -193,6 +204,7 @@ class GenStateMachineTimeoutTest {
   // --- timeouts of zero
 
   @Test
+  @Tag("SM-14")
   void eventTimeoutOfZeroComesOnlyWithoutInsertedEvents() {
     script.on("A cast alone", (m, e, n) -> m.keepStateAndData(eventTimeout(Duration.ZERO)));
     script.on(
@@ -204,6 +216,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-14")
   void firstZeroTimeoutCancelsEventTimeout() {
     var _ = startWith(stateTimeout(Duration.ZERO), eventTimeout(Duration.ZERO));
     system.settle();
@@ -211,6 +224,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-14")
   void stateChangeCancelsStateTimeoutOfZero() {
     script.on(
         "A cast go",
@@ -221,6 +235,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-14")
   void timeoutOfZeroCanBeCancelledUpdatedAndReplaced() {
     script.on(
         "A cast go",
@@ -244,6 +259,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-6")
   void timeoutOfZeroFromInitComesBeforeFirstMessage() {
     var gate = system.gate("gate");
     script.init(
@@ -261,11 +277,13 @@ class GenStateMachineTimeoutTest {
   // --- illegal times, and suspended machines
 
   @Test
+  @Tag("SM-14")
   void negativeTimeIsRefused() {
     assertThrows(IllegalArgumentException.class, () -> stateTimeout(Duration.ofMillis(-1)));
   }
 
   @Test
+  @Tag("SM-15")
   void eventsThatCameWhileSuspendedComeAfterwardsInOrder() {
     var machine = startWith(timeout("t", SECOND), stateTimeout(SECOND.multipliedBy(2)));
     Sys.suspend(machine);
@@ -281,6 +299,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-15")
   void timeoutCancelledAfterItCameWhileSuspendedDoesNotCome() {
     script.on("A cast go", (m, e, n) -> m.nextState("B", cancelTimeout("t")));
     var machine = startWith(timeout("t", SECOND), stateTimeout(SECOND), eventTimeout(SECOND));
@@ -294,6 +313,7 @@ class GenStateMachineTimeoutTest {
   }
 
   @Test
+  @Tag("SM-15")
   void eventTimeoutThatCameFirstWhileSuspendedComes() {
     var machine = startWith(eventTimeout(SECOND));
     Sys.suspend(machine);

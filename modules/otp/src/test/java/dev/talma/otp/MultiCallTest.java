@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests calls that send one request to several servers.
@@ -37,6 +38,7 @@ class MultiCallTest {
   }
 
   @Test
+  @Tag("GS-29")
   void repliesComeByServerInTheOrderOfTheCall() {
     List<ActorRef<Counter.Message>> counters = startCounters();
     MultiReply<Counter.Message, Integer> counts =
@@ -48,6 +50,7 @@ class MultiCallTest {
   }
 
   @Test
+  @Tag("GS-29")
   void failuresOfSomeServersDoNotHideTheRepliesOfTheOthers() {
     List<ActorRef<Counter.Message>> counters = startCounters();
     ActorRef<Counter.Message> ended = counters.getFirst();
@@ -63,6 +66,7 @@ class MultiCallTest {
   }
 
   @Test
+  @Tag("GS-29")
   void interruptEndsWait() {
     Thread.currentThread().interrupt();
     assertThrows(

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what happens to registrations when a member or the registry ends.
@@ -54,6 +55,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-2")
   void lookupFindsNoActorWhoseEndWasAwaited() throws InterruptedException {
     for (int i = 0; i < 300; i++) {
       ActorRef<Cart> holder = system.spawn(RegistryTest.cart());
@@ -79,6 +81,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-2")
   void lookupFindsNoActorAfterAnAskHasFailed() {
     for (int i = 0; i < 300; i++) {
       ActorRef<Cart> holder = system.spawn(fragile());
@@ -90,6 +93,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-2")
   void lookupFindsNoCrashedActorWhileItsChildrenStop() {
     var gate = system.gate("clean-up");
     Actor<Cart> parent =
@@ -115,6 +119,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-2")
   void lookupFindsNoActorAfterMonitorLinkOrEvent() {
     var wrong = new ConcurrentLinkedQueue<String>();
     var told = new AtomicInteger();
@@ -157,6 +162,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-3")
   void registrationsOfEndedMembersAreRemoved() throws InterruptedException {
     for (int i = 0; i < 100; i++) {
       ActorRef<Cart> holder = system.spawn(RegistryTest.cart());
@@ -170,6 +176,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-4")
   void endedActorCannotBeRegistered() throws InterruptedException {
     ActorRef<Cart> dead = system.spawn(RegistryTest.cart());
     end(dead);
@@ -181,6 +188,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-4")
   void actorThatEndsDuringItsRegistrationLeavesNothing() throws InterruptedException {
     for (int i = 0; i < 300; i++) {
       ActorRef<Cart> holder = system.spawn(RegistryTest.cart());
@@ -199,6 +207,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-5")
   void restartedMemberKeepsItsKey() {
     ActorRef<Cart> holder = system.spawn(fragile().supervised(Restart.upTo(1)));
     names.register("anna", holder);
@@ -209,6 +218,7 @@ class RegistryEndTest {
   // --- the end of the registry
 
   @Test
+  @Tag("RG-14")
   void endedRegistryFindsAndRegistersNothing() throws InterruptedException {
     ActorRef<Cart> holder = system.spawn(RegistryTest.cart());
     names.register("anna", holder);
@@ -227,6 +237,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-14")
   void crashedRegistryLosesNoRegistration() throws InterruptedException {
     ActorRef<Cart> holder = system.spawn(RegistryTest.cart());
     ActorRef<Cart> other = system.spawn(RegistryTest.cart());
@@ -247,6 +258,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-14")
   void registryThatIsStartedAgainBeginsEmpty() throws InterruptedException {
     UniqueRegistry<String, Cart> carts = Registry.unique("carts");
     ActorRef<Cart> holder = system.spawn(RegistryTest.cart());
@@ -269,6 +281,7 @@ class RegistryEndTest {
   }
 
   @Test
+  @Tag("RG-13")
   void sysInspectsRegistryWhileLookupsDoNotWait() {
     assertEquals(names, Sys.getState(names.ref()));
     Sys.suspend(names.ref());

@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the locks of a registry.
@@ -60,6 +61,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void onlyOneCallerHasLockAtTheSameTime() {
     AtomicInteger inside = new AtomicInteger();
     AtomicInteger most = new AtomicInteger();
@@ -83,6 +85,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void closeReleasesLockAndOtherKeysAreFree() {
     try (var _ = carts.lock("anna")) {
       checkOut("anna"); // no other caller has the lock on "anna" now
@@ -102,6 +105,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void endOfActorReleasesItsLocks() {
     ActorRef<Code> owner = worker("owner");
     CompletableFuture<RegistryLock> locked = new CompletableFuture<>();
@@ -114,6 +118,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void waitingCallerThatEndsOrGivesUpGetsNoLock() {
     RegistryLock first = carts.lock("anna");
     ActorRef<Code> killed = worker("killed");
@@ -136,6 +141,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void callerThatAlreadyHasLockIsRefused() {
     try (var _ = carts.lock("anna")) {
       assertThrows(IllegalStateException.class, () -> carts.lock("anna"));
@@ -153,6 +159,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void interruptEndsWait() {
     RegistryLock lock = carts.lock("anna");
     CompletableFuture<Throwable> failure = new CompletableFuture<>();
@@ -169,6 +176,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void locksOutliveCrashOfRegistry() {
     ActorRef<Code> owner = worker("owner");
     CompletableFuture<RegistryLock> locked = new CompletableFuture<>();
@@ -183,6 +191,7 @@ class RegistryLockTest {
   }
 
   @Test
+  @Tag("RG-17")
   void endedRegistryHasNoLocks() {
     carts.stop();
     assertThrows(NoProcessException.class, () -> carts.lock("anna"));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests registries with members and listeners that restart, with references that look up a name,
@@ -35,6 +36,7 @@ class RegistryMemberTest {
   // --- references by name
 
   @Test
+  @Tag("RG-16")
   void keyCannotLeadToItself() {
     assertThrows(NotRegisteredException.class, () -> names.register("anna", names.via("anna")));
     ActorRef<Cart> cart = system.spawn(RegistryTest.cart());
@@ -52,6 +54,7 @@ class RegistryMemberTest {
   }
 
   @Test
+  @Tag("RG-16")
   void keyRegisteredByLookupReferenceLeadsToTheActor() {
     ActorRef<Cart> cart = system.spawn(RegistryTest.cart());
     names.register("0", cart);
@@ -67,6 +70,7 @@ class RegistryMemberTest {
   // --- restarts
 
   @Test
+  @Tag("RG-5")
   void restartedActorCanRegisterSameKeyAgain() {
     var runs = new AtomicInteger();
     Actor<Cart> member =
@@ -88,6 +92,7 @@ class RegistryMemberTest {
   }
 
   @Test
+  @Tag("RG-12")
   void listenerThatSubscribesAgainGetsEachEventOnce() {
     Probe<RegistryEvent<String, Cart>> told = system.probe();
     Actor<RegistryEvent<String, Cart>> listener =
@@ -113,6 +118,7 @@ class RegistryMemberTest {
   }
 
   @Test
+  @Tag("RG-12")
   void fullListenerDelaysNeitherRegistryNorOtherListeners() {
     Gate gate = system.gate("busy");
     Actor<RegistryEvent<String, Cart>> busy =
@@ -160,6 +166,7 @@ class RegistryMemberTest {
   }
 
   @Test
+  @Tag("RG-14")
   void keysWhoseHashCodeThrowsAreRemovedWithTheirMembers() {
     DuplicateRegistry<Broken, Cart> registry = Registry.duplicate(system, "broken");
     Probe<RegistryEvent<Broken, Cart>> listener = system.probe();

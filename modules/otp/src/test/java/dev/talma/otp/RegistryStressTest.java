@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a registry while actors register, end, and take the keys of ended actors, at random. When
@@ -39,6 +40,8 @@ class RegistryStressTest {
   }
 
   @Test
+  @Tag("RG-2")
+  @Tag("RG-3")
   void lookupsNeverFindEndedActorsUnderLoad() throws InterruptedException {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     int steps = System.getProperty("talma.quick") == null ? 5_000 : 200;

@@ -23,6 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the names, groups, values and listeners of registries.
@@ -89,6 +90,7 @@ class RegistryTest {
   // @end region=registry-news
 
   @Test
+  @Tag("RG-10")
   void newsOfTheDocumentationWork() {
     DuplicateRegistry<String, News> news = Registry.duplicate(system, "news");
     Probe<News> probe = system.probe();
@@ -108,6 +110,7 @@ class RegistryTest {
   private final DuplicateRegistry<String, Cart> groups = Registry.duplicate(system, "groups");
 
   @Test
+  @Tag("RG-1")
   void registrationOfTakenKeyNamesItsMember() {
     ActorRef<Cart> first = system.spawn("first", cart());
     ActorRef<Cart> second = system.spawn("second", cart());
@@ -123,6 +126,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-1")
   void exactlyOneOfManyCallersGetsKey() throws Exception {
     for (int round = 0; round < 50; round++) {
       String key = "name-" + round;
@@ -158,6 +162,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-6")
   void unregisterRemovesOnlyTheGivenMember() {
     ActorRef<Cart> holder = system.spawn(cart());
     ActorRef<Cart> other = system.spawn(cart());
@@ -176,6 +181,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-1")
   void keysEntriesAndCountsShowAllRegistrations() {
     ActorRef<Cart> one = system.spawn(cart());
     ActorRef<Cart> two = system.spawn(cart());
@@ -193,6 +199,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-7")
   void valueIsChangedInOneStepAndEndsWithRegistration() throws Exception {
     ActorRef<Cart> holder = system.spawn(cart());
     names.register("anna", holder, 0);
@@ -231,6 +238,7 @@ class RegistryTest {
   // --- references by key
 
   @Test
+  @Tag("RG-8")
   void viaLeadsToPresentMemberOfKey() throws InterruptedException {
     ActorRef<Cart> via = names.via("anna");
     assertThrows(NoProcessException.class, () -> via.ask(new Cart.Items()));
@@ -249,6 +257,7 @@ class RegistryTest {
   // --- starting an actor for a key
 
   @Test
+  @Tag("RG-9")
   void onlyOneOfManyCallersStartsActorForKey() throws Exception {
     var started = new AtomicInteger();
     var refused = new AtomicInteger();
@@ -282,6 +291,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-9")
   void failedStartFreesKey() {
     assertThrows(
         IllegalStateException.class,
@@ -297,6 +307,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-9")
   void keyIsTakenWhileItsActorStarts() {
     ActorRef<Cart> other = system.spawn(cart());
     ActorRef<Cart> _ =
@@ -315,6 +326,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-9")
   void actorIsKilledWhenRegistryEndsDuringItsStart() {
     List<ActorRef<Cart>> started = new ArrayList<>();
     assertThrows(
@@ -333,6 +345,7 @@ class RegistryTest {
   // --- groups
 
   @Test
+  @Tag("RG-10")
   void groupHasEachMemberOnceInOrder() throws InterruptedException {
     Probe<Cart> one = system.probe();
     Probe<Cart> two = system.probe();
@@ -355,6 +368,7 @@ class RegistryTest {
   }
 
   @Test
+  @Tag("RG-10")
   void fullMemberDoesNotKeepMessageFromOtherMembers() {
     var gate = system.gate("busy");
     Actor<Cart> busy =
@@ -374,6 +388,7 @@ class RegistryTest {
   // --- listeners
 
   @Test
+  @Tag("RG-12")
   void listenerGetsEventsOfRegistrationsInOrder() throws InterruptedException {
     Probe<RegistryEvent<String, Cart>> listener = system.probe();
     var subscription = names.listen(listener.ref());
@@ -397,6 +412,7 @@ class RegistryTest {
   // --- members with more messages
 
   @Test
+  @Tag("RG-11")
   void memberMayUnderstandMoreMessagesThanRegistrySends() {
     Probe<Object> probe = system.probe();
     names.register("anna", probe.ref());

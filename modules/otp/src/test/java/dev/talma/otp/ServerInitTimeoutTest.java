@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -49,6 +50,7 @@ class ServerInitTimeoutTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("GS-28")
   void startFailsAndServerEndsWhenInitTakesTooLong() {
     Gate gate = system.gate("init");
     var failure =
@@ -63,6 +65,7 @@ class ServerInitTimeoutTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("GS-28")
   void serverRunsOnWhenInitReturnsInTime() {
     var prices = GenServer.start(system, "prices", Prices::new, Duration.ofSeconds(10));
     system.advance(Duration.ofMinutes(1));
@@ -71,6 +74,7 @@ class ServerInitTimeoutTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(names = {"SERVER", "HANDLER"})
+  @Tag("GS-28")
   void childFailsToStartWhenInitTakesTooLong(Kind kind) {
     var supervisor = Supervisor.start(system, "sup", Supervisor.spec(Strategy.ONE_FOR_ONE));
     Gate gate = system.gate("init");
@@ -86,6 +90,7 @@ class ServerInitTimeoutTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("GS-28")
   void illegalInitTimeoutsAreRefused() {
     assertThrows(
         IllegalArgumentException.class,

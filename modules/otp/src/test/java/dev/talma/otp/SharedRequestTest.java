@@ -9,6 +9,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests several asks that send the same request object.
@@ -47,6 +48,7 @@ class SharedRequestTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SM-5")
   void postponedAsksWithSameRequestObjectGetTheirOwnReplies() {
     gate = system.gate("open");
     gate.open();
@@ -59,6 +61,7 @@ class SharedRequestTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SM-5")
   void askWithSameRequestObjectAsTimedOutAskGetsItsReply() {
     gate = system.gate("open");
     ActorRef<Guest> room = GenStateMachine.start(system, "room", Room::new);

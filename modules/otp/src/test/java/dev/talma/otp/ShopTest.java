@@ -16,6 +16,7 @@ import dev.talma.otp.Shop.Cart;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the examples in the documentation of supervisors.
@@ -85,6 +86,7 @@ class ShopTest {
   }
 
   @Test
+  @Tag("SU-18")
   void getChildSpecReturnsSpecOfChild() {
     try (var system = TestSystem.create("demo")) {
       var shop = start(system);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -34,6 +35,7 @@ class SignificantChildTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0}, {1} after {2}")
   @MethodSource("ends")
+  @Tag("SU-15")
   void autoShutdownEndsSupervisorAfterSignificantChildren(
       AutoShutdown when, RestartType type, ExitReason reason) {
     var sup =
@@ -73,6 +75,7 @@ class SignificantChildTest extends SupervisorFixture {
   @EnumSource(
       value = AutoShutdown.class,
       names = {"ANY_SIGNIFICANT", "ALL_SIGNIFICANT"})
+  @Tag("SU-15")
   void significantChildStoppedBySupervisorDoesNotEndIt(AutoShutdown when) {
     var sup =
         Supervisor.start(
@@ -90,6 +93,7 @@ class SignificantChildTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-15")
   void supervisorAboveSeesAutoShutdownAsShutdown() {
     var low =
         Supervisor.spec(Strategy.ONE_FOR_ONE)

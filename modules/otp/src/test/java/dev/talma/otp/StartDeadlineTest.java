@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,6 +64,7 @@ class StartDeadlineTest extends SupervisorFixture {
 
   @ParameterizedTest
   @MethodSource("ways")
+  @Tag("GS-27")
   void startsAndStopsIgnoreDeadlineOfRequestInHand(Way way) {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("a")));
     var dynamic = DynamicSupervisor.start(system, "dynamic", DynamicSupervisor.spec());
@@ -88,6 +90,7 @@ class StartDeadlineTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("GS-27")
   void callOfSupervisorToItselfIsRefused() {
     var sup = Supervisor.start(system, "sup", EMPTY);
     var wanted =

@@ -12,6 +12,7 @@ import dev.talma.testkit.TestSettings;
 import dev.talma.testkit.TestSystem;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests registries, agents and task supervisors as children of supervisors.
@@ -24,6 +25,7 @@ class SupervisedPartsTest {
   }
 
   @Test
+  @Tag("RG-15")
   void childAfterRegistryFindsItRunningAtEachStart() {
     UniqueRegistry<String, String> names = Registry.unique("names");
     ChildSpec<String> member =
@@ -56,6 +58,7 @@ class SupervisedPartsTest {
   }
 
   @Test
+  @Tag("RG-15")
   void agentRestartedBySupervisorBeginsWithFirstState() {
     ChildSpec<Agent.Message<Integer>> stock = Agent.childSpec("stock", () -> 10);
     ActorRef<Supervisor.Message> top =
@@ -77,6 +80,7 @@ class SupervisedPartsTest {
   }
 
   @Test
+  @Tag("RG-15")
   void taskSupervisorCanBeAChild() {
     ChildSpec<TaskSupervisor.Message> mails = TaskSupervisor.childSpec("mails", 10);
     ActorRef<Supervisor.Message> top =

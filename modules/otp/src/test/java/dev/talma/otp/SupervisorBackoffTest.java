@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Backoff;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the back-off of supervisors.
@@ -12,6 +13,7 @@ class SupervisorBackoffTest extends SupervisorFixture {
       new Backoff(Duration.ofMillis(100), Duration.ofSeconds(10), 2, 0);
 
   @Test
+  @Tag("SU-11")
   void backoffGrowsWithEachRestart() {
     var sup =
         Supervisor.start(
@@ -36,6 +38,7 @@ class SupervisorBackoffTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-11")
   void backoffOfChildReplacesThatOfSupervisor() {
     var sup =
         Supervisor.start(
@@ -52,6 +55,7 @@ class SupervisorBackoffTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-11")
   void siblingsStopAtOnceAndStartAfterBackoff() {
     var sup =
         Supervisor.start(
@@ -71,6 +75,7 @@ class SupervisorBackoffTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-11")
   void laterOfTwoOverlappingWaitsCounts() {
     var sup =
         Supervisor.start(
@@ -94,6 +99,7 @@ class SupervisorBackoffTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-11")
   void stopDoesNotWaitForBackoff() {
     var sup =
         Supervisor.start(
@@ -108,6 +114,7 @@ class SupervisorBackoffTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-11")
   void restartsWithBackoffCountAgainstLimit() {
     var sup =
         Supervisor.start(

@@ -8,6 +8,7 @@ import dev.talma.Overflow;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,6 +19,7 @@ class SupervisorBoundedTest extends SupervisorFixture {
   @EnumSource(
       value = Overflow.class,
       names = {"DROP_OLDEST", "DROP_NEWEST"})
+  @Tag("SU-21")
   void childStartsThoughItsBoundedMailboxIsFull(Overflow overflow) {
     var sup =
         Supervisor.start(

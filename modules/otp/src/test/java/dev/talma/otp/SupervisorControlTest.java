@@ -13,6 +13,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -84,6 +85,7 @@ class SupervisorControlTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{1} of one that is {0}: {2}")
   @MethodSource("calls")
+  @Tag("SU-16")
   void eachCallDependsOnStateOfChild(
       State state, Call call, Optional<Problem> problem, String then) {
     var sup = withChildIn(state);
@@ -117,6 +119,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void terminatedTemporaryChildIsForgotten() {
     var sup = withChildIn(State.UNKNOWN);
     ActorRef<Command> a = Supervisor.startChild(sup, child("a").withRestart(RestartType.TEMPORARY));
@@ -126,6 +129,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void terminateChildDoesNotCountAsRestart() {
     var sup = withChildIn(State.RUNNING);
     for (int i = 0; i < 5; i++) {
@@ -136,6 +140,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void addedChildIsLastInOrderAndRestarts() {
     var sup =
         Supervisor.start(
@@ -151,6 +156,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-18")
   void whichChildrenHasNoReferenceToCrashedChild() {
     Gate gate = system.gate("clean-up");
     onCleanUp("a", gate::pass);
@@ -169,6 +175,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-18")
   void countChildrenCountsSpecsAndRunningChildren() {
     var sup = withChildIn(State.STOPPED);
     var _ =
@@ -179,6 +186,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void actorOutsideOfTreeCanCallSupervisor() {
     var sup = withChildIn(State.UNKNOWN);
     var probe = system.<String>probe("probe");
@@ -191,6 +199,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void callToEndedSupervisorThrowsNoProcess() {
     var sup = withChildIn(State.RUNNING);
     GenServer.stop(sup);
@@ -202,6 +211,7 @@ class SupervisorControlTest extends SupervisorFixture {
   // --- references to children
 
   @Test
+  @Tag("SU-19")
   void childReferenceLeadsToPresentChild() {
     ChildSpec<Command> a = child("a");
     var spec = Supervisor.spec(Strategy.ONE_FOR_ONE).withIntensity(9, LONG);
@@ -225,6 +235,7 @@ class SupervisorControlTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-19")
   void siblingReferenceLeadsToSibling() {
     ChildSpec<Command> a = child("a");
     var sup =

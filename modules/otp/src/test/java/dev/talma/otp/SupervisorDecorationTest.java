@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests supervisors with a child whose `withActor` function throws.
@@ -23,6 +24,7 @@ class SupervisorDecorationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-17")
   void startChildFailsWhenWithActorThrows() {
     var sup =
         Supervisor.start(
@@ -39,6 +41,7 @@ class SupervisorDecorationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-17")
   void dynamicStartChildFailsWhenWithActorThrows() {
     var sup = DynamicSupervisor.start(system, "dyn", DynamicSupervisor.spec());
     ActorRef<Command> a = DynamicSupervisor.startChild(sup, child("a"));
@@ -53,6 +56,7 @@ class SupervisorDecorationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-17")
   void startOfTreeNamesChildWhoseWithActorThrows() {
     var spec =
         Supervisor.spec(Strategy.ONE_FOR_ONE)
@@ -65,6 +69,7 @@ class SupervisorDecorationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-17")
   void restartIsTriedAgainWhenWithActorThrows() {
     AtomicBoolean bad = new AtomicBoolean();
     var sup =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorRef;
 import dev.talma.Backoff;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the limit for restarts. The time in which the supervisor stops and starts children, or
@@ -36,6 +37,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void timeToStopSiblingsDoesNotCount() {
     onCleanUp("slow", this::takeTime);
     var sup =
@@ -47,6 +49,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void timeToStartSiblingsDoesNotCount() {
     onInit("slow", this::takeTime);
     var sup =
@@ -58,6 +61,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void backoffDoesNotCount() {
     var sup =
         Supervisor.start(
@@ -68,6 +72,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void backoffDoesNotCountInDynamicSupervisor() {
     var sup =
         DynamicSupervisor.start(
@@ -84,6 +89,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void timeInWhichNestedSupervisorStopsDoesNotCount() {
     onCleanUp("slow", this::takeTime);
     var low =
@@ -102,6 +108,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void runTimeOfChildCounts() {
     var sup = Supervisor.start(system, "sup", spec(Strategy.ONE_FOR_ONE).withChild(child("a")));
     for (int i = 0; i < 9; i++) {
@@ -112,6 +119,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void timeAfterFinalEndOfChildCounts() {
     var sup =
         Supervisor.start(
@@ -131,6 +139,7 @@ class SupervisorLimitTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void supervisorEndsWhenChildCrashesAtEachStart() {
     onInit("a", () -> {});
     var sup = Supervisor.start(system, "sup", Shop.patient().withChild(child("a")));

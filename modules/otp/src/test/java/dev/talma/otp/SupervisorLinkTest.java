@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that supervisors trap exits, as in OTP.
 class SupervisorLinkTest extends SupervisorFixture {
 
   @Test
+  @Tag("SU-20")
   void crashOfLinkedActorDoesNotEndSupervisor() {
     var sup =
         Supervisor.start(

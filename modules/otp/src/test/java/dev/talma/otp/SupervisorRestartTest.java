@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -41,6 +42,7 @@ class SupervisorRestartTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0} after {1}, {2}")
   @MethodSource("ends")
+  @Tag("SU-7")
   void restartDependsOnRestartTypeAndExitReason(RestartType type, ExitReason reason, Kind kind) {
     var sup =
         Supervisor.start(
@@ -81,6 +83,8 @@ class SupervisorRestartTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0}, {1} crashes")
   @MethodSource("victims")
+  @Tag("SU-1")
+  @Tag("SU-8")
   void strategySelectsChildrenThatStopInReverseAndStartInOrder(Strategy strategy, String victim) {
     var sup =
         Supervisor.start(
@@ -118,6 +122,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-8")
   void childrenStartAfterAllSiblingsHaveStopped() {
     var sup =
         Supervisor.start(
@@ -141,6 +146,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   @EnumSource(
       value = Strategy.class,
       names = {"ONE_FOR_ALL", "REST_FOR_ONE"})
+  @Tag("SU-7")
   void temporarySiblingStopsWithGroupAndIsForgotten(Strategy strategy) {
     var sup =
         Supervisor.start(
@@ -157,6 +163,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-8")
   void endedSiblingStartsWithGroup() {
     var sup =
         Supervisor.start(
@@ -176,6 +183,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-8")
   void twoCrashesAtOnceCauseOneRestartInOneForAll() {
     var sup =
         Supervisor.start(
@@ -206,6 +214,7 @@ class SupervisorRestartTest extends SupervisorFixture {
 
   @ParameterizedTest
   @MethodSource("limits")
+  @Tag("SU-9")
   void supervisorEndsAsShutdownWhenRestartLimitIsReached(int limit, int restarts) {
     var sup =
         Supervisor.start(
@@ -235,6 +244,8 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-5")
+  @Tag("SU-9")
   void defaultLimitIsOneRestartInFiveSeconds() {
     var sup =
         Supervisor.start(
@@ -249,6 +260,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-8")
   void endOfFormerActorOfChildIsIgnored() {
     var sup =
         Supervisor.start(
@@ -271,6 +283,7 @@ class SupervisorRestartTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0}, the lower one {1}")
   @MethodSource("escalations")
+  @Tag("SU-9")
   void supervisorAboveRestartsSupervisorThatGaveUp(Strategy strategy, RestartType type) {
     var top =
         Supervisor.start(
@@ -311,6 +324,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void lastingFailureEndsWholeTree() {
     SupervisorSpec low =
         Supervisor.spec(Strategy.ONE_FOR_ONE).withIntensity(1, WINDOW).withChild(child("x"));
@@ -332,6 +346,7 @@ class SupervisorRestartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-9")
   void killedSupervisorEndsWithItsChildrenAndRestarts() {
     var top =
         Supervisor.start(

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -52,6 +53,7 @@ class SupervisorShutdownTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0} of one that {1} by {2}, {3}")
   @MethodSource("all")
+  @Tag("SU-14")
   void shutdownValueDecidesHowChildStops(Shutdown how, Manner manner, By by, Kind kind) {
     var sup =
         Supervisor.start(
@@ -121,6 +123,7 @@ class SupervisorShutdownTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-13")
   void childrenStopInReverseOrderOnAllLevels() {
     var sup =
         Supervisor.start(
@@ -142,6 +145,7 @@ class SupervisorShutdownTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-13")
   void restartDoesNotChangeOrderOfStop() {
     var sup =
         Supervisor.start(
@@ -163,6 +167,7 @@ class SupervisorShutdownTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-5")
   void workerHasFiveSecondsToShutDownByDefault() {
     var sup =
         Supervisor.start(
@@ -179,6 +184,7 @@ class SupervisorShutdownTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-13")
   void nestedSupervisorHasNoLimitToShutDown() {
     SupervisorSpec low = Supervisor.spec(Strategy.ONE_FOR_ONE);
     for (String id : List.of("x", "y", "z")) {
@@ -207,6 +213,7 @@ class SupervisorShutdownTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("SU-14")
   void stoppingChildHandlesEarlierMessages(Kind kind) {
     var sup =
         Supervisor.start(

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,12 +64,14 @@ class SupervisorSpecTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("mistakes")
+  @Tag("SU-4")
   void contradictorySpecsAreRefusedWithReason(String what, String said, Executable mistake) {
     var failure = assertThrows(IllegalArgumentException.class, mistake, what);
     assertTrue(String.valueOf(failure.getMessage()).contains(said), failure.getMessage());
   }
 
   @Test
+  @Tag("SU-4")
   void refusedSpecStartsNothing() {
     assertThrows(
         IllegalArgumentException.class,
@@ -84,6 +87,7 @@ class SupervisorSpecTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-5")
   void defaultsAreThoseOfOtp() {
     assertEquals(1, SPEC.intensity());
     assertEquals(Duration.ofSeconds(5), SPEC.window());
@@ -101,6 +105,7 @@ class SupervisorSpecTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-6")
   void withMethodsReturnCopies() {
     var one = SPEC.withChild(counter("a"));
     var two = one.withChild(counter("b")).withBackoff(Backoff.standard()).withIntensity(9, LONG);

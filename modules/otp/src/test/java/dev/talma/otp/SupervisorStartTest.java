@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ class SupervisorStartTest extends SupervisorFixture {
   @EnumSource(
       value = Kind.class,
       names = {"SERVER", "HANDLER"})
+  @Tag("SU-1")
   void nextChildStartsAfterInitOfChildBefore(Kind kind) {
     var gate = system.gate("init of a");
     onInit("a", gate::pass);
@@ -50,6 +52,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-6")
   void idOfChildIsAnyText() {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("room 1/a")));
     assertStates(sup, "room 1/a running");
@@ -57,6 +60,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-6")
   void supervisorOwnsChildrenAndNamesThemById() {
     var sup =
         Supervisor.start(
@@ -75,6 +79,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-6")
   void sysInspectsSupervisor() {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("a")));
     assertEquals(SupervisorServer.class, Sys.getStatus(sup).behaviour());
@@ -85,6 +90,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-6")
   void supervisorCanBeSpawnedAsAnActor() {
     ActorRef<Supervisor.Message> sup =
         system.spawn("sup", Supervisor.actor(EMPTY.withChild(child("a"))));
@@ -132,6 +138,8 @@ class SupervisorStartTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0}, {1}")
   @MethodSource("outcomes")
+  @Tag("SU-2")
+  @Tag("SU-3")
   void initOfChildDecidesStartOfSupervisor(Outcome outcome, RestartType type) {
     prepare("b", outcome);
     SupervisorSpec spec =
@@ -169,6 +177,8 @@ class SupervisorStartTest extends SupervisorFixture {
 
   @ParameterizedTest(name = "{0}, {1}")
   @MethodSource("outcomes")
+  @Tag("SU-3")
+  @Tag("SU-17")
   void initOfChildDecidesResultOfStartChild(Outcome outcome, RestartType type) {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("a")));
     prepare("b", outcome);
@@ -200,6 +210,8 @@ class SupervisorStartTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Outcome.class)
+  @Tag("SU-3")
+  @Tag("SU-17")
   void initOfChildDecidesResultOfRestartChild(Outcome outcome) {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("b")));
     Supervisor.terminateChild(sup, "b");
@@ -216,6 +228,8 @@ class SupervisorStartTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Outcome.class)
+  @Tag("SU-3")
+  @Tag("SU-10")
   void initOfChildDecidesResultOfRestart(Outcome outcome) {
     var sup =
         Supervisor.start(
@@ -244,6 +258,7 @@ class SupervisorStartTest extends SupervisorFixture {
   // --- restarts that fail
 
   @Test
+  @Tag("SU-10")
   void failedRestartIsTriedAgainUntilItSucceeds() {
     var sup =
         Supervisor.start(
@@ -267,6 +282,7 @@ class SupervisorStartTest extends SupervisorFixture {
   @EnumSource(
       value = Strategy.class,
       names = {"ONE_FOR_ALL", "REST_FOR_ONE"})
+  @Tag("SU-10")
   void failedStartWithinGroupRestartIsTriedAgain(Strategy strategy) {
     var sup =
         Supervisor.start(
@@ -296,6 +312,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-10")
   void supervisorHandlesCallsAndStopBetweenRestartAttempts() {
     var sup =
         Supervisor.start(
@@ -328,6 +345,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-10")
   void terminateChildCancelsRestartOfOneInGroup() {
     var sup =
         Supervisor.start(
@@ -348,6 +366,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-2")
   void startFailsWhenChildIsKilledInInit() {
     var gate = system.gate("init");
     onInit("a", gate::pass);
@@ -361,6 +380,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-2")
   void supervisorKilledDuringStartLeavesNothing() {
     var gate = system.gate("init");
     onInit("b", gate::pass);
@@ -377,6 +397,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-6")
   void withActorChangesActorOfChild() {
     var sup =
         Supervisor.start(
@@ -394,6 +415,7 @@ class SupervisorStartTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-2")
   void failedStartNamesChildThroughAllLevels() {
     onInit(
         "x",

@@ -60,6 +60,8 @@ class SupervisorStormTest {
   }
 
   @Test
+  @Tag("SU-9")
+  @Tag("SU-18")
   void treeRecoversFromRandomCrashes() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     System.out.println("storm over a supervision tree: -Dtalma.seed=" + seed);

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,6 +62,7 @@ class SysTest {
 
   @ParameterizedTest
   @MethodSource("questions")
+  @Tag("GS-21")
   void callToActorThatIsNotAServerFails(Consumer<ActorRef<?>> function) {
     ActorRef<String> actor =
         system.spawn(
@@ -76,6 +78,7 @@ class SysTest {
 
   @ParameterizedTest
   @MethodSource("functions")
+  @Tag("GS-21")
   void callToEndedServerThrowsNoProcess(Consumer<ActorRef<?>> function) {
     var server = script.start(system);
     GenServer.stop(server);
@@ -84,6 +87,7 @@ class SysTest {
 
   @ParameterizedTest
   @MethodSource("functions")
+  @Tag("GS-21")
   void callOfServerToItselfIsRefused(Consumer<ActorRef<?>> function) {
     script.call(
         "x",
@@ -95,6 +99,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-21")
   void callsAreHandledInOrderWithMessages() {
     script.on("cast set", (s, state) -> noReply("1"));
     var server = script.start(system);
@@ -104,6 +109,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-22")
   void stateIsReplacedUnlessFunctionThrows() {
     var server = script.start(system);
     assertEquals("0!", Sys.replaceState(server, state -> state + "!"));
@@ -128,6 +134,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-23")
   void suspendedServerHandlesOnlySysAndThenContinuesInOrder() {
     var watched = system.<Msg>probe("watched");
     script.init(
@@ -156,6 +163,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-23")
   void messagesBehindAStopAreNotHandledAfterResume() {
     script.on("cast stop", (s, state) -> GenServer.stop(ExitReason.normal(), state));
     var server = script.start(system);
@@ -169,6 +177,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-23")
   void suspendedServerCanBeStopped() {
     var server = script.start(system);
     Sys.suspend(server);
@@ -177,6 +186,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-24")
   void traceReportsEventsUntilItIsCancelled() {
     script.init(s -> GenServer.ok("0"));
     script.on("cast x", (s, state) -> noReply("1", s.continueWith(say("y"))));
@@ -205,6 +215,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-24")
   void traceThatThrowsEndsAndOtherTracesContinue() {
     var server = script.start(system);
     List<ServerEvent> told = Collections.synchronizedList(new ArrayList<>());
@@ -227,6 +238,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-25")
   void statisticsCountFromTheirStart() {
     var server = script.start(system);
     assertThrows(RequestFailedException.class, () -> Sys.statistics(server));
@@ -243,6 +255,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-30")
   void logKeepsLastEvents() {
     var server = script.start(system);
     assertThrows(RequestFailedException.class, () -> Sys.log(server));
@@ -265,6 +278,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-30")
   void logOfTheDocumentationWorks() {
     var counter = GenServer.start(system, "counter", Counter::new);
     Sys.log(counter, true);
@@ -275,6 +289,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-26")
   void terminateWaitsForEndWithReason() {
     var server = script.start(system);
     Sys.terminate(server, ExitReason.shutdown("enough"));
@@ -291,6 +306,7 @@ class SysTest {
   }
 
   @Test
+  @Tag("GS-26")
   void terminateRefusesReasonsThatNoActorEndsWith() {
     var server = script.start(system);
     assertThrows(

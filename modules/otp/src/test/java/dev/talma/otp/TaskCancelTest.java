@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ class TaskCancelTest extends SupervisorFixture {
   @ParameterizedTest
   @MethodSource("ways")
   @SuppressWarnings("unchecked") // ways() creates the lists
+  @Tag("TK-7")
   void actorThatCancelsItsTaskContinues(List<Object> way) {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     ActorRef<Command> owner = system.spawn("owner", child("owner").actor(new Start.Report()));
@@ -69,6 +71,7 @@ class TaskCancelTest extends SupervisorFixture {
 
   /// This test runs on virtual time: if the stop waited for the work, the test would never end.
   @Test
+  @Tag("TK-6")
   void restartOfOwnerInterruptsTaskAtOnce() {
     ActorRef<Command> owner =
         system.spawn(
@@ -84,6 +87,7 @@ class TaskCancelTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("TS-1")
   void endOfTaskSupervisorInterruptsTasksAtOnce() {
     Task<Integer> task;
     try (var scope = system.scope()) {

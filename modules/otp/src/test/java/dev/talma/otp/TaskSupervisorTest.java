@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests task supervisors.
@@ -43,6 +44,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-1")
   void mailsOfTheDocumentationWork() throws InterruptedException {
     TaskSupervisor mails = TaskSupervisor.start(system, "mails", 100);
     mails.start(() -> deliver("anna"));
@@ -56,6 +58,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-1")
   void taskOutlivesItsCaller() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Gate gate = system.gate("work");
@@ -80,6 +83,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-2")
   void crashOfLinkedTaskEndsOnlyItsCaller() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     ActorRef<TaskTest.Code> caller =
@@ -100,6 +104,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-2")
   void endOfCallerCancelsLinkedTask() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     var task = new CompletableFuture<Task<Integer>>();
@@ -131,6 +136,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-2")
   void successOfLinkedTaskDoesNotAffectCaller() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     var sum = new CompletableFuture<Integer>();
@@ -151,6 +157,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-3")
   void startBeyondMaximumOfTasksIsRefused() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks", 2);
     Gate gate = system.gate("work");
@@ -172,6 +179,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-4")
   void jobRunsAgainOnlyWithRestart() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     var runs = new AtomicInteger();
@@ -198,6 +206,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-5")
   void stopGivesAllTasksTheSameGraceAndThenCancels() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     var interrupted = new CountDownLatch(20);
@@ -221,6 +230,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-5")
   void stopWaitsForTasksThatEndInTime() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Gate gate = system.gate("work");
@@ -246,6 +256,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-5")
   void taskCannotStopItsSupervisor() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Task<Integer> task =
@@ -259,6 +270,7 @@ class TaskSupervisorTest {
   }
 
   @Test
+  @Tag("TS-1")
   void tasksEndWithOwnerOfTheirSupervisor() {
     Task<Integer> task;
     Gate gate = system.gate("work");

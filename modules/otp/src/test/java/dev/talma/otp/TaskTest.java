@@ -33,6 +33,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the results, failures, timeouts and owners of tasks.
@@ -66,6 +67,7 @@ class TaskTest {
   // @end region=task-work
 
   @Test
+  @Tag("TK-1")
   void pricesOfTheDocumentationWork() {
     Task<Integer> price = Task.async(system, () -> priceOf("book"));
     int total = price.join() + 3;
@@ -96,6 +98,7 @@ class TaskTest {
   // --- waiting
 
   @Test
+  @Tag("TK-1")
   void joinReturnsResultAndTaskHasEnded() {
     for (int i = 0; i < 300; i++) {
       int n = i;
@@ -108,6 +111,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-2")
   void failureHasStackOfCallerAndExceptionOfWorkAsCause() {
     IOException cause = new IOException("on purpose");
     Task<Integer> task =
@@ -131,6 +135,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-2")
   void taskWithNullResultFails() {
     Task<Integer> task = Task.async(system, TaskTest::nothing);
     var failed = assertThrows(TaskFailedException.class, task::join);
@@ -143,6 +148,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-3")
   void taskContinuesAfterTimeoutOfJoin() {
     try (var virtual = TestSystem.create("virtual", TestSettings::withVirtualTime)) {
       Gate gate = virtual.gate("work");
@@ -169,6 +175,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-3")
   void yieldReturnsResultIfThereIsOne() {
     Gate gate = system.gate("work");
     Task<Integer> task =
@@ -195,6 +202,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-3")
   void interruptEndsJoinButNotTask() {
     Gate gate = system.gate("work");
     Task<Integer> task =
@@ -212,6 +220,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-4")
   void joinOfTaskToItselfIsRefused() {
     var itself = new CompletableFuture<Task<Integer>>();
     Task<Integer> task = Task.async(system, () -> itself.join().join());
@@ -225,6 +234,7 @@ class TaskTest {
   record Total() implements Request<Total, Integer> {}
 
   @Test
+  @Tag("TK-4")
   void joinWaitsNoLongerThanAskerOfRequestInHand() {
     try (var virtual = TestSystem.create("virtual", TestSettings::withVirtualTime)) {
       Gate gate = virtual.gate("work");
@@ -256,6 +266,7 @@ class TaskTest {
   // --- ending early
 
   @Test
+  @Tag("TK-5")
   void shutdownWaitsAndThenCancels() {
     Task<Integer> quick = Task.async(system, () -> 1);
     assertEquals(new TaskResult.Success<>(1), quick.shutdown(LONG));
@@ -293,6 +304,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-5")
   void cancelInterruptsWorkAndFailsWaitingCallers() {
     var interrupted = new CountDownLatch(1);
     var begun = new CountDownLatch(1);
@@ -308,6 +320,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-6")
   void taskEndsWithItsScope() {
     var interrupted = new CountDownLatch(1);
     Task<Integer> task;
@@ -328,6 +341,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-6")
   void taskEndsWithActorThatStartedIt() {
     var started = new CompletableFuture<Task<Integer>>();
     ActorRef<Code> actor = system.spawn(doer());
@@ -351,6 +365,7 @@ class TaskTest {
   // --- links
 
   @Test
+  @Tag("TK-7")
   void crashOfTaskEndsActorThatStartedIt() {
     ActorRef<Code> actor = system.spawn(doer());
     IOException cause = new IOException("on purpose");
@@ -368,6 +383,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-7")
   void crashOfTaskWithoutLinkFailsOnlyWaitingCallers() {
     ActorRef<Code> actor = system.spawn(doer());
     var seen = new CompletableFuture<Throwable>();
@@ -387,6 +403,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-7")
   void successOfTaskEndsNoOtherActor() {
     ActorRef<Code> actor = system.spawn(doer());
     var sum = new CompletableFuture<Integer>();
@@ -407,6 +424,7 @@ class TaskTest {
   // --- futures and many
 
   @Test
+  @Tag("TK-8")
   void futureReturnsResultOrFailsAsJoin() {
     assertEquals(1, Task.async(system, () -> 1).asFuture().join());
     Task<Integer> done = Task.async(system, () -> 2);
@@ -426,6 +444,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-9")
   void awaitManyKeepsOrderAndHasOneTimeout() {
     List<Task<Integer>> tasks =
         IntStream.range(0, 20).mapToObj(n -> Task.<Integer>async(system, () -> n)).toList();
@@ -454,6 +473,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-9")
   void awaitManyFailsAtOnceWhenOneTaskFails() {
     Gate gate = system.gate("work");
     Task<Integer> slow =
@@ -479,6 +499,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-10")
   void parallelMapKeepsOrderAndLimit() {
     var now = new AtomicInteger();
     var most = new AtomicInteger();
@@ -501,6 +522,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-10")
   void parallelMapProcessesItemsAtTheSameTime() {
     var together = new CountDownLatch(4);
     List<Integer> results =
@@ -517,6 +539,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-10")
   void parallelMapCancelsOtherItemsWhenOneFails() {
     var interrupted = new CountDownLatch(1);
     var begun = new CountDownLatch(1);
@@ -540,6 +563,7 @@ class TaskTest {
   }
 
   @Test
+  @Tag("TK-10")
   void parallelMapEndsItsTasksWhenCallerIsInterrupted() {
     var interrupted = new CountDownLatch(1);
     Thread caller = Thread.currentThread();

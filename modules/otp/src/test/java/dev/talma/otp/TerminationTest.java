@@ -13,6 +13,7 @@ import dev.talma.Restart;
 import dev.talma.observation.SystemEvent;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,6 +23,7 @@ class TerminationTest extends SupervisorFixture {
   private static final SupervisorSpec EMPTY = Supervisor.spec(Strategy.ONE_FOR_ONE);
 
   @Test
+  @Tag("GS-20")
   void serverStoppedAsCrashedDoesNotRestart() {
     ActorRef<Command> server = system.spawn("s", server("s").supervised(Restart.always()));
     ExitReason reason = ExitReason.crashed(new Command.Boom("enough"));
@@ -35,6 +37,7 @@ class TerminationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("GS-20")
   void stopEndsServerWhoseInitFailsAtEachRestart() {
     ActorRef<Command> server =
         system.spawn("s", server("s").supervised(Restart.always().backoff(Backoff.fixed(LONG))));
@@ -53,6 +56,7 @@ class TerminationTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("GS-20")
   void stopByLookupReferenceDoesNotWaitForNextActor(Kind kind) {
     var sup =
         Supervisor.start(
@@ -68,6 +72,7 @@ class TerminationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("GS-20")
   void childCannotStopItsSupervisor() {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("a")));
     var refused = new CompletableFuture<Throwable>();
@@ -83,6 +88,7 @@ class TerminationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("TS-5")
   void taskCannotStopItsSupervisorAndMoreTasksCanStart() {
     TaskSupervisor tasks = TaskSupervisor.start(system, "tasks");
     Task<String> task =
@@ -97,6 +103,7 @@ class TerminationTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("SU-16")
   void childThatTerminatesItselfEndsAfterMessageInHand(Kind kind) {
     var sup = Supervisor.start(system, "sup", EMPTY.withChild(child("a", kind)));
     ActorRef<Command> child = ref(sup, "a");
@@ -113,6 +120,7 @@ class TerminationTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
+  @Tag("SU-16")
   void dynamicChildThatTerminatesItselfEndsAfterMessageInHand(Kind kind) {
     var sup = DynamicSupervisor.start(system, "sup", DynamicSupervisor.spec());
     ActorRef<Command> child = DynamicSupervisor.startChild(sup, child("a", kind));
@@ -123,6 +131,7 @@ class TerminationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void callFromInitOfChildToItsSupervisorIsRefused() {
     var sup = Supervisor.start(system, "sup", EMPTY);
     onInit("a", () -> Supervisor.startChild(sup, child("b")));
@@ -133,6 +142,7 @@ class TerminationTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-16")
   void callFromInitOfGrandchildToSupervisorIsRefused() {
     var sup = Supervisor.start(system, "sup", EMPTY);
     onInit("a", () -> Supervisor.terminateChild(sup, "low"));
@@ -144,6 +154,7 @@ class TerminationTest extends SupervisorFixture {
   /// This test runs on virtual time: if the supervisor did not refuse the call, no timeout would
   /// kill the child, and the test would not end.
   @Test
+  @Tag("SU-16")
   void callFromStoppingChildToItsSupervisorIsRefused() {
     var sup =
         Supervisor.start(

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests each sentence of the javadoc of [Store].
@@ -206,6 +207,7 @@ abstract class StoreContract {
   }
 
   @Test
+  @Tag("C-44")
   void everyLoadGivesAHigherEpoch() {
     long last = 0;
     for (int i = 0; i < 5; i++) {
@@ -253,6 +255,7 @@ abstract class StoreContract {
   // --- ownership
 
   @Test
+  @Tag("C-46")
   void fromTheLoadOnTheFormerOwnerIsRefused() {
     Loaded former = load(ANN);
     assertEquals(STORED, commit(Draft.after(ANN, former, 1).state("1")));

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests named actors: a lookup starts the actor if it is not running.
@@ -36,6 +37,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void lookupStartsNamedActorThatIsNotRunning() {
     ActorRef<Cue> cart = system.actor(type("cart"), "7");
     settled(cart);
@@ -53,6 +55,7 @@ class ActorTypeTest extends StyledContract {
 
   /// Each factory in this test must compile without a cast.
   @Test
+  @Tag("N-9")
   void factoryOfTypeMayTakeNameOfActor() {
     ActorType<Cue> plain = ActorType.of("plain", Cue.class, ActorTypeTest::echo);
     ActorType<Cue> named = ActorType.of("named", Cue.class, ActorTypeTest::echoOf);
@@ -71,6 +74,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-9")
   void exceptionNamesTypeWhoseFactoryReturnsNull() {
     ActorType<Cue> broken = ActorType.of("broken", Cue.class, name -> null);
     assertSays(
@@ -80,6 +84,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void lookupReturnsRunningNamedActor() {
     ActorType<Cue> cart = type("cart");
     ActorRef<Cue> first = system.actor(cart, "7");
@@ -90,6 +95,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void differentNamesAndTypesGiveDifferentActors() {
     ActorType<Cue> cart = type("cart");
     List<ActorRef<Cue>> all =
@@ -104,6 +110,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void concurrentLookupsStartOneActor() throws InterruptedException {
     ActorType<Cue> cart = type("cart");
     for (int round = 0; round < ROUNDS; round++) {
@@ -133,6 +140,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void lookupAfterCrashStartsNewActor() {
     ActorType<Cue> cart = type("cart");
     ActorRef<Cue> first = system.actor(cart, "7");
@@ -150,6 +158,7 @@ class ActorTypeTest extends StyledContract {
   /// In this test, the actor ends after each request. Meanwhile, the test looks the actor up by its
   /// name and sends more requests.
   @Test
+  @Tag("N-7")
   void asksToEndingNamedActorReachNextActorOfThatName() {
     ActorType<Cue> room =
         ActorType.of(
@@ -170,6 +179,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-7")
   void messagesBehindStopGoToNextActorInOrder() {
     ActorType<Cue> cart = type("cart");
     ActorRef<Cue> first = system.actor(cart, "7");
@@ -185,6 +195,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-7")
   void messagesOfSenderStayInOrderWhileActorsOfNameEnd() {
     List<Integer> seen = Collections.synchronizedList(new ArrayList<>());
     ActorType<Cue> cart = type("cart");
@@ -208,6 +219,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-7")
   void actorThatNeverReadsItsMailboxIsNotStartedAgainAndAgain() {
     ActorType<Cue> useless = ActorType.of("useless", Cue.class, () -> (mailbox, ctx) -> {});
     system.actor(useless, "7").send(Cue.note("lost"));
@@ -216,6 +228,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void lookupAfterEndNoticeStartsNewActor() {
     ActorType<Cue> cart = type("cart");
     ActorRef<Cue> witness = start("witness");
@@ -230,6 +243,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-5")
   void lookupAfterFailedAskReturnsNewActor() {
     ActorType<Cue> cart =
         ActorType.of(
@@ -250,6 +264,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-6")
   void typesWithSameNameAndDifferentMessagesAreRefused() {
     system.actor(type("cart"), "7");
     ActorType<String> other =
@@ -263,12 +278,14 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-6")
   void twoTypeObjectsWithSameNameFindSameActor() {
     ActorRef<Cue> first = system.actor(type("cart"), "7");
     assertSame(first, system.actor(type("cart"), "7"));
   }
 
   @Test
+  @Tag("N-6")
   void illegalNameOfTypeIsRefused() {
     for (String name : List.of("", "a/b", "a:b", "a b")) {
       assertThrows(IllegalArgumentException.class, () -> type(name));
@@ -276,6 +293,7 @@ class ActorTypeTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-2")
   void closedSystemStartsNoNamedActor() {
     ActorType<Cue> cart = type("cart");
     system.close();

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -54,6 +55,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-1")
   void adaptedMessageKeepsItsSender() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> sender = start("sender");
@@ -64,6 +66,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-1")
   void adapterFunctionRunsInActorWhenMessageHasItsTurn() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ActorRef<String>> adapter = new CompletableFuture<>();
@@ -87,6 +90,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-2")
   void secondAdaptReplacesFunctionAndReturnsSameReference() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<String> first = adapter(actor);
@@ -97,6 +101,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-2")
   void adaptMakesNewAdapterAfterStop() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<String> first = adapter(actor);
@@ -107,6 +112,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-3")
   void actorCanReplyToAdaptedRequest() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Foreign> adapter = foreign(actor, asked -> Cue.echo("re " + asked.text()));
@@ -117,6 +123,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-4")
   void actorCrashesAndMessageIsDeadLetterIfAdapterFunctionFails() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     ActorRef<Foreign> throwing =
@@ -136,6 +143,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-3")
   void actorCrashesIfAdapterChangesReplyTypeOfRequest() {
     record Count() implements Request<Count, Integer> {}
     ActorRef<Cue> actor = start("actor");
@@ -147,6 +155,7 @@ class AdapterTest extends StyledContract {
   // --- ends and restarts
 
   @Test
+  @Tag("AD-5")
   void endOfActorEndsAdapterAndItsWaitingMessagesBecomeDeadLetters() {
     for (Cue end : List.of(Cue.act(Context::stopNow), Cue.crash("on purpose"))) {
       ActorRef<Cue> actor = start("actor");
@@ -167,6 +176,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-5")
   void adaptedMessagesBeforeStopAreHandled() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<String> adapter = adapter(actor);
@@ -181,6 +191,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-5")
   void restartEndsAdapterAndItsWaitingMessagesBecomeDeadLetters() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     ActorRef<String> former = adapter(actor);
@@ -203,6 +214,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-6")
   void senderThatWaitsForRoomDoesNotHoldUpARestart() {
     ActorRef<Cue> actor =
         start("actor", puppet("actor").bounded(1, Overflow.BLOCK).supervised(Restart.always()));
@@ -231,6 +243,7 @@ class AdapterTest extends StyledContract {
 
   @ParameterizedTest
   @EnumSource(Overflow.class)
+  @Tag("AD-6")
   void adaptedMessagesCountForMailboxBound(Overflow overflow) {
     ActorRef<Cue> actor = start("actor", puppet("actor").bounded(1, overflow));
     ActorRef<String> adapter = adapter(actor);
@@ -255,6 +268,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-1")
   void adaptedAndDirectMessagesOfOneSenderStayInOrder() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<String> adapter = adapter(actor);
@@ -267,6 +281,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-7")
   void adapterIsNoChildAndIsNotCounted() {
     ActorRef<Cue> actor = start("actor");
     long started = system.counters().started();
@@ -278,6 +293,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-8")
   void actorCannotAskItselfThroughAdapter() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Foreign> adapter = foreign(actor, _ -> Cue.echo("x"));
@@ -287,6 +303,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-7")
   void adaptedMessageCountsOnce() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<String> adapter = adapter(actor);
@@ -301,6 +318,7 @@ class AdapterTest extends StyledContract {
   }
 
   @Test
+  @Tag("AD-7")
   void eventsThroughItAreNoMessagesAndCannotBreed() {
     ActorRef<Cue> ended = start("ended");
     ended.stop();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests named actors that the system starts before they get a message.
@@ -50,12 +51,14 @@ class AlwaysRunningTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-12")
   void theyStartWithTheSystemThatKnowsTheirType() {
     start(sweeper);
     awaitStarted("north", "south");
   }
 
   @Test
+  @Tag("N-12")
   void theyStartOnceTheSystemGetsToKnowTheirType() {
     start();
     ActorRef<Cue> _ = other.actor(sweeper, "east");
@@ -63,6 +66,7 @@ class AlwaysRunningTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-12")
   void theyStartAgainWithinTenSecondsAfterTheirEnd() {
     start(sweeper);
     awaitStarted("north", "south");
@@ -74,6 +78,7 @@ class AlwaysRunningTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-12")
   void theyDoNotEndForIdleness() {
     start(sweeper);
     awaitStarted("north", "south");
@@ -89,6 +94,7 @@ class AlwaysRunningTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-12")
   void illegalNameIsRefused() {
     start();
     assertThrows(IllegalArgumentException.class, () -> sweeper.withAlwaysRunning(""));

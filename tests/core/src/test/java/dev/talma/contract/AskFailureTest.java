@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests all ways in which an ask can fail: the type of the exception, its text, and the time at
@@ -64,6 +65,7 @@ class AskFailureTest extends StyledContract {
   // --- timeouts
 
   @Test
+  @Tag("F-1")
   void timeoutNamesTargetRequestAndTime() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("busy");
@@ -77,6 +79,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-1")
   void timeoutSaysThatActorWaitsForItsRestart() {
     Backoff slow = new Backoff(Duration.ofMinutes(1), Duration.ofMinutes(1), 1, 0);
     ActorRef<Cue> actor =
@@ -89,6 +92,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-1")
   void askWithoutTimeoutWaitsFiveSeconds() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("busy");
@@ -109,6 +113,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-2")
   void lateReplyIsDroppedAndCounted() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> actor = start("actor");
@@ -132,6 +137,7 @@ class AskFailureTest extends StyledContract {
   // --- the target ends
 
   @Test
+  @Tag("F-3")
   void askToEndedActorFailsWithNoProcess() {
     ActorRef<Cue> actor = start("actor");
     actor.stop();
@@ -144,6 +150,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-3")
   void noProcessExceptionTellsWhyActorEnded() {
     ActorRef<Cue> stopped = start("stopped");
     stopped.stop(ExitReason.shutdown("for today"));
@@ -161,6 +168,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-4")
   void stopFailsAsksThatWaitBehindIt() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -174,6 +182,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-4")
   void killFailsCurrentAndWaitingAsks() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("busy");
@@ -187,6 +196,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-4")
   void crashFailsCurrentAndWaitingAsksWithItsCause() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -210,6 +220,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-4")
   void endOfTargetFailsDeferredAsk() {
     ActorRef<Cue> actor = start("actor");
     var answer = actor.askAsync(Cue.question((question, ctx) -> ctx.deferReply(question)), AGES);
@@ -219,6 +230,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-5")
   void restartFailsCurrentAndDeferredAsksAndKeepsWaitingAsks() {
     ActorRef<Cue> actor =
         start(
@@ -246,6 +258,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-4")
   void killFailsCurrentAskOfActorThatIgnoresInterrupts() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<String> begun = new CompletableFuture<>();
@@ -270,6 +283,7 @@ class AskFailureTest extends StyledContract {
   // --- asks that fail because of the target
 
   @Test
+  @Tag("F-6")
   void ignoredRequestFailsWhenItsHandlingEnds() {
     ActorRef<Cue> actor = start("actor");
     NotAnsweredException blocking =
@@ -287,6 +301,7 @@ class AskFailureTest extends StyledContract {
   // --- asks that fail because of the asker
 
   @Test
+  @Tag("F-7")
   void blockingAskOfActorToItselfIsRefusedAndNotSent() {
     ActorRef<Cue> actor = start("actor");
     AskException refused =
@@ -298,6 +313,7 @@ class AskFailureTest extends StyledContract {
   // --- interrupts
 
   @Test
+  @Tag("F-8")
   void interruptEndsAskAndStaysSet() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("busy");
@@ -319,6 +335,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-8")
   void interruptedThreadDoesNotAsk() {
     ActorRef<Cue> actor = start("actor");
     Cue.Question question = Cue.question((asked, ctx) -> journal.add("asked"));
@@ -341,6 +358,7 @@ class AskFailureTest extends StyledContract {
   // --- full mailboxes
 
   @Test
+  @Tag("F-9")
   void fullMailboxWithRejectFailsAskWithoutSendingIt() {
     ActorRef<Cue> actor = start("actor", puppet("actor").bounded(1, Overflow.REJECT));
     Gate gate = hold(actor);
@@ -356,6 +374,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-9")
   void fullMailboxThatDropsAskFailsIt() {
     ActorRef<Cue> newest = start("newest", puppet("newest").bounded(1, Overflow.DROP_NEWEST));
     ActorRef<Cue> oldest = start("oldest", puppet("oldest").bounded(1, Overflow.DROP_OLDEST));
@@ -373,6 +392,7 @@ class AskFailureTest extends StyledContract {
   // --- stacks
 
   @Test
+  @Tag("F-10")
   void failureOfBlockingAskHasStacksOfAskerAndTarget() {
     ActorRef<Cue> actor = start("actor");
     TargetStoppedException failure =
@@ -382,6 +402,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-10")
   void failureOfAskAsyncHasStacksOfAskerAndTarget() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<String> future = askAsyncFromHere(actor);
@@ -421,6 +442,7 @@ class AskFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-10")
   void failureTextStaysShortInLongChainOfAsks() {
     Cue.Question question =
         Cue.question(

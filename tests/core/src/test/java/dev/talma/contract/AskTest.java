@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the replies to requests.
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class AskTest extends StyledContract {
 
   @Test
+  @Tag("A-1")
   void askGetsItsReply() {
     ActorRef<Cue> actor = start("actor");
     assertEquals("a", actor.ask(Cue.echo("a")));
@@ -32,6 +34,7 @@ class AskTest extends StyledContract {
 
   /// A program may send the same request object several times, for example an enum constant.
   @Test
+  @Tag("A-1")
   void twoAsksWithSameRequestObjectGetSeparateReplies() {
     ActorRef<Cue> actor =
         system.spawn(
@@ -51,6 +54,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-1")
   void askAndSendWithSameRequestObjectCanBothBeAnswered() {
     ActorRef<Cue> actor =
         system.spawn(
@@ -70,6 +74,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-1")
   void equalRequestsGetSeparateReplies() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -87,6 +92,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-2")
   void firstReplyCountsAndSecondReplyIsRefused() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
@@ -106,6 +112,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-2")
   void requestThatIsNotBeingHandledCannotBeAnswered() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
@@ -125,6 +132,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-3")
   void replyCanComeLaterFromAnotherThread() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ReplyTo<String>> right = new CompletableFuture<>();
@@ -140,6 +148,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-3")
   void replyCanComeFromAnotherActor() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> colleague = start("colleague");
@@ -154,6 +163,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-3")
   void firstDeferredReplyCountsAndFurtherRepliesAreLate() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ReplyTo<String>> right = new CompletableFuture<>();
@@ -168,6 +178,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-3")
   void replyCanBeDeferredOnlyOnce() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<IllegalStateException> refused = new CompletableFuture<>();
@@ -185,6 +196,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-4")
   void requestCanBeAnsweredWithFailure() {
     ActorRef<Cue> actor = start("actor");
     IOException cause = new IOException("no such file");
@@ -199,6 +211,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-5")
   void replyToSentRequestIsDroppedAndCounted() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ReplyTo<String>> right = new CompletableFuture<>();
@@ -215,6 +228,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-5")
   void sentRequestNeedsNoReply() {
     ActorRef<Cue> actor = start("actor");
     actor.send(Cue.question((question, ctx) -> journal.add("unanswered")));
@@ -224,6 +238,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-6")
   void callbackOfAskFutureDoesNotBlockTarget() {
     ActorRef<Cue> actor = start("actor");
     Gate busy = hold(actor);
@@ -254,6 +269,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-6")
   void cancelledFutureGivesUpItsAsk() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -267,6 +283,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-7")
   void actorMayAskItselfWithAskAsync() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<CompletableFuture<String>> asked = new CompletableFuture<>();
@@ -275,6 +292,7 @@ class AskTest extends StyledContract {
   }
 
   @Test
+  @Tag("A-7")
   void nullReplyIsRefused() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<NullPointerException> refused = new CompletableFuture<>();

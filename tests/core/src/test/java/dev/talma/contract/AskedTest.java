@@ -10,6 +10,7 @@ import dev.talma.spi.SystemMessages;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that an actor can find out whether an asker waits for the reply to a message.
@@ -25,6 +26,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void replyIsWantedForAskedRequest() {
     ActorRef<Cue> actor = startHeeding("actor");
     assertEquals("true", actor.ask(ASKED, AGES));
@@ -38,6 +40,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void isReplyWantedStaysTrueAfterReply() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<Boolean> after = new CompletableFuture<>();
@@ -52,6 +55,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void replyIsNotWantedForSentMessage() {
     ActorRef<Cue> actor = startHeeding("actor");
     CompletableFuture<Boolean> sent = new CompletableFuture<>();
@@ -68,6 +72,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void forwardedMessageKeepsWhetherReplyIsWanted() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -78,6 +83,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void redeliveredRequestStillWantsReply() {
     ActorRef<Cue> actor = start("actor");
     boolean[] seen = new boolean[1];
@@ -95,6 +101,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void replyIsNotWantedForTicksAndNotices() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> watched = start("watched");
@@ -115,6 +122,7 @@ class AskedTest extends SystemContract {
   }
 
   @Test
+  @Tag("M-11")
   void replyIsNotWantedWhenNoMessageIsBeingHandled() {
     CompletableFuture<Boolean> before = new CompletableFuture<>();
     ActorRef<Cue> actor =

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests `Context.async`, which runs work for an actor on another thread.
@@ -42,6 +43,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-1")
   void resultOfAsyncWorkBecomesMessage() {
     ActorRef<Cue> actor = start("actor");
     TaskResult<String> result = async(actor, () -> "done");
@@ -50,6 +52,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-1")
   void actorHandlesMessagesDuringAsyncWork() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("work");
@@ -66,6 +69,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-1")
   void crashOfAsyncWorkGivesFailureWithCause() {
     ActorRef<Cue> actor = start("actor");
     IOException cause = new IOException("on purpose");
@@ -84,6 +88,7 @@ class AsyncTest extends StyledContract {
 
   @Test
   @SuppressWarnings("NullAway") // the mistake
+  @Tag("J-1")
   void nullResultOfAsyncWorkIsFailure() {
     ActorRef<Cue> actor = start("actor");
     TaskResult<String> result = async(actor, () -> null);
@@ -93,6 +98,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-1")
   void killOfAsyncWorkGivesFailureWithReasonKilled() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("work");
@@ -108,6 +114,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-1")
   void killAfterEndOfAsyncWorkKeepsResult() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<TaskResult<String>> result = new CompletableFuture<>();
@@ -126,6 +133,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-3")
   void endOfActorEndsWork() {
     ActorRef<Cue> stops = start("stops");
     ActorRef<Cue> killed = start("killed");
@@ -144,6 +152,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-2")
   void resultComesAfterMessagesSentByAsyncWork() {
     ActorRef<Cue> actor = start("actor");
     Gate begin = system.gate("begin");
@@ -169,6 +178,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-5")
   void workIsSenderOfResult() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ActorRef<?>> sender = new CompletableFuture<>();
@@ -183,6 +193,7 @@ class AsyncTest extends StyledContract {
   }
 
   @Test
+  @Tag("J-3")
   void restartedActorGetsNoResultsOfEarlierRun() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Gate gate = system.gate("work");

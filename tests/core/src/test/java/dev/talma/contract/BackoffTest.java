@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the delays before restarts, and the limits on the number of restarts. All times are exact,
@@ -60,6 +61,7 @@ class BackoffTest extends StyledContract {
   // --- the delay
 
   @Test
+  @Tag("S-6")
   void fixedBackoffWaitsSameTimeAfterEachCrash() {
     ActorRef<Cue> actor = supervised(Restart.always().backoff(Backoff.fixed(millis(300))));
     for (int i = 0; i < 5; i++) {
@@ -69,6 +71,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void backoffGrowsByFactorUpToLongestWait() {
     ActorRef<Cue> actor = supervised(Restart.always().backoff(DOUBLING));
     for (int wait : new int[] {100, 200, 400, 800, 1_000, 1_000}) {
@@ -78,6 +81,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void shortestWaitOfZeroIsFollowedByOneMillisecond() {
     ActorRef<Cue> actor =
         supervised(Restart.always().backoff(new Backoff(Duration.ZERO, millis(5), 2, 0)));
@@ -90,6 +94,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-7")
   void backoffStartsOverAfterActorRanForLongestWait() {
     Backoff slow = new Backoff(SECOND, SECOND.multipliedBy(10), 2, 0);
     ActorRef<Cue> actor = supervised(Restart.always().backoff(slow));
@@ -104,6 +109,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-7")
   void crashesAreNotForgottenWithinFirstSecond() {
     Backoff quick = new Backoff(millis(1), millis(8), 2, 0);
     ActorRef<Cue> actor = supervised(Restart.always().backoff(quick));
@@ -118,6 +124,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void standardBackoffNeverSpins() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> hopeless =
@@ -138,6 +145,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void standardBackoffRestartsFirstAtOnceThenAfterGrowingWaits() {
     EventLog<SystemEvent.Restarting> told = system.record(SystemEvent.Restarting.class);
     ActorRef<Cue> actor = supervised(Restart.always());
@@ -178,6 +186,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void jitterChangesWaitByAtMostOneFifth() {
     Backoff backoff = Backoff.between(SECOND, SECOND.multipliedBy(4));
     assertEquals(millis(800), backoff.delay(0, always(0)));
@@ -190,6 +199,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void jitterSpreadsWaitsOverItsRange() {
     long seed = new Random().nextLong();
     Random random = new Random(seed);
@@ -210,6 +220,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-6")
   void manyCrashesDoNotOverflow() {
     Backoff backoff = new Backoff(millis(1), Duration.ofDays(365), 10, 0);
     assertEquals(Duration.ofDays(365), backoff.delay(Integer.MAX_VALUE, always(0.5)));
@@ -217,6 +228,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("X-1")
   void invalidBackoffIsRefused() {
     Duration none = Duration.ZERO;
     assertThrows(IllegalArgumentException.class, () -> Backoff.fixed(none));
@@ -243,6 +255,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-5")
   void crashBeyondRestartLimitEndsActorWithLastCause() {
     ActorRef<Cue> actor = supervised(Restart.upTo(2).backoff(Backoff.fixed(SECOND)));
     for (int i = 0; i < 2; i++) {
@@ -254,11 +267,13 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-5")
   void restartLimitOfZeroNeverRestarts() {
     assertEndsWithTheNextCrash(supervised(Restart.upTo(0)));
   }
 
   @Test
+  @Tag("S-5")
   void crashBeyondRestartLimitMakesWaitingMessagesDeadLetters() {
     ActorRef<Cue> actor = supervised(Restart.upTo(0));
     var gate = hold(actor);
@@ -281,6 +296,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-5")
   void onlyCrashesWithinWindowCount() {
     Duration window = SECOND.multipliedBy(10);
     ActorRef<Cue> actor = supervised(Restart.upTo(2).within(window).backoff(Backoff.fixed(SECOND)));
@@ -294,6 +310,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-5")
   void crashAtVeryEdgeOfWindowCounts() {
     ActorRef<Cue> actor =
         supervised(Restart.upTo(1).within(SECOND).backoff(Backoff.fixed(millis(1))));
@@ -303,6 +320,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-5")
   void longBackoffDoesNotMakeLimitUnreachable() {
     ActorRef<Cue> actor =
         supervised(Restart.upTo(3).within(SECOND).backoff(Backoff.fixed(SECOND.multipliedBy(9))));
@@ -314,6 +332,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-5")
   void childThatStopsSlowlyDoesNotMakeLimitUnreachable() {
     Duration slow = SECOND.multipliedBy(3);
     ActorRef<Cue> actor =
@@ -331,6 +350,7 @@ class BackoffTest extends StyledContract {
   }
 
   @Test
+  @Tag("X-1")
   void invalidRestartSettingsAreRefused() {
     assertThrows(IllegalArgumentException.class, () -> Restart.upTo(-1));
     assertThrows(IllegalArgumentException.class, () -> Restart.upTo(1).within(Duration.ZERO));

@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -430,6 +431,7 @@ class BadInputTest extends StyledContract {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource
+  @Tag("X-1")
   void badInputFromThreadIsRefusedAtCall(Row row) {
     ActorRef<Cue> actor = start("actor");
     Counters before = system.counters();
@@ -439,6 +441,7 @@ class BadInputTest extends StyledContract {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource
+  @Tag("X-1")
   void badInputFromActorIsRefusedAtCall(InnerRow row) {
     ActorRef<Cue> actor = start("actor");
     Counters before = system.counters();

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 
@@ -99,12 +100,14 @@ class BadInstrumentsTest {
   }
 
   @Test
+  @Tag("V-16")
   void actorsWorkIfEachCallFails() throws Exception {
     assertActorsWork(all(Metrics.class, THROWS), all(Tracing.class, THROWS));
     assertActorsWork(all(Metrics.class, RETURNS_NULL), all(Tracing.class, RETURNS_NULL));
   }
 
   @Test
+  @Tag("V-16")
   void actorsWorkIfEachCallOfRecordersAndTracesFails() throws Exception {
     for (InvocationHandler behaviour : List.of(THROWS, RETURNS_NULL)) {
       Metrics.Recorder recorder = all(Metrics.Recorder.class, behaviour);
@@ -114,6 +117,7 @@ class BadInstrumentsTest {
   }
 
   @Test
+  @Tag("V-16")
   void actorsWorkIfSpansFail() throws Exception {
     Tracing.Span span = all(Tracing.Span.class, THROWS);
     Tracing.Trace trace =
@@ -154,6 +158,7 @@ class BadInstrumentsTest {
   }
 
   @Test
+  @Tag("V-16")
   void slowMetricsGetToKnowEachOfManyAsksThatTimeOut() {
     Slow metrics = new Slow(new CountDownLatch(1), new AtomicInteger());
     try (ActorSystem system = ActorSystem.create("shop", s -> s.withMetrics(metrics))) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests senders that wait for room in a full mailbox.
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class BlockingMailboxTest extends MailboxContract {
 
   @Test
+  @Tag("B-5")
   void fullMailboxWithBlockMakesSenderWaitForRoom() {
     ActorRef<Cue> actor = start(2, Overflow.BLOCK);
     Gate gate = fill(actor, 2);
@@ -47,6 +49,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-5")
   void eachFreePlaceReleasesOneSender() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -75,6 +78,7 @@ class BlockingMailboxTest extends MailboxContract {
   // --- callers that wait for room
 
   @Test
+  @Tag("B-5")
   void endOfTargetReleasesSenderAndMakesDeadLetter() {
     for (boolean kill : new boolean[] {true, false}) {
       ActorRef<Cue> actor = start(1, Overflow.BLOCK);
@@ -102,6 +106,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-5")
   void interruptEndsWaitForRoomAndMessageIsNotSent() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -120,6 +125,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-5")
   void interruptedThreadMaySendWhereThereIsRoom() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = hold(actor);
@@ -136,6 +142,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-7")
   void actorsThatWaitForRoomDoNotBlockOtherActors() {
     ActorRef<Cue> full = start(1, Overflow.BLOCK);
     Gate gate = fill(full, 1);
@@ -157,6 +164,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("K-1")
   void actorThatWaitsForRoomCanBeKilled() {
     ActorRef<Cue> full = start(1, Overflow.BLOCK);
     Gate gate = fill(full, 1);
@@ -171,6 +179,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-7")
   void sendOfActorToItsOwnFullMailboxIsRefused() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     MailboxFullException refused =
@@ -190,6 +199,7 @@ class BlockingMailboxTest extends MailboxContract {
   // --- asks
 
   @Test
+  @Tag("B-6")
   void askWaitsForRoomAndIsAnswered() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -201,6 +211,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-6")
   void askThatWaitsForRoomEndsWithItsTimeout() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -236,6 +247,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-6")
   void interruptOfAskThatWaitsForRoomEndsAsk() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -250,6 +262,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-6")
   void endOfTargetEndsAskThatWaitsForRoom() {
     ActorRef<Cue> actor = start(1, Overflow.BLOCK);
     Gate _ = hold(actor);
@@ -261,6 +274,7 @@ class BlockingMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("B-6")
   void forwardWaitsForRoomNoLongerThanAsker() {
     ActorRef<Cue> full = start(1, Overflow.BLOCK);
     Gate gate = fill(full, 1);

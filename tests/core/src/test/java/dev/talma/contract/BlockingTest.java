@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that blocked actors do not delay other actors.
@@ -17,6 +18,7 @@ class BlockingTest extends StyledContract {
   private static final int MANY = 2_000;
 
   @Test
+  @Tag("L-8")
   void actorsThatWaitForLatchDoNotBlockOtherActors() {
     CountDownLatch latch = new CountDownLatch(1);
     AtomicInteger waiting = new AtomicInteger();
@@ -39,6 +41,7 @@ class BlockingTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-8")
   void actorsThatWaitForLockDoNotBlockOtherActors() throws Exception {
     Object monitor = new Object();
     AtomicInteger waiting = new AtomicInteger();
@@ -79,6 +82,7 @@ class BlockingTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-8")
   void longChainOfNestedAsksGetsItsReply() {
     ActorRef<Cue> next = start("last");
     Cue.Question question = Cue.echo("from the last one");
@@ -92,6 +96,7 @@ class BlockingTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-8")
   void thousandActorsThatAskOneServerAllGetReplies() {
     ActorRef<Cue> server = start("server");
     var gate = hold(server);

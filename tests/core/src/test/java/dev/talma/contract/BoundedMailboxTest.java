@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests mailboxes with a limit, for each overflow policy.
@@ -62,6 +63,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-1")
   void unboundedMailboxAcceptsEveryMessage() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -74,6 +76,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-2")
   void currentMessageDoesNotCountAgainstBound() {
     ActorRef<Cue> actor = bounded(2, Overflow.REJECT);
     Gate gate = hold(actor);
@@ -85,6 +88,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-3")
   void fullMailboxWithRejectRefusesMessage() {
     ActorRef<Cue> actor = bounded(1, Overflow.REJECT);
     Gate gate = hold(actor);
@@ -100,6 +104,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-4")
   void fullMailboxWithDropNewestDropsNewestMessage() {
     ActorRef<Cue> actor = bounded(2, Overflow.DROP_NEWEST);
     Gate gate = hold(actor);
@@ -113,6 +118,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-4")
   void fullMailboxWithDropOldestDropsOldestMessage() {
     ActorRef<Cue> actor = bounded(2, Overflow.DROP_OLDEST);
     Gate gate = hold(actor);
@@ -126,6 +132,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-5")
   void everyWaitingSenderGetsItsMessageIn() {
     ActorRef<Cue> actor = bounded(1, Overflow.BLOCK);
     Gate gate = hold(actor);
@@ -137,6 +144,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-6")
   void askAsyncWaitsForRoomLikeSend() {
     ActorRef<Cue> actor = bounded(1, Overflow.BLOCK);
     Gate gate = hold(actor);
@@ -156,6 +164,7 @@ class BoundedMailboxTest extends StyledContract {
   }
 
   @Test
+  @Tag("B-10")
   void subscriberWithFullMailboxMissesEvents() {
     for (Overflow overflow : Overflow.values()) {
       ActorRef<SystemEvent> subscriber =

@@ -20,6 +20,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -112,6 +113,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-3")
   void messageOfAnotherProtocolCannotBeSent() {
     assertRefused(
         """
@@ -127,6 +129,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-3")
   void requestOfAnotherProtocolCannotBeAsked() {
     assertRefused(
         """
@@ -141,6 +144,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-4")
   void askReturnsTypeThatRequestDeclares() {
     assertRefused(
         """
@@ -156,6 +160,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-5")
   void replyHasTypeThatRequestDeclares() {
     assertRefused(
         """
@@ -179,6 +184,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-5")
   void deferredReplyHasTypeThatRequestDeclares() {
     assertRefused(
         """
@@ -194,6 +200,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-6")
   void switchWithoutEveryMessageIsRefused() {
     assertRefused(
         """
@@ -214,6 +221,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-3")
   void noticeOfMonitorMustBeMessageOfWatcher() {
     assertRefused(
         """
@@ -228,6 +236,7 @@ class CompileErrorTest {
   }
 
   @Test
+  @Tag("X-4")
   void counterExampleCompiles() {
     assertEquals(
         List.of(),

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests `Context.ask`: the asker gets the outcome of the ask as a message.
@@ -37,6 +38,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-1")
   void askerHandlesOtherMessagesUntilReplyComes() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
@@ -51,6 +53,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-1")
   void senderOfReplyMessageIsAskedActor() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
@@ -66,6 +69,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-2")
   void eachWayToFailBecomesAMessage() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> ended = start("ended");
@@ -110,6 +114,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-3")
   void withoutAReplyInTimeItFailsAndALateReplyIsDropped() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
@@ -128,6 +133,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-3")
   void askWithoutTimeoutUsesTimeoutOfSystem() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
@@ -140,6 +146,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-2")
   void withoutAFunctionForFailuresAFailureCrashesTheAsker() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
@@ -154,6 +161,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-1")
   void askerCrashesIfItsReplyFunctionFails() {
     ActorRef<Cue> asker = start("asker", puppet("asker").supervised(Restart.always()));
     ActorRef<Cue> target = start("target");
@@ -175,6 +183,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-1")
   void actorCanAskItselfWithoutWaiting() {
     ActorRef<Cue> asker = start("asker");
     tell(asker, ctx -> ask(ctx, ctx.self(), Cue.echo("myself")));
@@ -182,6 +191,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-4")
   void outcomeOfAskEntersFullMailbox() {
     ActorRef<Cue> asker = start("asker", puppet("asker").bounded(1, Overflow.REJECT));
     ActorRef<Cue> target = start("target");
@@ -201,6 +211,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-3")
   void askWaitsNoLongerThanAskerOfRequestInHand() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");
@@ -220,6 +231,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-5")
   void restartedAskerGetsNoOutcomeOfFormerAsks() {
     ActorRef<Cue> asker = start("asker", puppet("asker").supervised(Restart.always()));
     ActorRef<Cue> target = start("target");
@@ -248,6 +260,7 @@ class ContextAskTest extends StyledContract {
   }
 
   @Test
+  @Tag("CA-5")
   void endOfAskerCancelsItsAsks() {
     ActorRef<Cue> asker = start("asker");
     ActorRef<Cue> target = start("target");

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which messages the counters of a system count, and that their sums are right.
@@ -24,6 +25,7 @@ class CountersTest extends StyledContract {
   private record Job(int fate) {}
 
   @Test
+  @Tag("M-9")
   void everyAcceptedMessageIsHandledOrDeadLetter() throws Exception {
     long seed = System.nanoTime();
     SplittableRandom random = new SplittableRandom(seed);
@@ -85,6 +87,7 @@ class CountersTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-9")
   void messageCountsAsHandledAfterItsHandlingEnds() {
     ActorRef<Cue> actor = start("actor");
     system.settle();
@@ -97,6 +100,7 @@ class CountersTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-10")
   void ticksNoticesAndEventsAreNotCounted() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> watched = start("watched");
@@ -122,6 +126,7 @@ class CountersTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-10")
   void unhandledTicksAndNoticesAreNoDeadLetters() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> watched = start("watched");
@@ -145,6 +150,7 @@ class CountersTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-4")
   void crashesAndRestartsAreCounted() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.upTo(2)));
     for (int i = 0; i < 3; i++) {
@@ -158,6 +164,7 @@ class CountersTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-4")
   void startedAndRunningActorsAreCounted() {
     Counters before = system.counters();
     ActorRef<Cue> parent = start("parent");

@@ -13,6 +13,7 @@ import dev.talma.observation.HandledMessage;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which exceptions count as a crash, and which events and signals a crash causes.
@@ -22,6 +23,7 @@ class CrashTest extends StyledContract {
   private static final Restart AFTER_A_SECOND = Restart.always().backoff(Backoff.fixed(SECOND));
 
   @Test
+  @Tag("S-8")
   void crashRestartAndStopArePublishedAsEvents() {
     var events = system.record(SystemEvent.class);
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(AFTER_A_SECOND));
@@ -48,6 +50,7 @@ class CrashTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-8")
   void crashAtStartReportsNoMessageType() {
     Actor<Cue> broken =
         style.actor(
@@ -61,6 +64,7 @@ class CrashTest extends StyledContract {
   private static final String ACT = Cue.Act.class.getName();
 
   @Test
+  @Tag("V-15")
   void crashShowsMessagesThatLedToIt() {
     ActorRef<Cue> a = start("a");
     ActorRef<Cue> b = start("b");
@@ -85,6 +89,7 @@ class CrashTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-15")
   void historyOfEndlessMessagesHasLimit() {
     ActorRef<Cue> a = start("a");
     Cancellable _ = system.recordHistory();
@@ -99,6 +104,7 @@ class CrashTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-3")
   void stackOverflowIsCrashThatRestartsActor() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     actor.send(Cue.act(_ -> endless(1)));

@@ -9,6 +9,7 @@ import dev.talma.observation.DeadLetter;
 import dev.talma.observation.DeadLetter.Reason;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests dead letters: messages that a mailbox has accepted, but no actor has handled.
@@ -19,6 +20,7 @@ class DeadLetterTest extends StyledContract {
   private static final Cue SECOND = Cue.note("second");
 
   @Test
+  @Tag("M-7")
   void sendToActorThatHasEndedDoesNotThrow() {
     ActorRef<Cue> actor = start("actor");
     actor.stop();
@@ -28,6 +30,7 @@ class DeadLetterTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-7")
   void deadLetterNamesMessageTargetSenderAndReason() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> sender = start("sender");
@@ -41,6 +44,7 @@ class DeadLetterTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-8")
   void messagesBehindStopAreDeadLettersWithReasonStopped() {
     ActorRef<Cue> actor = start("actor");
     var gate = hold(actor);
@@ -54,6 +58,7 @@ class DeadLetterTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-8")
   void messagesOfKilledActorAreDeadLettersWithReasonStopped() {
     ActorRef<Cue> actor = start("actor");
     hold(actor);
@@ -68,6 +73,7 @@ class DeadLetterTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-8")
   void messagesAfterStopNowAreDeadLettersWithReasonStopped() {
     ActorRef<Cue> actor = start("actor");
     var gate = hold(actor);
@@ -79,6 +85,7 @@ class DeadLetterTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-8")
   void crashMakesFailedAndWaitingMessagesDeadLetters() {
     ActorRef<Cue> actor = start("actor");
     var gate = hold(actor);
@@ -93,6 +100,7 @@ class DeadLetterTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-8")
   void deadLettersAreCountedByReason() {
     ActorRef<Cue> stopped = start("stopped");
     ActorRef<Cue> crashed = start("crashed");

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the deadline of an ask also limits the asks that the receiver makes while it handles
@@ -32,6 +33,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-1")
   void timeLeftShowsRemainingTimeOfAsker() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("busy");
@@ -62,6 +64,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-1")
   void sentRequestHasNoDeadline() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<Optional<Duration>> seen = new CompletableFuture<>();
@@ -70,6 +73,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-2")
   void innerAskGetsNoMoreTimeThanIsLeft() {
     ActorRef<Cue> inner = start("inner");
     ActorRef<Cue> outer = start("outer");
@@ -90,6 +94,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-2")
   void deadlineTravelsOverTwoHops() {
     ActorRef<Cue> third = start("third");
     ActorRef<Cue> second = start("second");
@@ -116,6 +121,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-2")
   void shorterTimeoutOfInnerAskHolds() {
     ActorRef<Cue> inner = start("inner");
     ActorRef<Cue> outer = start("outer");
@@ -127,6 +133,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-3")
   void deferredRequestStillLimitsInnerAsks() {
     ActorRef<Cue> inner = start("inner");
     ActorRef<Cue> outer = start("outer");
@@ -139,6 +146,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-4")
   void innerAsksAreNotLimitedAfterReply() {
     ActorRef<Cue> inner = start("inner");
     ActorRef<Cue> outer = start("outer");
@@ -154,6 +162,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-5")
   void innerAskFailsAtOnceAfterAskerGaveUp() {
     ActorRef<Cue> inner = start("inner");
     ActorRef<Cue> outer = start("outer");
@@ -179,6 +188,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-6")
   void waitingRequestIsNotHandledAfterAskerGaveUp() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -200,6 +210,7 @@ class DeadlineTest extends StyledContract {
   }
 
   @Test
+  @Tag("D-1")
   void deferredReplyShowsTimeLeft() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ReplyTo<String>> right = new CompletableFuture<>();

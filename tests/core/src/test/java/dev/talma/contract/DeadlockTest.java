@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what happens if actors wait for each other's replies.
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class DeadlockTest extends StyledContract {
 
   @Test
+  @Tag("F-11")
   void oneAskFailsAtOnceIfActorsWaitForEachOther() {
     CompletableFuture<SystemEvent.Deadlocked> event = new CompletableFuture<>();
     system.onEvent(SystemEvent.Deadlocked.class, event::complete);
@@ -48,6 +50,7 @@ class DeadlockTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-11")
   void oneOfTwoActorsThatAskEachOtherAtTheSameTimeGetsReply() {
     ActorRef<Cue> a = start("a");
     ActorRef<Cue> b = start("b");
@@ -80,6 +83,7 @@ class DeadlockTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-11")
   void actorThatHasDeferredItsReplyMayAskItsAsker() {
     ActorRef<Cue> a = start("a");
     ActorRef<Cue> b = start("b");

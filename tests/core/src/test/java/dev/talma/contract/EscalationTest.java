@@ -21,6 +21,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests crashes that the supervision of an actor passes on to its owner.
@@ -49,6 +50,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationEndsActorAndCrashesItsOwner() {
     EventLog<SystemEvent.Crashed> crashed = system.record(SystemEvent.Crashed.class);
     ActorRef<Cue> owner = restarting("owner");
@@ -68,6 +70,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationPassesThroughTwoLevels() {
     ActorRef<Cue> top = restarting("top");
     ActorRef<Cue> middle = startChild(top, "middle", escalating("middle"));
@@ -85,6 +88,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationEndsOwnerWithoutSupervision() {
     ActorRef<Cue> witness = start("witness");
     ActorRef<Cue> owner = start("owner");
@@ -100,6 +104,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void ownerCrashesAfterItsCurrentMessage() {
     ActorRef<Cue> owner = restarting("owner");
     ActorRef<Cue> child = startChild(owner, "child", escalating("child"));
@@ -121,6 +126,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-11")
   void escalationPassesThroughScopeToItsOwner() {
     ActorRef<Cue> owner = restarting("owner");
     ActorScope scope = in(owner, ctx -> ctx.scope());
@@ -136,6 +142,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-11")
   void escalationThroughScopeOfSystemClosesSystem() throws InterruptedException {
     ActorRef<Cue> actor = system.scope().spawn("actor", escalating("actor"));
     actor.send(CRASH);
@@ -143,6 +150,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-10")
   void crashBeyondRestartLimitEscalates() {
     ActorRef<Cue> owner = restarting("owner");
     Restart once = Restart.upTo(1).backoff(Backoff.fixed(SECOND)).thenEscalate();
@@ -159,6 +167,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void crashAtStartEscalates() {
     ActorRef<Cue> owner = restarting("owner");
     Actor<Cue> stillborn =
@@ -172,6 +181,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationToEarlierRunDoesNotCrashNextRun() {
     ActorRef<Cue> owner = restarting("owner");
     ActorRef<Cue> one = startChild(owner, "one", escalating("one"));
@@ -191,6 +201,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationEndsSelectiveReceiveOfOwner() {
     CompletableFuture<ActorRef<Cue>> child = new CompletableFuture<>();
     Actor<Cue> waiting =
@@ -207,6 +218,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void ownerCrashesWithExceptionThatNamesEscalatingChild() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> owner = start("owner");
@@ -222,6 +234,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationTakesItsPlaceInMailboxOfOwner() {
     ActorRef<Cue> owner = start("owner");
     ActorRef<Cue> child = startChild(owner, "child", escalating("child"));
@@ -236,6 +249,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-11")
   void escalationUpToTopClosesSystem() throws Exception {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> other = start("other");
@@ -252,6 +266,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void escalationThroughManyLevelsKeepsAndLogsFirstCauseOnce() {
     int levels = 40;
     ActorRef<Cue> top = start("top");
@@ -274,6 +289,7 @@ class EscalationTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-9")
   void crashWithoutEscalationDoesNotCrashOwner() {
     ActorRef<Cue> owner = start("owner");
     ActorRef<Cue> child = startChild(owner, "child", puppet("child").supervised(Restart.upTo(0)));

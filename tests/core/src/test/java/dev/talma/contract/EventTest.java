@@ -40,6 +40,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-1")
   void subscriberGetsLaterEventsOfItsTypeInOrder() {
     start("before");
     system.subscribe(Started.class, subscriber("subscriber"));
@@ -52,6 +53,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-1")
   void subscriberToSystemEventGetsEveryEvent() {
     system.subscribe(SystemEvent.class, subscriber("subscriber"));
     ActorRef<Cue> actor = start("actor");
@@ -65,6 +67,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-1")
   void subscriberGetsNoEventsAfterCancel() {
     Cancellable subscription = system.subscribe(Started.class, subscriber("subscriber"));
     ActorRef<Cue> first = start("first");
@@ -76,6 +79,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-2")
   void subscriptionEndsWithSubscriber() {
     ActorRef<SystemEvent> subscriber = subscriber("subscriber");
     Cancellable subscription = system.subscribe(DeadLettered.class, subscriber);
@@ -97,6 +101,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-1")
   void subscriptionOfEndedActorDoesNothing() {
     ActorRef<SystemEvent> ended = subscriber("ended");
     ended.stop();
@@ -108,6 +113,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-3")
   void listenerFunctionGetsEventsOneAtATimeUntilCancel() {
     Gate gate = system.gate("listener");
     AtomicInteger inside = new AtomicInteger();
@@ -140,6 +146,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-3")
   void functionThatThrowsIsLoggedAndGetsNextEvent() {
     system.onEvent(
         Started.class,
@@ -160,6 +167,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-6")
   void internalActorsAreNotVisible() {
     var before = system.counters();
     system.subscribe(SystemEvent.class, subscriber("subscriber"));
@@ -177,6 +185,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-2")
   void deadLetterIsPublishedAsEvent() {
     system.subscribe(DeadLettered.class, subscriber("subscriber"));
     ActorRef<Cue> actor = start("actor");
@@ -219,6 +228,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-11")
   void listenerDoesNotGetDeadLettersThatItCausesItself() {
     ActorRef<Cue> ended = ended();
     for (int i = 0; i < 2; i++) {
@@ -231,6 +241,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-11")
   void listenerDoesNotGetDeadLettersThatItCausesByTimer() {
     ActorRef<Cue> ended = ended();
     SystemEvent tick = new SystemEvent.Started(ended);
@@ -254,6 +265,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-11")
   void listenerDoesNotGetDeadLettersThatItCausesThroughOtherActors() {
     ActorRef<Cue> ended = ended();
     ActorRef<Cue> last = start("last");
@@ -284,6 +296,7 @@ class EventTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-11")
   void listenerMayFillMailboxOfMonitor() {
     for (Overflow overflow : List.of(Overflow.DROP_NEWEST, Overflow.DROP_OLDEST)) {
       ActorRef<Cue> monitor = start("monitor", puppet("monitor").bounded(1, overflow));
@@ -303,6 +316,7 @@ class EventTest extends StyledContract {
 
   @Tag("long")
   @Test
+  @Tag("V-11")
   void listenersMayCauseStartsEndsAndCrashesThemselves() {
     ActorRef<Cue> fragile =
         start(

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests actors that call `System.exit` while a shutdown hook closes their system. Each test runs
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class ExitTest {
 
   @Test
+  @Tag("CL-5")
   void actorThatHasCalledExitIsNotWaitedFor() throws IOException, InterruptedException {
     Process program =
         new ProcessBuilder(

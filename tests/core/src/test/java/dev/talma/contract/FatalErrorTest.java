@@ -11,6 +11,7 @@ import dev.talma.observation.SystemEvent;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests errors after which the JVM possibly no longer works correctly, such as `OutOfMemoryError`.
@@ -31,6 +32,7 @@ class FatalErrorTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-7")
   void errorOfVirtualMachineIsNotSwallowedAndNotRestarted() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));

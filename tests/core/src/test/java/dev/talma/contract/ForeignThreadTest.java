@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -84,6 +85,7 @@ class ForeignThreadTest extends StyledContract {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource
+  @Tag("X-2")
   void contextRefusesCallsFromOtherThreadsAndActors(Call call) {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> other = start("other");
@@ -99,6 +101,7 @@ class ForeignThreadTest extends StyledContract {
   }
 
   @Test
+  @Tag("X-2")
   void selfAndSystemOfContextWorkOnEveryThread() {
     ActorRef<Cue> actor = start("actor");
     Context<Cue> leaked = in(actor, ctx -> ctx);

@@ -18,6 +18,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests messages that an actor forwards to another actor.
@@ -32,6 +33,7 @@ class ForwardTest extends StyledContract {
   private static final Cue.Question IGNORED = Cue.question("ignored", (question, ctx) -> {});
 
   @Test
+  @Tag("P-1")
   void receiverSeesOriginalSender() {
     ActorRef<Cue> sender = start("sender");
     ActorRef<Cue> middle = start("middle");
@@ -43,6 +45,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-2")
   void replyGoesToOriginalAskerAndForwardingActorDoesNotWait() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -56,6 +59,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-1")
   void requestCanBeForwardedUnchanged() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -72,6 +76,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-2")
   void forwardedRequestKeepsItsDeadline() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -82,6 +87,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-2")
   void actorCannotAnswerRequestThatItForwarded() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -101,6 +107,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-3")
   void firstReplyOfSeveralReceiversCounts() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> slow = start("slow");
@@ -122,6 +129,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-3")
   void askForwardedToSeveralActorsFailsWhenLastReceiverFails() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> crashes = start("crashes");
@@ -153,6 +161,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-3")
   void forwardedAskFailsWithFailureOfItsReceiver() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -167,6 +176,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-4")
   void actorCanAnswerRequestWhenForwardIsRejected() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> full = start("full", puppet("full").bounded(1, Overflow.REJECT));
@@ -184,6 +194,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-6")
   void receiverDoesNotHandleForwardedAskAfterAskerGaveUp() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -198,6 +209,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-6")
   void forwardedMessageCountsAsHandledByBothActors() {
     ActorRef<Cue> middle = start("middle");
     ActorRef<Cue> receiver = start("receiver");
@@ -216,6 +228,7 @@ class ForwardTest extends StyledContract {
   }
 
   @Test
+  @Tag("P-5")
   void askCannotBeForwardedAsRequestWithAnotherReplyType() {
     ActorRef<Shop> receiver = system.spawn("receiver", style.of((message, ctx) -> {}));
     CompletableFuture<IllegalArgumentException> otherType = new CompletableFuture<>();

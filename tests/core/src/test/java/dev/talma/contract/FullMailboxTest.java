@@ -16,6 +16,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ class FullMailboxTest extends MailboxContract {
 
   @ParameterizedTest
   @EnumSource(Overflow.class)
+  @Tag("B-8")
   void ticksNoticesAndSignalsAreNeverDroppedAndNeverWait(Overflow overflow) {
     ActorRef<Cue> actor = start(1, overflow);
     ActorRef<Cue> watched = start("watched");
@@ -68,6 +70,7 @@ class FullMailboxTest extends MailboxContract {
 
   @ParameterizedTest
   @EnumSource(Overflow.class)
+  @Tag("B-8")
   void ticksAndNoticesTakeUpNoRoom(Overflow overflow) {
     ActorRef<Cue> actor = start(1, overflow);
     ActorRef<Cue> watched = start("watched");
@@ -89,6 +92,7 @@ class FullMailboxTest extends MailboxContract {
 
   @ParameterizedTest
   @EnumSource(Overflow.class)
+  @Tag("K-1")
   void fullMailboxDoesNotDelayKill(Overflow overflow) {
     ActorRef<Cue> actor = start(1, overflow);
     fill(actor, 1);
@@ -100,6 +104,7 @@ class FullMailboxTest extends MailboxContract {
   // --- counters
 
   @Test
+  @Tag("M-9")
   void everyMessageToFullMailboxIsAccountedFor() {
     for (Overflow overflow : List.of(Overflow.REJECT, Overflow.DROP_NEWEST, Overflow.DROP_OLDEST)) {
       ActorRef<Cue> actor = start(3, overflow);
@@ -132,6 +137,7 @@ class FullMailboxTest extends MailboxContract {
 
   @ParameterizedTest
   @EnumSource(names = {"REJECT", "DROP_NEWEST"})
+  @Tag("F-9")
   void askToFullMailboxFailsAtOnce(Overflow overflow) {
     ActorRef<Cue> actor = start(1, overflow);
     Gate gate = fill(actor, 1);
@@ -149,6 +155,7 @@ class FullMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("F-9")
   void askThatIsDroppedForNewerMessageFailsAtOnce() {
     ActorRef<Cue> actor = start(1, Overflow.DROP_OLDEST);
     Gate gate = hold(actor);
@@ -164,6 +171,7 @@ class FullMailboxTest extends MailboxContract {
 
   @ParameterizedTest
   @EnumSource(Overflow.class)
+  @Tag("B-3")
   void trySendTellsWhetherMailboxHadRoomAndNeverWaits(Overflow overflow) {
     ActorRef<Cue> actor = start(2, overflow);
     Gate gate = hold(actor);

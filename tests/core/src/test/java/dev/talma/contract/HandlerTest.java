@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests rules that hold only for event-driven actors.
@@ -57,6 +58,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-2")
   void cleanUpGetsExitReason() {
     ActorRef<Cue> stopped = frank();
     stopped.stop(ExitReason.shutdown("tired"));
@@ -82,6 +84,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-2")
   void killRunsNoCleanUp() {
     ActorRef<Cue> actor = frank();
     actor.kill();
@@ -90,6 +93,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-2")
   void failedStartRunsNoCleanUp() {
     ActorRef<Cue> actor =
         system.spawn(
@@ -114,6 +118,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-3")
   void restartCleansUpOldHandlerAndCreatesNewHandler() {
     List<Handler<Cue>> made = new ArrayList<>();
     ActorRef<Cue> actor =
@@ -138,6 +143,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-2")
   void exceptionInCleanUpIsLoggedAndKeepsExitReason() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor =
@@ -174,6 +180,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("F-4")
   void failedAskDoesNotWaitForCleanUpOfTarget() {
     Gate gate = system.gate("clean-up");
     ActorRef<Cue> actor = cleaningUp(_ -> gate.pass());
@@ -193,6 +200,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("N-4")
   void nameOfCrashedHandlerWithoutCleanUpIsFreeWhenAskFails() {
     ActorRef<Cue> actor =
         start(
@@ -202,6 +210,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-2")
   void askInCleanUpIsNotLimitedByExpiredRequest() {
     ActorRef<Cue> other = start("other");
     CompletableFuture<String> answer = new CompletableFuture<>();
@@ -229,6 +238,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("L-3")
   void factoryThatReturnsNullCrashesActor() {
     @SuppressWarnings("NullAway") // on purpose
     Actor<Cue> broken = Actor.handler(() -> null);
@@ -250,6 +260,7 @@ class HandlerTest extends Contract {
   /// A loop actor can run an event-driven actor inside its function. The methods `init` and
   /// `terminate` of the inner actor run as usual.
   @Test
+  @Tag("ES-2")
   void handlerInsideAnotherActorHasSameLifeCycle() {
     Actor<Cue> inner = Actor.handler(Frank::new);
     ActorRef<Cue> stops = system.spawn("stops", (mailbox, ctx) -> inner.run(mailbox, ctx));
@@ -270,6 +281,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-4")
   void statefulActorComputesNextStateFromEachMessage() {
     Actor<Count> counter =
         Actor.stateful(
@@ -294,6 +306,7 @@ class HandlerTest extends Contract {
   /// The argument `Count.class` tells the compiler the type of the messages, so the call of
   /// `supervised` needs no cast.
   @Test
+  @Tag("ES-4")
   void statefulActorUsesItsContextBeforeFirstMessage() {
     ActorRef<Count> ref =
         system.spawn(
@@ -323,6 +336,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-4")
   void handlerWrittenInPlaceHasTypeOfItsMessages() {
     ActorRef<Count> ref =
         system.spawn(
@@ -339,6 +353,7 @@ class HandlerTest extends Contract {
   }
 
   @Test
+  @Tag("ES-1")
   void handlerHandlesOneMessageAtATime() {
     AtomicInteger inside = new AtomicInteger();
     AtomicInteger most = new AtomicInteger();

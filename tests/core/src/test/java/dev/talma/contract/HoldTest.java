@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests messages that an actor puts on hold and redelivers later.
@@ -57,6 +58,7 @@ class HoldTest extends StyledContract {
           });
 
   @Test
+  @Tag("H-1")
   void heldMessageIsNeitherHandledNorDeadLetter() {
     ActorRef<Cue> actor = start("actor");
     system.settle();
@@ -72,6 +74,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-2")
   void redeliveredMessageComesFirstAndKeepsItsSender() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> sender = start("sender");
@@ -103,6 +106,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-2")
   void messageRedeliveredLastComesFirst() {
     ActorRef<Cue> actor = start("actor");
     actor.send(shelved("a"));
@@ -114,6 +118,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-2")
   void secondRedeliveryDoesNothing() {
     ActorRef<Cue> actor = start("actor");
     actor.send(shelved("a"));
@@ -132,6 +137,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-1")
   void askerOfHeldRequestKeepsWaiting() {
     ActorRef<Cue> actor = start("actor");
     Cue.Question question =
@@ -154,6 +160,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void restartPutsHeldMessagesInOrderBeforeWaitingMessages() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     actor.send(shelved("a"));
@@ -176,6 +183,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void messageHeldJustBeforeCrashIsNotLost() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Cue message =
@@ -194,6 +202,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-4")
   void endOfActorMakesHeldMessagesDeadLettersAndFailsTheirAsks() {
     ActorRef<Cue> actor = start("actor");
     Cue a = shelved("a");
@@ -209,6 +218,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-8")
   void holdIsRefusedForHeldOrAnsweredMessage() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<IllegalStateException> twice = new CompletableFuture<>();
@@ -245,6 +255,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-5")
   void redeliveredMessagesCountAgainstBound() {
     ActorRef<Cue> actor = start("actor", puppet("actor").bounded(2, Overflow.REJECT));
     for (int i = 0; i < 10; i++) {
@@ -264,6 +275,7 @@ class HoldTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-8")
   void onlyActorItselfMayRedeliver() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<Held<Cue>> leaked = new CompletableFuture<>();

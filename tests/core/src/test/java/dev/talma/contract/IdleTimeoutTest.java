@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests named actors that end after they have been idle for some time.
@@ -51,6 +52,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void actorEndsAfterItsIdleTimeout() {
     ActorRef<Cue> ref = cart();
     system.advance(LIMIT.minusNanos(1));
@@ -63,6 +65,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void nextMessageStartsActorAfresh() {
     ActorRef<Cue> first = cart();
     assertEnds(first);
@@ -73,6 +76,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void messageByOldReferenceStartsActorAfresh() {
     ActorRef<Cue> old = cart();
     assertEnds(old);
@@ -85,6 +89,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void actorThatNeverHadMessageIsStartedAfresh() {
     ActorRef<Cue> old = system.actor(cart, "7");
     system.settle();
@@ -95,6 +100,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void noMessageIsLostWhileActorsEndForIdleness() {
     ActorType<Cue> brief =
         ActorType.of("brief", Cue.class, () -> puppet("brief"))
@@ -113,6 +119,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileReplyIsDeferred() {
     ActorRef<Cue> ref = cart();
     AtomicReference<ReplyTo<String>> right = new AtomicReference<>();
@@ -126,6 +133,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorEndsWhenAskerHasGivenUp() {
     ActorRef<Cue> ref = cart();
     CompletableFuture<String> _ =
@@ -136,6 +144,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileTimerRuns() {
     ActorRef<Cue> ref = cart();
     Cancellable timer = in(ref, ctx -> ctx.schedule(Cue.note("late"), AGES));
@@ -145,6 +154,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileMessageIsOnHold() {
     ActorRef<Cue> ref = cart();
     AtomicReference<Stash<Cue>> stash = new AtomicReference<>();
@@ -162,6 +172,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileItHasChild() {
     ActorRef<Cue> ref = cart();
     ActorRef<Cue> child = startChild(ref, "child");
@@ -172,6 +183,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileItWaitsForReply() {
     ActorRef<Cue> ref = cart();
     ActorRef<Cue> other = start("other");
@@ -186,6 +198,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileItHandlesMessage() {
     ActorRef<Cue> ref = cart();
     Gate gate = hold(ref);
@@ -202,6 +215,7 @@ class IdleTimeoutTest extends StyledContract {
   /// The mailbox contains the message with which the runtime checks the idle time, and in one case
   /// also a mark. Nevertheless, the actor must count as idle.
   @Test
+  @Tag("N-10")
   void idleActorInSelectiveReceiveEnds() {
     for (boolean marks : List.of(true, false)) {
       Actor<Cue> receiver =
@@ -223,6 +237,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileReceiveSkipsMessage() {
     Actor<Cue> picky =
         (mailbox, ctx) -> {
@@ -243,6 +258,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void whoMonitorsItIsToldOfItsEnd() {
     ActorRef<Cue> ref = cart();
     var notice = witness(ref);
@@ -251,6 +267,7 @@ class IdleTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-10")
   void endedActorLeavesNoIdleTimer() {
     ActorRef<Cue> ref = cart();
     assertEquals(1, system.time().pending());

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what an inspection shows of an actor.
@@ -31,6 +32,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void inspectionShowsMessageAsLongAsActorHandlesIt() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> sender = start("sender");
@@ -49,6 +51,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void secondDeliveryOfSameMessageIsAnotherDelivery() {
     ActorRef<Cue> actor = start("actor");
     Gate first = system.gate("first");
@@ -66,6 +69,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void inspectionShowsStackOfCodeOfActor() {
     ActorRef<Cue> actor = start("actor");
     Await.until("the actor is idle", () -> inspect(actor).stack().isEmpty());
@@ -79,6 +83,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void inspectionShowsAsksOfActor() {
     ActorRef<Cue> asked = start("asked");
     ActorRef<Cue> waiting = start("waiting");
@@ -107,6 +112,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void inspectionShowsTimersOfActor() {
     ActorRef<Cue> actor = start("actor");
     Cue once = Cue.note("once");
@@ -129,6 +135,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void inspectionCountsWaitingMessagesOfEachClass() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -147,6 +154,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void inspectionNamesTypeOfActor() {
     assertEquals(Puppet.class.getPackageName(), packageOf(inspect(start("actor")).type()));
   }
@@ -156,6 +164,7 @@ class InspectionTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-14")
   void endedActorHasNoInspection() {
     ActorRef<Cue> actor = start("actor");
     assertEquals(

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests timers with a key: a new timer replaces the timer with the same key.
@@ -32,6 +33,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-7")
   void newTimerReplacesTimerWithSameKey() {
     ActorRef<Cue> actor = start("actor");
     tell(
@@ -50,6 +52,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-7")
   void waitingMessageOfReplacedTimerIsDropped() {
     ActorRef<Cue> actor = start("actor");
     tell(
@@ -78,6 +81,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-8")
   void timerIsActiveUntilItsLastMessageHasItsTurn() {
     ActorRef<Cue> actor = start("actor");
     assertFalse(isActive(actor));
@@ -101,6 +105,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-9")
   void fixedRateDoesNotDependOnSpeedOfActor() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.timers().startAtFixedRate("key", Cue.note("tick"), SECOND));
@@ -114,6 +119,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-9")
   void fixedDelayBeginsAfterMessageWasHandled() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("a slow tick");
@@ -140,6 +146,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-9")
   void timersWithVeryShortFixedDelayNeverStop() {
     try (ActorSystem real = ActorSystem.create("real")) {
       ActorRef<Cue> actor = real.spawn("actor", puppet("actor"));
@@ -162,6 +169,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-7")
   void handlerCanStartTimerOfItsMessageAgain() {
     ActorRef<Cue> actor = start("actor");
     Cue[] again = new Cue[1];
@@ -182,6 +190,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-7")
   void heldMessageOfReplacedTimerIsDropped() {
     ActorRef<Cue> actor = start("actor");
     List<Held<Cue>> shelf = new ArrayList<>();
@@ -204,6 +213,7 @@ class KeyedTimerTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-8")
   void timersEndWithRunOfActor() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     for (Cue end : List.of(Cue.crash("on purpose"), Cue.act(Context::stopNow))) {

@@ -25,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests `kill`, which an actor cannot refuse.
@@ -40,6 +41,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void idleActorIsKilled() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor = start("actor");
@@ -48,6 +50,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void actorCanBeKilledBeforeItsStart() {
     var stopped = system.record(SystemEvent.Stopped.class);
     for (int i = 0; i < 100; i++) {
@@ -58,6 +61,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void killOvertakesWaitingMessages() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor = start("actor");
@@ -94,6 +98,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void killInterruptsWaitingActor() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> silent = start("silent");
@@ -124,6 +129,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-2")
   void killAlsoKillsChildren() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> parent = start("parent");
@@ -141,6 +147,7 @@ class KillTest extends StyledContract {
   /// Two threads end the children at the same time: the thread of the killed actor, and the thread
   /// that calls `kill`.
   @Test
+  @Tag("K-2")
   void childrenOfKilledActorAlwaysEndAsKilled() {
     for (int i = 0; i < 300; i++) {
       ActorRef<Cue> parent = start("parent");
@@ -155,6 +162,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-4")
   void actorThatSwallowsInterruptEndsAtItsNextCallOfRuntime() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor = start("actor");
@@ -180,6 +188,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-5")
   void actorThatIgnoresInterruptsIsGivenUpAfterAboutOneSecond() {
     var stopped = system.record(SystemEvent.Stopped.class);
     AtomicInteger interrupts = new AtomicInteger();
@@ -220,6 +229,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-5")
   void actorThatIsGivenUpEndsAfterItsChildren() {
     CountDownLatch begun = new CountDownLatch(2);
     CompletableFuture<String> enough = new CompletableFuture<>();
@@ -245,6 +255,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void killEndsActorThatTrapsExits() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor = start("actor");
@@ -254,6 +265,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void actorThatWaitsForItsRestartIsKilled() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> actor =
@@ -272,6 +284,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-3")
   void killedActorIsNotRestarted() {
     Actor<Cue> supervised = puppet("actor").supervised(Restart.always());
     ActorRef<Cue> actor = start("actor", supervised);
@@ -283,6 +296,7 @@ class KillTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-6")
   void interruptOfKilledActorDoesNotReachOtherActors() {
     AtomicInteger interrupted = new AtomicInteger();
     List<ActorRef<Cue>> killed = new ArrayList<>();

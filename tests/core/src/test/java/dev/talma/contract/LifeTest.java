@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the start and the end of actors.
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
 class LifeTest extends StyledContract {
 
   @Test
+  @Tag("M-6")
   void referenceCanBeUsedBeforeActorHasBegun() {
     Gate gate = system.gate("start");
     ActorRef<Cue> actor =
@@ -56,6 +58,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-2")
   void stoppedActorEndsWithReasonOfStop() {
     ActorRef<Cue> plain = start("plain");
     ActorRef<Cue> detailed = start("detailed");
@@ -78,6 +81,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-3")
   void actorThatThrowsEndsAsCrashedWithItsException() {
     ActorRef<Cue> actor = start("actor");
     var stopped = system.record(SystemEvent.Stopped.class);
@@ -94,6 +98,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-1")
   void monitorLinkAndEventReportSameReason() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> actor = start("actor");
@@ -115,6 +120,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-10")
   void referenceTellsWhyItsActorHasEnded() {
     ActorRef<Cue> stopped = start("stopped");
     ActorRef<Cue> killed = start("killed");
@@ -135,6 +141,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-6")
   void onExitFutureGivesExitReason() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<ExitReason> end = actor.onExit();
@@ -145,6 +152,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-11")
   void actorIsEndingWhenAskFails() {
     for (int i = 0; i < 200; i++) {
       ActorRef<Cue> actor = start("crashes-" + i);
@@ -165,6 +173,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-11")
   void actorThatRestartsIsNotEnding() {
     ActorRef<Cue> actor =
         system.spawn(
@@ -182,6 +191,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-4")
   void crashOfChildDoesNotAffectItsOwner() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child");
@@ -192,6 +202,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-4")
   void spawnMonitoredReportsCrashAtStartOfChild() {
     ActorRef<Cue> parent = start("parent");
     CompletableFuture<ExitReason> reason = new CompletableFuture<>();
@@ -235,6 +246,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-3")
   void exceptionAtStartIsCrash() {
     IllegalStateException cause = new IllegalStateException("at the start");
     ActorRef<Cue> actor =
@@ -253,6 +265,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-7")
   void cleanUpMaySendAndAskButNotSpawn() {
     ActorRef<Cue> other = start("other");
     journal.clear();
@@ -281,6 +294,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-7")
   void actorThatThrowsInItsCleanUpIsNotRestarted() {
     ActorRef<Cue> actor =
         start(
@@ -303,6 +317,7 @@ class LifeTest extends StyledContract {
   // --- waiting for the end of an actor
 
   @Test
+  @Tag("L-6")
   void awaitTerminationAlsoWaitsForChildren() throws Exception {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child");
@@ -319,6 +334,7 @@ class LifeTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-6")
   void actorCannotAwaitEndOfItselfOrItsOwner() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child");

@@ -18,6 +18,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests of links: an actor ends when a linked actor ends.
@@ -66,6 +67,7 @@ class LinkTest extends StyledContract {
   // --- exit signals
 
   @Test
+  @Tag("W-1")
   void crashSpreadsWithSameReasonInBothDirections() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> two = watched("two");
@@ -80,6 +82,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-1")
   void crashSpreadsAlongChainOfLinks() {
     ActorRef<Cue> first = watched("first");
     ActorRef<Cue> middle = watched("middle");
@@ -92,6 +95,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-1")
   void stopSpreadsWithItsDetail() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -101,6 +105,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-1")
   void killSpreads() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -110,6 +115,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-1")
   void normalEndDoesNotSpread() {
     ActorRef<Cue> other = watched("other");
     Actor<Cue> once = (mailbox, ctx) -> mailbox.take();
@@ -126,6 +132,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-2")
   void linkedActorFinishesCurrentMessageAndCleansUp() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -148,6 +155,8 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-3")
+  @Tag("W-2")
   void exitComesAfterMessagesOfEndedActor() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -165,6 +174,7 @@ class LinkTest extends StyledContract {
   // --- linking twice, and unlinking
 
   @Test
+  @Tag("W-1")
   void repeatedLinksFromEitherSideGiveOneExit() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -179,6 +189,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-4")
   void oneUnlinkFromEitherSideEndsLink() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -192,6 +203,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-4")
   void exitThatWaitsIsNotHandledAfterUnlink() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -212,6 +224,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-1")
   void linkOfActorToItselfDoesNothing() {
     ActorRef<Cue> one = watched("one");
     tell(one, ctx -> ctx.link(ctx.self()));
@@ -222,6 +235,7 @@ class LinkTest extends StyledContract {
   // --- links to an actor that has ended
 
   @Test
+  @Tag("W-3")
   void linkToEndedActorEndsLinkerWithNoProcess() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -232,6 +246,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-3")
   void linkToEndedActorGivesExitMessageIfExitsAreTrapped() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -246,6 +261,7 @@ class LinkTest extends StyledContract {
   // --- trapping exits
 
   @Test
+  @Tag("W-5")
   void trappedExitsArriveAsMessagesIncludingNormalEnds() {
     ActorRef<Cue> one = watched("one");
     trap(one);
@@ -268,6 +284,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-5")
   void trappedExitsArriveAsSignalsIncludingNormalEnds() {
     ActorRef<Cue> one = watched("one");
     tell(
@@ -288,6 +305,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-5")
   void trapExitsAsSignalsNeedsSignalFunction() {
     ActorRef<Cue> one = watched("one");
     IllegalStateException refused =
@@ -296,6 +314,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-5")
   void actorThatTrapsExitsCanStillBeStoppedAndKilled() {
     ActorRef<Cue> stopped = watched("stopped");
     ActorRef<Cue> killed = watched("killed");
@@ -308,6 +327,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-4")
   void nameOfEndedActorIsFreeBeforeExitArrives() {
     ActorRef<Cue> one = watched("one");
     ActorRef<Cue> other = watched("other");
@@ -325,6 +345,7 @@ class LinkTest extends StyledContract {
   // --- children
 
   @Test
+  @Tag("W-7")
   void spawnLinkedLinksChildBeforeItRuns() {
     ActorRef<Cue> parent = watched("parent");
     Actor<Cue> stillborn =
@@ -340,6 +361,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-7")
   void stoppingActorGetsNoExitsOfItsLinkedChildren() {
     ActorRef<Cue> parent = watched("parent");
     trap(parent);
@@ -351,6 +373,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-7")
   void stoppedLinkedChildrenDoNotEndNextRunOfParent() {
     ActorRef<Cue> parent =
         watched(
@@ -368,6 +391,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-7")
   void killedChildThatDidNotStopInTimeDoesNotEndNextRun() {
     ActorRef<Cue> parent = watched("parent", restarting("parent"));
     ActorRef<Cue> child = in(parent, ctx -> ctx.spawnLinked("child", puppet("child")));
@@ -405,6 +429,7 @@ class LinkTest extends StyledContract {
   // --- restarts
 
   @Test
+  @Tag("W-6")
   void restartDoesNotSpread() {
     ActorRef<Cue> one = watched("one", restarting("one"));
     ActorRef<Cue> other = watched("other");
@@ -416,6 +441,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-6")
   void linksSurviveRestartInBothDirections() {
     for (boolean theRestartedOneEnds : new boolean[] {true, false}) {
       ActorRef<Cue> one = watched("one-" + theRestartedOneEnds, restarting("one"));
@@ -434,6 +460,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-2")
   void exitOverLinkDoesNotRestartSupervisedActor() {
     ActorRef<Cue> one = watched("one", restarting("one"));
     ActorRef<Cue> other = watched("other");
@@ -445,6 +472,7 @@ class LinkTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-6")
   void trappingEndsWithRun() {
     ActorRef<Cue> one = watched("one", restarting("one"));
     ActorRef<Cue> other = watched("other");

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
@@ -25,6 +26,8 @@ import org.slf4j.MDC;
 class LogTest extends StyledContract {
 
   @Test
+  @Tag("V-7")
+  @Tag("V-10")
   void crashIsLoggedOnceWithActorMessageAndCause() {
     ActorRef<Cue> linked = start("linked");
     ActorRef<Cue> actor = start("actor");
@@ -53,6 +56,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-7")
   void crashWithLongCauseChainIsLoggedWithRootCause() {
     Throwable cause = new IllegalStateException("the first to fail");
     for (int i = 0; i < 20_000; i++) {
@@ -79,6 +83,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-7")
   void orderlyEndIsNoError() {
     try (LogTap log = LogTap.open()) {
       for (ExitReason reason : List.of(ExitReason.normal(), ExitReason.shutdown("tired"))) {
@@ -95,6 +100,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-7")
   void unreadableStateIsLoggedWithoutStackTrace() {
     ActorRef<Cue> actor = start("actor");
     try (LogTap log = LogTap.open()) {
@@ -110,6 +116,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-8")
   void restartAndEndOfRestartsAreLogged() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.upTo(1)));
     try (LogTap log = LogTap.open()) {
@@ -123,6 +130,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-8")
   void childThatHadToBeKilledIsLogged() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> slow = startChild(parent, "slow");
@@ -140,6 +148,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-9")
   void manyDeadLettersGiveFewLogLines() {
     ActorRef<Cue> actor = start("actor");
     actor.stop();
@@ -154,6 +163,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-9")
   void eachSystemLogsItsFirstDeadLettersAndTheirNumberAtItsEnd() {
     try (LogTap log = LogTap.open()) {
       for (String name : List.of("one", "two")) {
@@ -177,6 +187,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-10")
   void withLogContextPutsActorIntoLogContext() {
     try (var marking = ActorSystem.create("marking", s -> s.withLogContext(true))) {
       ActorRef<Cue> actor = marking.spawn("actor", puppet("actor"));
@@ -199,6 +210,7 @@ class LogTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-10")
   void logContextHasNoActorByDefault() {
     ActorRef<Cue> actor = start("actor");
     assertEquals(Optional.empty(), in(actor, _ -> Optional.ofNullable(MDC.get("actor"))));

@@ -16,6 +16,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests rules that hold only for loop actors.
@@ -31,6 +32,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("L-2")
   void functionThatReturnsEndsNormally() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<String> atOnce = system.spawn("at-once", (mailbox, ctx) -> {});
@@ -51,11 +53,13 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("N-4")
   void nameOfCrashedActorIsFreeWhenAskFails() {
     assertSuccessorOf(start("actor"));
   }
 
   @Test
+  @Tag("M-8")
   void waitingMessagesAreDeadLettersWhenFunctionReturns() {
     Gate gate = system.gate("busy");
     ActorRef<String> actor =
@@ -74,6 +78,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("L-5")
   void childrenAreStoppedWhenFunctionReturns() {
     ActorRef<String> actor =
         system.spawn(
@@ -88,6 +93,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("LS-2")
   void secondLoopContinuesWhereFirstLoopStopped() {
     ActorRef<String> actor =
         system.spawn(
@@ -110,6 +116,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("K-3")
   void killRunsFinallyBlocksButNotCodeAfterLoop() {
     ActorRef<String> actor =
         system.spawn(
@@ -131,6 +138,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("E-7")
   void exceptionAfterLoopIsExitReason() {
     var stopped = system.record(SystemEvent.Stopped.class);
     IllegalStateException cause = new IllegalStateException("in the clean-up");
@@ -147,6 +155,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("LS-1")
   void loopActorRunsOnOneVirtualThread() {
     CompletableFuture<Thread> first = new CompletableFuture<>();
     CompletableFuture<Thread> second = new CompletableFuture<>();
@@ -168,6 +177,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("LS-3")
   void interruptStaysSetWhileActorWaitsForMessage() {
     CompletableFuture<Thread> thread = new CompletableFuture<>();
     CompletableFuture<Boolean> flag = new CompletableFuture<>();
@@ -199,6 +209,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("LS-4")
   void onlyActorMayReadItsMailbox() {
     CompletableFuture<Mailbox<String>> leaked = new CompletableFuture<>();
     ActorRef<String> actor =
@@ -224,6 +235,7 @@ class LoopTest extends Contract {
   }
 
   @Test
+  @Tag("LS-5")
   void actorCanRunInsideAnotherActor() {
     Actor<Cue> handler = Style.HANDLER.actor(() -> new Puppet("inner", journal));
     ActorRef<Cue> outer =

@@ -24,11 +24,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests selective receives that check only the messages after a mark.
 class MarkTest extends ReceiveContract {
   @Test
+  @Tag("R-3")
   void receiveWithMarkSeesOnlyLaterMessages() {
     ActorRef<Line> reader =
         script(
@@ -58,6 +60,7 @@ class MarkTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-3")
   void markIsNoMessage() {
     script((mailbox, _) -> mailbox.mark(), "a", "b");
     system.settle();
@@ -66,6 +69,7 @@ class MarkTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-3")
   void newMarkInvalidatesOlderMark() {
     script(
         (mailbox, _) -> {
@@ -84,6 +88,7 @@ class MarkTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-3")
   void receiveWithMarkThatLoopHasPassedSeesEveryMessage() {
     ActorRef<Line> reader = system.spawn("reader", reader());
     Mailbox.Mark[] mark = new Mailbox.Mark[1];
@@ -105,6 +110,7 @@ class MarkTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-3")
   void markOfAnotherMailboxIsVoid() {
     ActorRef<Line> other = system.spawn("other", reader());
     CompletableFuture<Mailbox.Mark> mark = new CompletableFuture<>();
@@ -123,6 +129,7 @@ class MarkTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-3")
   void receiveWithMarkCanWaitWithoutTimeout() {
     ActorRef<Line> reader =
         script(
@@ -142,6 +149,7 @@ class MarkTest extends ReceiveContract {
   /// If the time to set a mark grew with the number of waiting messages, this test would take
   /// minutes.
   @Test
+  @Tag("R-3")
   void costOfMarkDoesNotDependOnWaitingMessages() {
     ActorRef<Line> reader =
         script(
@@ -166,6 +174,7 @@ class MarkTest extends ReceiveContract {
   /// The test keeps two lists: all waiting messages, and the waiting messages after the mark. After
   /// each step, the mailbox must show the same messages.
   @Test
+  @Tag("R-3")
   void marksAreRightHoweverMessagesComeAndGo() {
     for (long seed = 1; seed <= 300; seed++) {
       Random random = new Random(seed);
@@ -265,6 +274,7 @@ class MarkTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-3")
   void markDoesNotOutliveRestart() {
     Mailbox.Mark[] mark = new Mailbox.Mark[1];
     ActorRef<Line> reader = system.spawn("reader", reader().supervised(Restart.always()));

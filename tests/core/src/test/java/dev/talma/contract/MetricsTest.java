@@ -33,6 +33,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 
@@ -120,6 +121,7 @@ class MetricsTest {
   }
 
   @Test
+  @Tag("V-12")
   void waitingMessagesAreCountedForEachType() {
     ActorType<Job> named = ActorType.of("worker", Job.class, this::worker);
     CountDownLatch open = new CountDownLatch(1);
@@ -154,12 +156,14 @@ class MetricsTest {
   }
 
   @Test
+  @Tag("V-12")
   void typeOfServerIsClassOfItsCode() {
     ActorRef<Job> _ = GenServer.start(system, "server", Server::new);
     assertEquals(Set.of(MetricsTest.class.getName()), system.counters().waiting().keySet());
   }
 
   @Test
+  @Tag("V-12")
   void noMessageWaitsAfterStorm() throws Exception {
     long seed = System.nanoTime();
     SplittableRandom random = new SplittableRandom(seed);
@@ -204,6 +208,7 @@ class MetricsTest {
   }
 
   @Test
+  @Tag("V-12")
   void eachAskIsReportedOnceWithItsOutcome() throws InterruptedException {
     ActorType<Job> named = ActorType.of("worker", Job.class, this::worker);
     ActorRef<Job> actor = system.actor(named, "a");
@@ -231,6 +236,7 @@ class MetricsTest {
   }
 
   @Test
+  @Tag("V-12")
   void askWithoutDeadlineIsNotReported() {
     ActorRef<Job> actor = system.actor(ActorType.of("worker", Job.class, this::worker), "a");
     Duration never = ChronoUnit.FOREVER.getDuration();
@@ -248,6 +254,7 @@ class MetricsTest {
   }
 
   @Test
+  @Tag("V-12")
   void beginAndEndOfSystemAreReportedOnce() {
     system.close();
     system.close();

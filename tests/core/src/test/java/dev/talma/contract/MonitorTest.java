@@ -18,6 +18,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests of monitors: an actor gets a signal when a monitored actor ends.
@@ -41,6 +42,7 @@ class MonitorTest extends StyledContract {
   // --- the content of the signal
 
   @Test
+  @Tag("W-8")
   void monitorReportsEveryKindOfEndWithItsReason() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> stopped = start("stopped");
@@ -65,6 +67,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-2")
   void actorWhoseFunctionReturnsHasEndedNormally() {
     ActorRef<Cue> watcher = start("watcher");
     Actor<Cue> once = (mailbox, ctx) -> mailbox.take();
@@ -75,6 +78,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-8")
   void monitorWithoutMessageGivesEndToSignalFunction() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -89,6 +93,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-8")
   void monitorWithoutMessageNeedsSignalFunction() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -98,6 +103,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-8")
   void referenceInNoticeIsThatOfTarget() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -108,6 +114,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-12")
   void monitorOfEndedActorReportsNoProcessAtOnce() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -129,6 +136,7 @@ class MonitorTest extends StyledContract {
   // --- the number of signals
 
   @Test
+  @Tag("W-10")
   void eachMonitorOfSameTargetGivesItsOwnNotice() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -143,6 +151,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-10")
   void monitorGivesOneNoticeEvenIfStopKillAndCrashRace() {
     ActorRef<Cue> watcher = start("watcher");
     for (int round = 0; round < ROUNDS; round++) {
@@ -159,6 +168,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-10")
   void everyWatcherGetsNotice() {
     ActorRef<Cue> one = start("one");
     ActorRef<Cue> other = start("other");
@@ -171,6 +181,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-8")
   void crashOfWatcherDoesNotAffectTarget() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -184,6 +195,7 @@ class MonitorTest extends StyledContract {
   // --- the order of signals and messages
 
   @Test
+  @Tag("M-3")
   void noticeComesAfterEarlierMessagesOfTarget() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target =
@@ -223,6 +235,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-3")
   void noticeOfCrashComesAfterLastMessagesOfTarget() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -240,6 +253,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-4")
   void nameIsFreeBeforeNotice() {
     for (int round = 0; round < ROUNDS; round++) {
       ActorRef<Cue> watcher = start("watcher");
@@ -265,6 +279,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-4")
   void nameOfChildIsFreeBeforeNotice() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child");
@@ -282,6 +297,7 @@ class MonitorTest extends StyledContract {
   // --- the end of a monitor
 
   @Test
+  @Tag("W-11")
   void cancelledMonitorGivesNoNotice() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -295,6 +311,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-11")
   void noticeThatWaitsIsNotHandledAfterCancel() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -316,6 +333,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-11")
   void onlyWatcherCanCancelMonitor() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -329,6 +347,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-13")
   void restartOfWatcherEndsItsWatches() {
     ActorRef<Cue> watcher = restarting("watcher");
     ActorRef<Cue> early = start("early");
@@ -349,6 +368,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-8")
   void monitorContinuesWhenTargetRestarts() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = restarting("target");
@@ -364,6 +384,7 @@ class MonitorTest extends StyledContract {
   // --- spawnMonitored
 
   @Test
+  @Tag("L-4")
   void spawnMonitoredWatchesChildBeforeItRuns() {
     ActorRef<Cue> watcher = start("watcher");
     Actor<Cue> stillborn =
@@ -382,6 +403,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-4")
   void spawnMonitoredStartsChild() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child =
@@ -394,6 +416,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-4")
   void spawnMonitoredNeedsNoName() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> first = in(parent, ctx -> ctx.spawnMonitored(puppet("first"), News::note));
@@ -406,6 +429,7 @@ class MonitorTest extends StyledContract {
   // --- failing
 
   @Test
+  @Tag("W-9")
   void exceptionInMonitorFunctionCrashesWatcher() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");
@@ -424,6 +448,7 @@ class MonitorTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-9")
   void exceptionInSignalFunctionCrashesWatcher() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> target = start("target");

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the names and paths of actors.
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class NameTest extends StyledContract {
 
   @Test
+  @Tag("N-1")
   void pathConsistsOfNamesFromTopToActor() {
     ActorRef<Cue> shop = start("shop");
     ActorRef<Cue> cart = startChild(shop, "cart-7");
@@ -35,6 +37,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-1")
   void runningActorIsFoundByItsPath() {
     ActorRef<Cue> shop = start("shop");
     ActorRef<Cue> cart = startChild(shop, "cart-7");
@@ -56,6 +59,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-2")
   void unnamedActorsGetUniqueNames() {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < 100; i++) {
@@ -67,6 +71,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-2")
   void spawnWithNameOfRunningSiblingIsRefused() {
     ActorRef<Cue> holder = start("name");
     ActorRef<Cue> parent = start("parent");
@@ -106,6 +111,8 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-2")
+  @Tag("N-3")
   void nameStaysTakenUntilItsActorHasEnded() {
     ActorRef<Cue> holder = start("name");
     var gate = hold(holder);
@@ -126,6 +133,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-2")
   void onlyOneOfManyConcurrentSpawnsWithSameNameSucceeds() {
     AtomicInteger succeeded = new AtomicInteger();
     AtomicInteger refused = new AtomicInteger();
@@ -184,6 +192,7 @@ class NameTest extends StyledContract {
           "x".repeat(255));
 
   @Test
+  @Tag("N-1")
   void actorHasAnyTextAsItsNameAndIsFoundByItsPath() {
     ActorRef<Cue> parent = start("parent");
     try (ActorScope scope = system.scope()) {
@@ -206,6 +215,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-1")
   void nameThatLooksLikePathOfAnotherActorIsNoConflict() {
     ActorRef<Cue> named = system.actor(device(), "7");
     ActorRef<Cue> unnamed = system.spawn(puppet("unnamed"));
@@ -226,6 +236,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-8")
   void nameOfNamedActorMayBeAnyText() {
     ActorType<Cue> device = device();
     for (String text : TEXTS) {
@@ -238,6 +249,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-8")
   void pathOfNamedActorHasTypeAndNameAndFindsActor() {
     ActorType<Cue> device = device();
     for (String text : TEXTS) {
@@ -251,6 +263,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-8")
   void emptyOrTooLongNameOfNamedActorIsRefused() {
     ActorType<Cue> device = device();
     assertSays(
@@ -268,6 +281,7 @@ class NameTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-6")
   void refusedNameDoesNotRegisterItsActorType() {
     ActorType<Cue> cues = ActorType.of("same", Cue.class, () -> puppet("cues"));
     ActorType<String> texts =

@@ -11,6 +11,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests when an actor gets the signal about another actor's end, and that the actor itself turns
@@ -35,6 +36,7 @@ class NoticeTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-9")
   void watcherCreatesNoticeMessageWhenItTakesNotice() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> watched = start("watched");
@@ -61,6 +63,7 @@ class NoticeTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-8")
   void noticeComesAfterChildrenOfTargetHaveEnded() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> watched = start("watched");
@@ -76,6 +79,7 @@ class NoticeTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-4")
   void nameOfEndedActorIsFreeBeforeNoticeArrives() {
     ActorRef<Cue> watcher = start("watcher");
     for (int i = 1; i <= 50; i++) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the order of messages and signals, and that the receiver sees the sender's writes.
@@ -23,6 +24,7 @@ class OrderTest extends StyledContract {
   private record Numbered(int sender, int number) {}
 
   @Test
+  @Tag("M-1")
   void messagesOfOneSenderArriveOnceAndInOrder() throws Exception {
     List<Numbered> arrived = new ArrayList<>();
     CountDownLatch all = new CountDownLatch(SENDERS * EACH);
@@ -61,6 +63,7 @@ class OrderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-2")
   void askComesAfterEarlierSends() {
     ActorRef<Cue> actor = start("actor");
     actor.send(Cue.note("first"));
@@ -72,6 +75,7 @@ class OrderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-3")
   void stopComesAfterEarlierMessages() {
     ActorRef<Cue> actor = start("actor");
     var gate = hold(actor);
@@ -84,6 +88,7 @@ class OrderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-3")
   void noticeOfEndComesAfterLastMessagesOfActor() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> dying = start("dying");
@@ -104,6 +109,7 @@ class OrderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-3")
   void exitOfLinkedActorComesAfterItsLastMessages() {
     ActorRef<Cue> linked = start("linked");
     ActorRef<Cue> dying = start("dying");
@@ -127,6 +133,7 @@ class OrderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-4")
   void receiverSeesWritesMadeBeforeSend() throws Exception {
     CountDownLatch done = new CountDownLatch(1);
     List<Integer> wrong = new ArrayList<>();
@@ -157,6 +164,7 @@ class OrderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-4")
   void nextMessageSeesWritesOfPreviousMessage() throws Exception {
     int[] count = {0}; // not volatile, and changed by each thread that runs the actor
     ActorRef<Count> counter =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorOwner;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests methods that start actors for their caller. The caller passes an `ActorOwner`, which then
@@ -21,6 +22,7 @@ class OwnerTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-9")
   void systemActorAndScopeAreOwners() {
     assertEquals("/helper", startIn(system).path());
     ActorRef<Cue> actor = start("actor");

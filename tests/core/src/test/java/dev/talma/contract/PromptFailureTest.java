@@ -12,6 +12,7 @@ import dev.talma.testkit.Gate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,18 +24,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PromptFailureTest extends StyledContract {
 
   @Test
+  @Tag("F-4")
   void crashFailsAllAsksWhileChildrenStop() {
     ActorRef<Cue> parent = start("parent");
     failsWhileTheChildrenStop(parent, ref -> ref.send(Cue.crash("on purpose")));
   }
 
   @Test
+  @Tag("F-4")
   void killFailsAllAsksWhileChildrenStop() {
     ActorRef<Cue> parent = start("parent");
     failsWhileTheChildrenStop(parent, ActorRef::kill);
   }
 
   @Test
+  @Tag("F-5")
   void crashBeforeRestartFailsDeferredAsksWhileChildrenStop() {
     ActorRef<Cue> parent = start("parent", puppet("parent").supervised(Restart.upTo(1)));
     Gate ofChild = hold(startChild(parent, "child"));
@@ -48,6 +52,7 @@ class PromptFailureTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-4")
   void stopFailsAsksBehindItWhileChildrenStop() {
     ActorRef<Cue> parent = start("parent");
     Gate ofChild = hold(startChild(parent, "child"));

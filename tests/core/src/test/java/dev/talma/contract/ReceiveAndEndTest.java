@@ -14,6 +14,7 @@ import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests selective receives that still wait when the actor is stopped or killed.
@@ -34,6 +35,7 @@ class ReceiveAndEndTest extends Contract {
   }
 
   @Test
+  @Tag("R-7")
   void stopEndsReceiveAndActorWithReasonOfStop() {
     var stopped = system.record(SystemEvent.Stopped.class);
     Gate gate = system.gate("filled");
@@ -61,6 +63,7 @@ class ReceiveAndEndTest extends Contract {
   }
 
   @Test
+  @Tag("R-8")
   void actorThatIgnoresStopReceivesNothingMore() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<String> actor =
@@ -80,6 +83,7 @@ class ReceiveAndEndTest extends Contract {
   }
 
   @Test
+  @Tag("R-7")
   void stopDuringReceiveFailsRequestThatIsBeingHandled() {
     ActorRef<Cue> actor =
         system.spawn(
@@ -99,6 +103,7 @@ class ReceiveAndEndTest extends Contract {
   }
 
   @Test
+  @Tag("R-7")
   void exitOfLinkedActorEndsReceiveLikeStop() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> linked = start("linked");
@@ -115,6 +120,7 @@ class ReceiveAndEndTest extends Contract {
   }
 
   @Test
+  @Tag("R-9")
   void killEndsReceiveWithoutCleanUp() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<String> actor =

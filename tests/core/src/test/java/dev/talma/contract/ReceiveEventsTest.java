@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests events during a selective receive: a stop, signals, timer messages, and a crash.
@@ -27,6 +28,7 @@ class ReceiveEventsTest extends ReceiveContract {
   // --- the end
 
   @Test
+  @Tag("R-7")
   void stopDuringReceiveEndsActorWithItsReasonAndIsNoCrash() {
     var ends = system.record(SystemEvent.Stopped.class);
     ActorRef<Line> reader =
@@ -55,6 +57,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-7")
   void stopDuringReceiveDoesNotRestartActor() {
     ActorRef<Line> reader =
         script(
@@ -67,6 +70,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-7")
   void matchingMessagesBeforeStopAreStillTaken() {
     ActorRef<Line> reader = system.spawn("reader", reader());
     Gate gate = system.gate("all is sent");
@@ -91,6 +95,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-7")
   void stopAlsoEndsReceiveWithTimeoutAndPoll() {
     Gate gate = system.gate("next");
     List<Function<Mailbox<Line>, Optional<?>>> forms =
@@ -119,6 +124,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-7")
   void childrenAreGoneBeforeReceiveEndsWithStop() {
     ActorRef<Line> reader =
         script(
@@ -137,6 +143,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("LS-3")
   void interruptStaysSetDuringReceive() {
     Thread[] thread = new Thread[1];
     ActorRef<Line> reader =
@@ -157,6 +164,7 @@ class ReceiveEventsTest extends ReceiveContract {
   // --- timers, signals and full mailboxes during a receive
 
   @Test
+  @Tag("R-5")
   void ticksAndNoticesAreSelectedLikeMessages() {
     ActorRef<Cue> watched = start("watched");
     script(
@@ -175,6 +183,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-5")
   void signalsAreHandledDuringReceive() {
     ActorRef<Cue> watched = start("watched");
     ActorRef<Cue> linked = start("linked");
@@ -196,6 +205,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-5")
   void cancelledTickIsNotSelected() {
     Gate gate = system.gate("the tick waits");
     ActorRef<Line> reader =
@@ -214,6 +224,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("B-9")
   void skippedMessagesTakeUpRoomAndOldestIsDroppedFirst() {
     script(
         reader().bounded(2, Overflow.DROP_OLDEST),
@@ -230,6 +241,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("B-9")
   void receiveThatSkippedFullMailboxStillGetsNewestMessage() {
     ActorRef<Line> reader =
         script(
@@ -248,6 +260,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("B-9")
   void receiveWithMarkStillGetsNewestMessageOfFullMailbox() {
     script(
         reader().bounded(2, Overflow.DROP_OLDEST),
@@ -267,6 +280,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("B-9")
   void receiveThatNoMessageCanReachIsLoggedAsWarning() {
     try (LogTap log = LogTap.open()) {
       ActorRef<Line> reader =
@@ -279,6 +293,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-10")
   void crashKeepsSkippedMessagesForNextRun() {
     script(
         reader().supervised(Restart.always()),
@@ -295,6 +310,7 @@ class ReceiveEventsTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-1")
   void selectorGetsSameMessageObjectThatWasSent() {
     Line wanted = text("a");
     CompletableFuture<Line> seen = new CompletableFuture<>();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests selective receives of messages that a function of the actor creates. There are three
@@ -24,6 +25,7 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-11")
   void receiveSelectsOutcomeOfAsk() {
     ActorRef<Cue> other = start("other");
     journal.clear();
@@ -39,6 +41,7 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-11")
   void failingReplyFunctionEndsReceiveAndOtherMessagesStay() {
     ActorRef<Cue> other = start("other");
     journal.clear();
@@ -54,6 +57,7 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-11")
   void adapterFunctionRunsOnceForSkippedMessage() {
     CompletableFuture<ActorRef<String>> adapter = new CompletableFuture<>();
     ActorRef<Line> reader =
@@ -79,6 +83,7 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-11")
   void messageWhoseAdapterFunctionFailsIsOneDeadLetter() {
     for (boolean caught : List.of(true, false)) {
       CompletableFuture<ActorRef<String>> adapter = new CompletableFuture<>();
@@ -105,6 +110,7 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-11")
   void skippedAdaptedMessageCountsOnceForMailboxBound() {
     CompletableFuture<ActorRef<String>> adapter = new CompletableFuture<>();
     Gate gate = system.gate("two are skipped");
@@ -130,6 +136,7 @@ class ReceiveMadeMessagesTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-11")
   void skippedMessageOfReplacedTimerIsNotSelected() {
     ActorRef<Line> reader =
         script(

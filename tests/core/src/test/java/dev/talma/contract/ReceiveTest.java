@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a selective receive inside a loop, and which messages its selector sees.
@@ -36,6 +37,7 @@ class ReceiveTest extends Contract {
   }
 
   @Test
+  @Tag("R-1")
   void receiveReturnsValueMadeBySelector() {
     ActorRef<String> actor =
         system.spawn(
@@ -57,6 +59,7 @@ class ReceiveTest extends Contract {
   }
 
   @Test
+  @Tag("R-4")
   void requestOfLoopStaysOpenWhileReceivedRequestIsAnswered() {
     Gate asked = system.gate("asked");
     ActorRef<Desk> desk =
@@ -84,6 +87,7 @@ class ReceiveTest extends Contract {
   }
 
   @Test
+  @Tag("R-4")
   void requestThatReceiveTookIsHandledAtNextReceiveOrTurn() {
     Gate gate = system.gate("in between");
     ActorRef<Desk> desk =
@@ -111,6 +115,7 @@ class ReceiveTest extends Contract {
   }
 
   @Test
+  @Tag("R-5")
   void receiveDoesNotOfferCancelledTicksAndAbandonedAsks() {
     AtomicInteger looks = new AtomicInteger();
     CompletableFuture<Cancellable> timer = new CompletableFuture<>();
@@ -153,6 +158,7 @@ class ReceiveTest extends Contract {
   }
 
   @Test
+  @Tag("R-1")
   void selectorCannotTakeNull() {
     assertThrows(NullPointerException.class, () -> take(nothing()));
   }

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests special cases of messages on hold: timer messages, cancelled asks, and the end of a run.
@@ -59,6 +60,7 @@ class RedeliveryTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-6")
   void heldRequestIsNotHandledAfterAskerGaveUp() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<String> answer =
@@ -73,6 +75,7 @@ class RedeliveryTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void messageRedeliveredByRestartCannotBeRedeliveredAgain() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     actor.send(early("early"));
@@ -84,6 +87,7 @@ class RedeliveryTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-4")
   void crashOfActorMakesHeldMessagesDeadLetters() {
     ActorRef<Cue> actor = start("actor");
     actor.send(early("early"));
@@ -93,6 +97,7 @@ class RedeliveryTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-7")
   void heldTickComesWhenItIsRedelivered() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.schedule(early("once"), Duration.ofSeconds(1)));
@@ -105,6 +110,7 @@ class RedeliveryTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-7")
   void timerAddsNoTickWhileRedeliveredTickWaits() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.scheduleEvery(early("tick"), Duration.ofSeconds(1)));

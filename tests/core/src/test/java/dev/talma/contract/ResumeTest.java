@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests actors that keep their state and continue after a crash, and supervision that depends on
@@ -48,6 +49,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-12")
   void resumedActorKeepsStateChildrenTimersAsksAndAdapters() {
     ActorRef<Cue> actor = startResuming("actor");
     ActorRef<Cue> child = startChild(actor, "child");
@@ -92,6 +94,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-12")
   void messageInHandBecomesDeadLetterAndItsAskFails() {
     ActorRef<Cue> actor = startResuming("actor");
     Cue.Question question = crashingQuestion();
@@ -102,6 +105,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-12")
   void timerGoesOnAfterItsMessageCrashesActor() {
     ActorRef<Cue> actor = startResuming("actor");
     AtomicInteger ticks = new AtomicInteger();
@@ -122,6 +126,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-12")
   void actorResumesAfterCrashOfMessageFunction() {
     ActorRef<Cue> actor = startResuming("actor");
     ActorRef<Cue> other = start("other");
@@ -143,6 +148,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-13")
   void escalatedCrashOfChildDoesNotEndOtherChildren() {
     ActorRef<Cue> actor = startResuming("actor");
     ActorRef<Cue> child = startChild(actor, "child");
@@ -157,6 +163,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-14")
   void crashAtStartEndsActor() {
     ActorRef<Cue> actor =
         system.spawn(
@@ -171,6 +178,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-15")
   void stopEndsActorAfterEarlierMessageCrashes() {
     ActorRef<Cue> actor = startResuming("actor");
     var gate = hold(actor);
@@ -184,6 +192,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-14")
   void loopActorCannotResume() {
     Actor<Cue> loop = (mailbox, _) -> mailbox.forEach(_ -> {});
     assertSays(
@@ -204,6 +213,7 @@ class ResumeTest extends Contract {
   // --- by cause
 
   @Test
+  @Tag("S-16")
   void exceptionDecidesAboutSupervision() {
     List<String> asked = new ArrayList<>();
     ActorRef<Cue> actor =
@@ -233,6 +243,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-16")
   void exceptionDecidesAboutSupervisionOfLoopActor() {
     ActorRef<Cue> actor =
         start(
@@ -256,6 +267,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-16")
   void decisionByCauseMayBeNested() {
     ActorRef<Cue> actor =
         start(
@@ -267,6 +279,7 @@ class ResumeTest extends Contract {
   }
 
   @Test
+  @Tag("S-16")
   void failingSupervisionFunctionEndsActorWithItsCrash() {
     for (Style style : Style.values()) {
       Actor<Cue> actor = style.actor(() -> new Puppet("actor", journal));

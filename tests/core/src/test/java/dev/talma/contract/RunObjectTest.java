@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import dev.talma.ActorRef;
 import dev.talma.Restart;
 import dev.talma.spi.BehaviourContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the objects that a library keeps for one run of an actor.
@@ -17,6 +18,7 @@ class RunObjectTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-12")
   void eachRunHasOneObjectForEachKey() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Object first = object(actor, "first");

@@ -15,6 +15,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests timers, with which an actor sends messages to itself.
@@ -28,6 +29,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-1")
   void scheduledMessageComesOnceAfterItsDelay() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.schedule(TICK, SECOND));
@@ -41,6 +43,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-1")
   void messageWithZeroDelayComesAfterWaitingMessages() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("after the schedule");
@@ -58,6 +61,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-1")
   void periodicMessageComesFirstAfterOnePeriodAndThenAtFixedRate() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.scheduleEvery(TICK, SECOND));
@@ -70,6 +74,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-2")
   void timerHasAtMostOneWaitingTickAndKeepsItsRate() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.scheduleEvery(TICK, SECOND));
@@ -87,6 +92,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-2")
   void eachTimerMayHaveOneWaitingTick() {
     ActorRef<Cue> actor = start("actor");
     tell(
@@ -104,6 +110,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-3")
   void replyToScheduledRequestGoesToGivenReference() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -114,6 +121,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-3")
   void scheduledRequestThatWasCancelledDoesNotCome() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -130,6 +138,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-3")
   void restartDropsWaitingScheduledRequest() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Probe<String> replies = system.probe("replies");
@@ -146,6 +155,7 @@ class ScheduleTest extends StyledContract {
   // --- cancelling
 
   @Test
+  @Tag("T-4")
   void cancelledTimerSendsNoTick() {
     ActorRef<Cue> actor = start("actor");
     Cancellable once = in(actor, ctx -> ctx.schedule(TICK, SECOND));
@@ -161,6 +171,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-4")
   void waitingTickOfCancelledTimerIsNotHandled() {
     ActorRef<Cue> actor = start("actor");
     Cancellable once = in(actor, ctx -> ctx.schedule(TICK, SECOND));
@@ -176,6 +187,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-4")
   void cancelAfterTickDoesNothing() {
     ActorRef<Cue> actor = start("actor");
     Cancellable once = in(actor, ctx -> ctx.schedule(TICK, SECOND));
@@ -185,6 +197,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-5")
   void endOfActorCancelsItsTimers() {
     for (Cue end : List.of(Cue.act(Context::stopNow), Cue.crash("on purpose"))) {
       ActorRef<Cue> actor = start("actor");
@@ -209,6 +222,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-6")
   void thousandsOfTimersNeedNoThreadsOfTheirOwn() {
     try (ActorSystem real = ActorSystem.create("real")) {
       ActorRef<Cue> actor = real.spawn("actor", puppet("actor"));
@@ -230,6 +244,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-6")
   void ticksComeByThemselvesOnRealTime() {
     try (ActorSystem real = ActorSystem.create("real")) {
       ActorRef<Cue> actor = real.spawn("actor", puppet("actor"));
@@ -248,6 +263,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-4")
   void actorCanCancelWaitingTick() {
     ActorRef<Cue> actor = start("actor");
     Cancellable ticks = in(actor, ctx -> ctx.scheduleEvery(Cue.note("tick"), SECOND));
@@ -260,6 +276,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-4")
   void tickCanCancelItsTimer() {
     ActorRef<Cue> actor = start("actor");
     Cancellable[] ticks = new Cancellable[1];
@@ -275,6 +292,7 @@ class ScheduleTest extends StyledContract {
   }
 
   @Test
+  @Tag("T-5")
   void timersSetAfterRestartWork() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     tell(

@@ -16,6 +16,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests of scopes: blocks of code that own actors.
@@ -29,6 +30,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-1")
   void closeStopsActorsInReverseOrderAndWaitsForThem() {
     ActorRef<Cue> first;
     try (ActorScope scope = system.scope()) {
@@ -46,6 +48,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-1")
   void exceptionInScopeBlockStopsItsActors() {
     IllegalStateException thrown =
         assertThrows(
@@ -61,6 +64,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-2")
   void joinWaitsUntilActorsOfScopeHaveEnded() throws Exception {
     try (ActorScope scope = system.scope()) {
       ActorRef<Cue> first = startIn(scope, "first");
@@ -76,6 +80,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-3")
   void closedScopeStartsNothing() {
     ActorScope scope = system.scope();
     scope.close();
@@ -87,6 +92,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-4")
   void scopeCannotBeClosedByItsActors() {
     try (ActorScope scope = system.scope()) {
       ActorRef<Cue> inside = startIn(scope, "inside");
@@ -104,6 +110,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-4")
   void scopeCannotBeJoinedByItsActors() {
     try (ActorScope scope = system.scope()) {
       ActorRef<Cue> inside = startIn(scope, "inside");
@@ -114,6 +121,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-1")
   void actorThatTakesTooLongIsKilled() throws Exception {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorScope scope = system.scope();
@@ -132,6 +140,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-5")
   void interruptDuringCloseKillsActorsAndStaysSet() throws Exception {
     ActorScope scope = system.scope();
     ActorRef<Cue> stuck = startIn(scope, "stuck");
@@ -154,6 +163,7 @@ class ScopeTest extends StyledContract {
   // --- scopes of an actor
 
   @Test
+  @Tag("O-6")
   void actorCanUseScopeForOneMessage() {
     ActorRef<Cue> owner = start("owner");
     String answer =
@@ -169,6 +179,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-6")
   void endOfItsOwnerEndsScope() {
     for (Cue end : List.of(Cue.act(Context::stopNow), Cue.crash("on purpose"))) {
       ActorRef<Cue> owner = start("owner");
@@ -183,6 +194,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-6")
   void killOfItsOwnerKillsActorsOfScope() {
     var stopped = system.record(SystemEvent.Stopped.class);
     ActorRef<Cue> owner = start("owner");
@@ -196,6 +208,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-6")
   void ownerThatIsKilledWhileItLeavesScopeDoesNotHang() {
     ActorRef<Cue> owner = start("owner");
     ActorScope scope = in(owner, Context::scope);
@@ -217,6 +230,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-6")
   void restartOfItsOwnerEndsScope() {
     ActorRef<Cue> owner = start("owner", puppet("owner").supervised(Restart.always()));
     ActorScope scope = in(owner, Context::scope);
@@ -228,6 +242,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-6")
   void scopeIsNoChild() {
     ActorRef<Cue> owner = start("owner");
     ActorScope scope = in(owner, Context::scope);
@@ -238,6 +253,7 @@ class ScopeTest extends StyledContract {
   }
 
   @Test
+  @Tag("O-6")
   void endOfSystemEndsScope() {
     ActorScope scope = system.scope();
     ActorRef<Cue> inside = startIn(scope, "inside");

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which message a selective receive takes, how long it waits, and which messages it leaves
@@ -20,6 +21,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   // --- the taken and the remaining messages
 
   @Test
+  @Tag("R-1")
   void skippedMessagesStayInOrder() {
     script(
         (mailbox, _) -> {
@@ -35,6 +37,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-1")
   void firstMatchingMessageIsTaken() {
     script(
         (mailbox, _) ->
@@ -53,6 +56,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-1")
   void receiveWaitsForMatchingMessage() {
     ActorRef<Line> reader =
         script((mailbox, _) -> journal.add("took " + mailbox.receive(is("late"))), "early");
@@ -65,6 +69,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-4")
   void senderIsThatOfMessageTakenLast() {
     ActorRef<Cue> sender = start("sender");
     ActorRef<Line> reader =
@@ -78,6 +83,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-4")
   void currentRequestStaysOpenDuringReceive() {
     ActorRef<Line> reader = system.spawn("reader", reader());
     Line.Ask[] outer = new Line.Ask[1];
@@ -97,6 +103,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-4")
   void requestThatWasTakenCanBeAnsweredUntilNextReceive() {
     ActorRef<Line> reader =
         script(
@@ -121,6 +128,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-4")
   void takenMessageCountsAsHandledAtNextTurnOfLoop() {
     ActorRef<Line> reader = script((mailbox, _) -> mailbox.receive(is("a")), "a", "b");
     system.settle();
@@ -130,6 +138,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-6")
   void exceptionOfSelectorLeavesMessage() {
     script(
         (mailbox, _) -> {
@@ -156,6 +165,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   // --- timeouts
 
   @Test
+  @Tag("R-2")
   void timeoutEndsReceiveAndKeepsMessages() {
     script(
         (mailbox, _) -> {
@@ -171,6 +181,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-2")
   void messageBeforeTimeoutIsTaken() {
     ActorRef<Line> reader =
         script(
@@ -184,6 +195,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-2")
   void zeroTimeoutLooksOnlyAtWaitingMessages() {
     script(
         (mailbox, _) -> {
@@ -196,6 +208,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-2")
   void zeroTimeoutLooksAtAllMessagesOfBoundedMailbox() {
     script(
         reader().bounded(10, Overflow.REJECT),
@@ -207,6 +220,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-2")
   void timeoutEndsReceiveEvenDuringFloodOfSkippedMessages() {
     for (Actor<Line> actor : List.of(reader(), reader().bounded(1_000_000, Overflow.REJECT))) {
       ActorRef<Line> reader =
@@ -230,6 +244,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-2")
   void takeWaitsForTheNextMessageHoweverLongThatIs() {
     ActorRef<Line> reader =
         script(
@@ -246,6 +261,7 @@ class SelectiveReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("R-2")
   void pollTakesNextMessageOfAnyKind() {
     ActorRef<Line> reader =
         script(

@@ -6,6 +6,7 @@ import dev.talma.ActorRef;
 import dev.talma.Context;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which sender the receiver of a message sees.
@@ -18,6 +19,7 @@ class SenderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-5")
   void actorThatSendsIsSeenAsSender() {
     ActorRef<Cue> from = start("from");
     ActorRef<Cue> to = start("to");
@@ -27,6 +29,7 @@ class SenderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-5")
   void actorThatAsksIsSeenAsSender() {
     ActorRef<Cue> from = start("from");
     ActorRef<Cue> to = start("to");
@@ -42,6 +45,7 @@ class SenderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-5")
   void messageOfThreadWithoutActorHasNoSender() {
     ActorRef<Cue> to = start("to");
     CompletableFuture<Optional<ActorRef<?>>> sender = new CompletableFuture<>();
@@ -50,6 +54,7 @@ class SenderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-5")
   void threadThatActorStartsIsNotActor() {
     ActorRef<Cue> from = start("from");
     ActorRef<Cue> to = start("to");
@@ -59,6 +64,7 @@ class SenderTest extends StyledContract {
   }
 
   @Test
+  @Tag("M-5")
   void senderOfNoticeIsActorThatEnded() {
     ActorRef<Cue> watcher = start("watcher");
     ActorRef<Cue> watched = start("watched");

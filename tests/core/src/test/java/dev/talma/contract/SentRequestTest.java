@@ -17,6 +17,7 @@ import dev.talma.testkit.Probe;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -34,6 +35,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-1")
   void replyGoesToGivenReference() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -43,6 +45,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-1")
   void onlyFirstDeferredReplyGoesToGivenReference() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -58,6 +61,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-1")
   void replyToForwardedRequestGoesToGivenReference() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> other = start("other");
@@ -67,6 +71,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-2")
   void sentRequestHasNoDeadline() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -78,6 +83,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-2")
   void withoutAReplyNothingIsSent() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Probe<String> replies = system.probe("replies");
@@ -105,6 +111,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-2")
   void oneThatWaitsAtARestartIsAnsweredByTheNextRun() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Probe<String> replies = system.probe("replies");
@@ -116,6 +123,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-3")
   void replyToEndedActorBecomesDeadLetter() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -130,6 +138,7 @@ class SentRequestTest extends StyledContract {
   @EnumSource(
       value = Overflow.class,
       names = {"REJECT", "BLOCK", "DROP_NEWEST"})
+  @Tag("SR-3")
   void aReplyToAFullMailboxIsADeadLetterAndTheReplierDoesNotWait(Overflow overflow) {
     ActorRef<Cue> actor = start("actor");
     Gate gate = system.gate("full");
@@ -146,6 +155,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-4")
   void lookupForReplyRunsAtSender() {
     ActorRef<Cue> actor = start("actor");
     Probe<String> replies = system.probe("replies");
@@ -165,6 +175,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-5")
   void fullMailboxRefusesSentRequest() {
     ActorRef<Cue> actor = start("actor", puppet("actor").bounded(1, Overflow.REJECT));
     Probe<String> replies = system.probe("replies");
@@ -179,6 +190,7 @@ class SentRequestTest extends StyledContract {
   }
 
   @Test
+  @Tag("SR-5")
   void sentRequestWaitsForRoom() {
     ActorRef<Cue> actor = start("actor", puppet("actor").bounded(1, Overflow.BLOCK));
     Probe<String> replies = system.probe("replies");

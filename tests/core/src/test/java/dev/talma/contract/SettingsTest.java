@@ -16,6 +16,7 @@ import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the settings of a system, and their effects.
@@ -40,6 +41,7 @@ class SettingsTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-1")
   void defaultsAreFiveSecondsForAsksAndStopsAndTenForClosing() {
     SystemSettings defaults = SystemSettings.defaults();
     assertEquals(Duration.ofSeconds(5), defaults.askTimeout());
@@ -50,6 +52,7 @@ class SettingsTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-1")
   void askWithoutTimeoutUsesTimeoutOfSystem() {
     ActorRef<Cue> actor = start("actor");
     hold(actor);
@@ -61,6 +64,7 @@ class SettingsTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-2")
   void childGetsStopTimeoutOfSystem() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> slow = startChild(parent, "slow");
@@ -76,6 +80,7 @@ class SettingsTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-6")
   void twoTypesWithOneNameAreRefused() {
     ActorType<String> type =
         ActorType.of("type", String.class, () -> Actor.handler(() -> (_, _) -> {}));

@@ -45,6 +45,7 @@ class SharedThreadTest extends Contract {
   }
 
   @Test
+  @Tag("G-4")
   void slowUserTaskDelaysNoTimer() {
     Gate gate = system.gate("a slow task");
     var _ = TimeSource.system().schedule(SOON, () -> pass(gate));
@@ -56,6 +57,7 @@ class SharedThreadTest extends Contract {
   }
 
   @Test
+  @Tag("G-4")
   void hangingLogDelaysNoTimer() {
     Gate disk = system.gate("the disk of the log");
     Logger logger = (Logger) LoggerFactory.getLogger("dev.talma");
@@ -93,6 +95,7 @@ class SharedThreadTest extends Contract {
   }
 
   @Test
+  @Tag("G-5")
   void stackOverflowOfCallingThreadDoesNotStopActors() throws InterruptedException {
     Actor<Object> child = Actor.handler(() -> (_, _) -> {});
     ActorRef<Cue> witness = start("witness");
@@ -121,6 +124,7 @@ class SharedThreadTest extends Contract {
 
   /// The application has its own class loader for Talma, as in an application server.
   @Test
+  @Tag("G-6")
   void threadsEndAfterLastSystemOfClassLoader() throws Exception {
     WeakReference<ClassLoader> application = deployAndUndeploy();
     Await.untilPasses(

@@ -18,6 +18,7 @@ import dev.talma.testkit.Gate;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests snapshots of the tree of actors.
@@ -44,6 +45,7 @@ class SnapshotTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-5")
   void snapshotShowsActorsInOrderOfTheirStart() {
     ActorRef<Cue> b = start("b");
     start("a");
@@ -61,6 +63,7 @@ class SnapshotTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-5")
   void snapshotShowsScopes() {
     try (ActorScope scope = system.scope()) {
       ActorRef<Cue> inside = scope.spawn("inside", puppet("inside"));
@@ -72,6 +75,7 @@ class SnapshotTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-5")
   void snapshotShowsIdleRunningAndStoppingActors() {
     ActorRef<Cue> actor = start("actor");
     awaitState(actor, State.IDLE);
@@ -90,6 +94,7 @@ class SnapshotTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-5")
   void snapshotShowsRestartingActorsAndNumberOfRestarts() {
     ActorRef<Cue> actor =
         start("actor", puppet("actor").supervised(Restart.always().backoff(Backoff.fixed(AGES))));
@@ -104,6 +109,7 @@ class SnapshotTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-5")
   void waitingMessagesAreCountedUpToOneThousand() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -140,6 +146,7 @@ class SnapshotTest extends StyledContract {
   }
 
   @Test
+  @Tag("V-5")
   void treeMayBeDeeperThanStack() throws InterruptedException {
     int levels = 20_000;
     CountDownLatch built = new CountDownLatch(levels + 1);

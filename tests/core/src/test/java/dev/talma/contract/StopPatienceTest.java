@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests how long an owner waits for the end of its children, and whether it stops them one after
@@ -28,6 +29,7 @@ class StopPatienceTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-8")
   void stopTimeoutOfZeroKillsChild() {
     ActorRef<Cue> parent = start("parent");
     startChild(parent, "first");
@@ -48,6 +50,7 @@ class StopPatienceTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-9")
   void childrenCanBeStoppedTogether() {
     ActorRef<Cue> parent = start("parent", puppet("parent").stopsChildrenTogether());
     ActorRef<Cue> first = startChild(parent, "first");
@@ -67,6 +70,7 @@ class StopPatienceTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-9")
   void childrenStoppedTogetherKeepTheirOwnStopTimeouts() {
     ActorRef<Cue> parent = start("parent", puppet("parent").stopsChildrenTogether());
     List<ActorRef<Cue>> slow = new ArrayList<>();
@@ -92,6 +96,7 @@ class StopPatienceTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-9")
   void childrenAreAlsoStoppedTogetherAfterCrash() {
     ActorRef<Cue> parent =
         start(
@@ -118,6 +123,7 @@ class StopPatienceTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-10")
   void childrenAreStoppedInReverseOrderOfTheirPlaces() {
     ActorRef<Cue> parent = start("parent");
     startChild(parent, "second", puppet("second").place(2));

@@ -10,6 +10,7 @@ import dev.talma.ExitReason;
 import dev.talma.observation.SystemEvent;
 import dev.talma.testkit.Gate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the exit reason of an actor that stops itself.
@@ -21,6 +22,7 @@ class StopReasonTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-2")
   void monitorsLinksAndEventsShowDetailOfShutdown() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> linked = start("linked");
@@ -36,6 +38,7 @@ class StopReasonTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-2")
   void normalEndIsSeenByMonitorsAndDoesNotSpread() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> linked = start("linked");
@@ -56,6 +59,7 @@ class StopReasonTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-4")
   void stopNowRunsCleanUpAndStopsChildren() {
     ActorRef<Cue> actor = start("actor");
     startChild(actor, "child");
@@ -66,6 +70,7 @@ class StopReasonTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-2")
   void stopNowAcceptsOnlyNormalAndShutdown() {
     ActorRef<Cue> actor = start("actor");
     List<ExitReason> others =
@@ -83,6 +88,7 @@ class StopReasonTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-5")
   void firstReasonCounts() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> other = start("other");
@@ -109,6 +115,7 @@ class StopReasonTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-2")
   void stopNowWithoutReasonIsShutdown() {
     ActorRef<Cue> actor = start("actor");
     var notice = witness(actor);

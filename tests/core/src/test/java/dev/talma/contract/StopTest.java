@@ -15,6 +15,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the order in which a stopped actor handles its last messages, ends its children, and runs
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class StopTest extends StyledContract {
 
   @Test
+  @Tag("E-1")
   void stopHandlesWaitingMessagesThenStopsChildrenThenCleansUp() {
     ActorRef<Cue> parent = start("parent");
     startChild(parent, "first");
@@ -47,6 +49,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-2")
   void eachChildEndsBeforeNextChildIsStopped() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> first = startChild(parent, "first");
@@ -64,6 +67,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-2")
   void childThatTakesLongerThanFiveSecondsIsKilled() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> first = startChild(parent, "first");
@@ -91,6 +95,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-2")
   void eachChildHasFiveSecondsToStop() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> first = startChild(parent, "first");
@@ -116,6 +121,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-4")
   void stopNowHandlesNoFurtherMessages() {
     ActorRef<Cue> actor = start("actor");
     startChild(actor, "child");
@@ -140,6 +146,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-5")
   void firstOfSeveralStopsCountsAlsoAfterCrash() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     Gate gate = hold(actor);
@@ -153,6 +160,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-5")
   void firstOfSeveralStopsCounts() {
     ActorRef<Cue> actor = start("actor");
     var stopped = system.record(SystemEvent.Stopped.class);
@@ -167,6 +175,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-6")
   void actorThatWasAskedToStopIsNotRestarted() {
     ActorRef<Cue> actor =
         start("actor", puppet("actor").supervised(Restart.always().backoff(Backoff.standard())));
@@ -187,6 +196,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-6")
   void actorThatWaitsForItsRestartEndsAtOnceWhenAskedToStop() {
     ActorRef<Cue> actor =
         start("actor", puppet("actor").supervised(Restart.always().backoff(Backoff.fixed(AGES))));
@@ -201,6 +211,7 @@ class StopTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-5")
   void stoppedParentLeavesNoChildBehind() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child");

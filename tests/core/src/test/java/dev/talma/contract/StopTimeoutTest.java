@@ -16,6 +16,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests actors with a stop timeout of their own. The default stop timeout of a system is 5 s.
@@ -37,6 +38,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void parentWaitsForLongerStopTimeoutOfChild() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child", seconds(12));
@@ -53,6 +55,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void childThatStopsWithinLongerTimeoutIsNotKilled() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child", seconds(12));
@@ -68,6 +71,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void childIsKilledAfterShorterStopTimeout() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child", seconds(1));
@@ -83,6 +87,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void eachChildHasItsOwnStopTimeout() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> usual = startChild(parent, "usual");
@@ -126,6 +131,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void stopTimeoutCanBeForEver() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child", FOR_EVER);
@@ -142,6 +148,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void stopTimeoutOfOwnerLimitsThatOfItsChildren() {
     ActorRef<Cue> top = start("top");
     ActorRef<Cue> parent = startChild(top, "parent");
@@ -157,6 +164,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void scopeWaitsForStopTimeoutOfEachActor() {
     CompletableFuture<Boolean> left = new CompletableFuture<>();
     ActorScope scope = system.scope();
@@ -176,6 +184,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void stopTimeoutCombinesWithOtherDecorators() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> first =
@@ -204,6 +213,7 @@ class StopTimeoutTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-3")
   void negativeStopTimeoutIsRefused() {
     Duration bad = NANO.negated();
     assertSays(

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which parts of an actor a restart keeps, and which parts it drops.
@@ -60,6 +61,7 @@ class SupervisionTest extends StyledContract {
   // --- parts that a restart keeps
 
   @Test
+  @Tag("S-2")
   void restartKeepsReferenceAndWaitingMessages() {
     ActorRef<Cue> actor = restarting("actor");
     Gate gate = hold(actor);
@@ -75,6 +77,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-3")
   void restartDropsOnlyFailingMessage() {
     ActorRef<Cue> actor = restarting("actor");
     Gate gate = hold(actor);
@@ -88,6 +91,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-2")
   void actorAcceptsMessagesWhileItWaitsForRestart() {
     ActorRef<Cue> actor = restarting("actor");
     crash(actor);
@@ -101,6 +105,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-2")
   void restartKeepsSkippedMessagesInPlace() {
     Actor<Cue> choosy =
         (mailbox, ctx) -> {
@@ -126,6 +131,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void restartPutsHeldMessagesFirstInOrder() {
     List<Held<Cue>> held = new ArrayList<>();
     Handler<Cue> keeper =
@@ -149,6 +155,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-1")
   void askerOfHeldRequestKeepsWaitingDuringRestart() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> actor =
@@ -174,6 +181,7 @@ class SupervisionTest extends StyledContract {
   // --- parts that a restart drops
 
   @Test
+  @Tag("S-2")
   void restartBeginsWithFreshState() {
     Actor<Cue> counting =
         style.actor(
@@ -199,6 +207,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-4")
   void restartFirstStopsChildrenInReverseOrder() {
     ActorRef<Cue> actor = restarting("actor");
     startChild(actor, "one");
@@ -221,6 +230,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-4")
   void namesOfChildrenAreFreeAfterRestart() {
     Actor<Cue> parent =
         style.actor(
@@ -245,6 +255,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-4")
   void restartCancelsTimers() {
     ActorRef<Cue> actor = restarting("actor");
     tell(
@@ -261,6 +272,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-4")
   void restartEndsSubscriptions() {
     List<String> heard = new CopyOnWriteArrayList<>();
     ActorRef<SystemEvent> other =
@@ -313,6 +325,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-4")
   void restartDropsWaitingTick() {
     ActorRef<Cue> actor = restarting("actor");
     tell(
@@ -330,6 +343,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("W-6")
   void restartRemovesSignalFunction() {
     ActorRef<Cue> actor = restarting("actor");
     ActorRef<Cue> target = start("target");
@@ -353,6 +367,7 @@ class SupervisionTest extends StyledContract {
   // --- the askers
 
   @Test
+  @Tag("F-10")
   void failingRequestFailsAtOnceWithStacksOfAskerAndTarget() {
     ActorRef<Cue> actor = restarting("actor");
     ActorRef<Cue> child = startChild(actor, "child");
@@ -382,6 +397,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("F-5")
   void restartFailsDeferredAsksAndKeepsWaitingAsks() {
     ActorRef<Cue> actor = restarting("actor");
     var deferred = actor.askAsync(Cue.question((question, ctx) -> ctx.deferReply(question)), AGES);
@@ -399,6 +415,7 @@ class SupervisionTest extends StyledContract {
   // --- crashes outside of a message
 
   @Test
+  @Tag("S-2")
   void crashInInitRestartsActor() {
     EventLog<SystemEvent.Crashed> crashed = system.record(SystemEvent.Crashed.class);
     AtomicInteger runs = new AtomicInteger();
@@ -438,6 +455,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-2")
   void exceptionInFactoryRestartsActor() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> actor =
@@ -457,6 +475,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("L-3")
   void crashAtStartEndsActorWithoutSupervision() {
     ActorRef<Cue> witness = start("witness");
     Actor<Cue> stillborn =
@@ -469,6 +488,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-7")
   void exceptionInCleanUpOfStopDoesNotRestartActor() {
     ActorRef<Cue> witness = start("witness");
     Actor<Cue> untidy = style.actor(() -> new Untidy());
@@ -485,6 +505,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-7")
   void exceptionInCleanUpOfCrashDoesNotPreventRestart() {
     ActorRef<Cue> ref = start("untidy", style.actor(() -> new Untidy()).supervised(AFTER_A_SECOND));
     crash(ref);
@@ -508,6 +529,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("ES-2")
   void handlerCleansUpWithCrashAsReason() {
     List<ExitReason> reasons = new ArrayList<>();
     Actor<Cue> actor =
@@ -538,6 +560,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-6")
   void crashAfterStopNowDoesNotRestartActor() {
     ActorRef<Cue> actor = restarting("actor");
     actor.send(
@@ -553,6 +576,7 @@ class SupervisionTest extends StyledContract {
   // --- stops during the back-off
 
   @Test
+  @Tag("E-6")
   void stopEndsWaitForRestart() {
     ActorRef<Cue> witness = start("witness");
     ActorRef<Cue> actor = restarting("actor");
@@ -568,6 +592,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("K-1")
   void killEndsWaitForRestart() {
     ActorRef<Cue> witness = start("witness");
     ActorRef<Cue> actor = restarting("actor");
@@ -582,6 +607,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-6")
   void stopOfOwnerEndsWaitForRestart() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> child = startChild(parent, "child", puppet("child").supervised(AFTER_A_SECOND));
@@ -593,6 +619,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("E-6")
   void endOfSystemEndsWaitForRestart() {
     ActorRef<Cue> actor = restarting("actor");
     crash(actor);
@@ -604,6 +631,7 @@ class SupervisionTest extends StyledContract {
   // --- signals and events
 
   @Test
+  @Tag("S-8")
   void restartIsCountedShownInSnapshotAndPublished() {
     EventLog<SystemEvent.Restarting> told = system.record(SystemEvent.Restarting.class);
     ActorRef<Cue> actor = restarting("actor");
@@ -628,6 +656,7 @@ class SupervisionTest extends StyledContract {
   // --- other kinds of supervision
 
   @Test
+  @Tag("S-1")
   void supervisionStopEndsActorAtCrash() {
     ActorRef<Cue> witness = start("witness");
     for (String name : List.of("supervised", "unsupervised")) {
@@ -642,6 +671,7 @@ class SupervisionTest extends StyledContract {
   }
 
   @Test
+  @Tag("S-1")
   void lastOfTwoSupervisionsCounts() {
     ActorRef<Cue> stops =
         start("stops", puppet("stops").supervised(AFTER_A_SECOND).supervised(Supervision.stop()));

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests asks with system messages, which do not belong to the actor's protocol.
@@ -34,6 +35,7 @@ class SystemAskTest extends SystemContract {
   private static final Whisper.Question IGNORED = Whisper.question((_, _) -> {});
 
   @Test
+  @Tag("Y-5")
   void systemAskGetsItsReply() {
     ActorRef<Cue> actor = startHeeding("actor");
     assertEquals("a", SystemMessages.ask(actor, Whisper.echo("a"), AGES));
@@ -41,6 +43,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void systemRequestCanBeAnsweredLaterFromAnotherThread() {
     ActorRef<Cue> actor = startHeeding("actor");
     CompletableFuture<ReplyTo<String>> taken = new CompletableFuture<>();
@@ -57,6 +60,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void firstSystemReplyCountsAndFurtherRepliesAreRefused() {
     ActorRef<Cue> actor = startHeeding("actor");
     CompletableFuture<IllegalStateException> twice = new CompletableFuture<>();
@@ -82,6 +86,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void replyToSentSystemRequestIsDroppedAndCounted() {
     ActorRef<Cue> actor = startHeeding("actor");
     SystemMessages.send(actor, Whisper.echo("to nobody"));
@@ -93,6 +98,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-4")
   void systemRequestThatActorDoesNotUnderstandFailsAtOnce() {
     ActorRef<Cue> deaf = start("deaf");
     ActorRef<Cue> heeding = startHeeding("heeding");
@@ -113,6 +119,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void handledSystemRequestWithoutReplyFails() {
     ActorRef<Cue> actor = startHeeding("actor");
     NotAnsweredException failed =
@@ -121,6 +128,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void systemAskToEndedActorFailsWithNoProcess() {
     ActorRef<Cue> actor = startHeeding("actor");
     actor.stop();
@@ -131,6 +139,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void endOfTargetFailsSystemAsks() {
     ActorRef<Cue> stops = startHeeding("stops");
     ActorRef<Cue> crashes = startHeeding("crashes");
@@ -156,6 +165,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void systemRequestIsNotHandledAfterItsTimeout() {
     ActorRef<Cue> actor = startHeeding("actor");
     Gate gate = hold(actor);
@@ -170,6 +180,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void blockingSystemAskOfActorToItselfIsRefused() {
     ActorRef<Cue> actor = startHeeding("actor");
     AskException refused =
@@ -186,6 +197,7 @@ class SystemAskTest extends SystemContract {
   // --- deadlines
 
   @Test
+  @Tag("Y-5")
   void timeOfAskerLimitsInnerAsks() {
     ActorRef<Cue> actor = startHeeding("actor");
     ActorRef<Cue> inner = startHeeding("inner");
@@ -213,6 +225,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-5")
   void systemAskIsLimitedByDeadlineOfCurrentRequest() {
     ActorRef<Cue> outer = start("outer");
     ActorRef<Cue> inner = startHeeding("inner");
@@ -232,6 +245,7 @@ class SystemAskTest extends SystemContract {
   // --- forwarding
 
   @Test
+  @Tag("Y-7")
   void systemRequestCannotBeForwarded() {
     ActorRef<Cue> actor = startHeeding("actor");
     ActorRef<Object> other = system.spawn("other", style.<Object>of((_, _) -> {}));
@@ -260,6 +274,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-7")
   void otherMessagesCanBeForwardedDuringSentSystemMessage() {
     ActorRef<Cue> actor = startHeeding("actor");
     ActorRef<Cue> sender = start("sender");
@@ -281,6 +296,7 @@ class SystemAskTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-6")
   void callDecidesWhetherRequestIsSystemRequest() {
     ActorRef<Both> actor =
         system.spawn(

@@ -16,6 +16,7 @@ import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests how an actor system closes.
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class SystemCloseTest extends StyledContract {
 
   @Test
+  @Tag("CL-1")
   void closeStopsActorsInReverseOrderAfterTheirMessages() {
     ActorRef<Cue> first = start("first");
     ActorRef<Cue> second = start("second");
@@ -47,6 +49,7 @@ class SystemCloseTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-2")
   void closedSystemStartsNothing() {
     ActorType<Cue> type = ActorType.of("type", Cue.class, () -> puppet("never"));
     ActorRef<Cue> actor = start("actor");
@@ -66,6 +69,7 @@ class SystemCloseTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-2")
   void systemThatIsClosingStartsNothing() {
     ActorRef<Cue> actor = start("actor");
     Gate gate = hold(actor);
@@ -77,6 +81,7 @@ class SystemCloseTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-4")
   void everyCallOfCloseWaitsForEndOfSystem() throws Exception {
     Gate gate = Gate.closed("a gate that the closing does not open");
     stuck(system, gate);
@@ -93,6 +98,7 @@ class SystemCloseTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-4")
   void actorMayTerminateItsSystemButNotCloseIt() {
     ActorRef<Cue> actor = start("actor");
     IllegalStateException refused =
@@ -118,6 +124,7 @@ class SystemCloseTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-3")
   void closeKillsActorsThatExceedShutdownTimeout() {
     ActorSystem impatient = impatient(Duration.ofMillis(50));
     Gate gate = Gate.closed("stuck");
@@ -130,6 +137,7 @@ class SystemCloseTest extends StyledContract {
   }
 
   @Test
+  @Tag("CL-3")
   void interruptDuringCloseKillsActorsAndStaysSet() throws Exception {
     ActorSystem patient = impatient(AGES);
     Gate gate = Gate.closed("stuck");

@@ -13,6 +13,7 @@ import dev.talma.spi.SystemMessages;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that the limit of a mailbox also applies to system messages.
@@ -35,6 +36,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void systemMessagesTakeUpRoom() {
     ActorRef<Cue> actor = heeding(2, Overflow.REJECT);
     Gate gate = hold(actor);
@@ -49,6 +51,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void fullMailboxRejectsSystemMessages() {
     ActorRef<Cue> actor = heeding(1, Overflow.REJECT);
     Gate gate = fill(actor, 1);
@@ -67,6 +70,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void fullMailboxDropsNewestSystemMessages() {
     ActorRef<Cue> actor = heeding(1, Overflow.DROP_NEWEST);
     Gate gate = fill(actor, 1);
@@ -79,6 +83,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void fullMailboxDropsOldestSystemMessages() {
     ActorRef<Cue> actor = heeding(1, Overflow.DROP_OLDEST);
     Gate gate = fill(actor, 1);
@@ -93,6 +98,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void senderOfSystemMessageWaitsForRoom() {
     ActorRef<Cue> actor = heeding(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -105,6 +111,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void systemAskWaitsForRoomUntilItsTimeout() {
     ActorRef<Cue> actor = heeding(1, Overflow.BLOCK);
     Gate gate = fill(actor, 1);
@@ -119,6 +126,7 @@ class SystemMailboxTest extends MailboxContract {
   }
 
   @Test
+  @Tag("Y-12")
   void redeliveredSystemMessageMayExceedBound() {
     ActorRef<Cue> actor = heeding(1, Overflow.REJECT);
     boolean[] seen = new boolean[1];

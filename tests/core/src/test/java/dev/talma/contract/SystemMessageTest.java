@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests system messages. A system message does not belong to the actor's protocol. The library on
@@ -35,6 +36,7 @@ class SystemMessageTest extends SystemContract {
   // --- order
 
   @Test
+  @Tag("Y-1")
   void systemMessagesShareOneOrderWithOtherMessages() {
     ActorRef<Cue> actor = startHeeding("actor");
     Gate gate = hold(actor);
@@ -57,6 +59,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-1")
   void systemMessageWaitsForEndOfCurrentMessage() {
     ActorRef<Cue> actor = startHeeding("actor");
     Gate gate = system.gate("in the middle");
@@ -77,6 +80,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-2")
   void receiverSeesSenderOfSystemMessage() {
     ActorRef<Cue> actor = startHeeding("actor");
     ActorRef<Cue> sender = start("sender");
@@ -97,6 +101,7 @@ class SystemMessageTest extends SystemContract {
   // --- system messages that the actor does not handle
 
   @Test
+  @Tag("Y-3")
   void understoodSystemMessageCountsAsHandled() {
     ActorRef<Cue> actor = startHeeding("actor");
     system.settle();
@@ -108,6 +113,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-4")
   void systemMessageThatActorDoesNotUnderstandIsDeadLetter() {
     ActorRef<Cue> heeding = startHeeding("heeding");
     ActorRef<Cue> deaf = start("deaf");
@@ -133,6 +139,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-3")
   void newSystemMessageFunctionReplacesOldFunction() {
     ActorRef<Cue> actor = startHeeding("actor");
     tell(actor, ctx -> BehaviourContext.of(ctx).onSystemMessage(_ -> journal.lines().isEmpty()));
@@ -168,6 +175,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-8")
   void redeliveredSystemMessagesComeFirst() {
     ActorRef<Cue> actor = startHeeding("actor");
     ActorRef<Cue> asker = start("asker");
@@ -199,6 +207,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-8")
   void heldSystemMessageIsNoDeadLetterEvenIfFunctionReturnsFalse() {
     ActorRef<Cue> actor = start("actor");
     tell(
@@ -224,6 +233,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-8")
   void heldSystemMessageIsDeadLetterAtEndOfActor() {
     ActorRef<Cue> actor = startHeeding("actor");
     Whisper.Question question =
@@ -239,6 +249,7 @@ class SystemMessageTest extends SystemContract {
   // --- crash, restart, end
 
   @Test
+  @Tag("Y-3")
   void exceptionInSystemMessageFunctionIsCrash() {
     ActorRef<Cue> actor = startHeeding("actor");
     var notice = witness(actor);
@@ -253,6 +264,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-9")
   void restartRemovesSystemMessageFunction() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.always()));
     tell(actor, Whisper::heed);
@@ -266,6 +278,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-9")
   void restartKeepsWaitingAndHeldSystemMessages() {
     ActorRef<Cue> actor = start("actor", heeding("actor").supervised(Restart.always()));
     SystemMessages.send(actor, shelved("held"));
@@ -287,6 +300,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-9")
   void stopHandlesEarlierSystemMessagesAndDropsLaterMessages() {
     ActorRef<Cue> actor = startHeeding("actor");
     Gate gate = hold(actor);
@@ -303,6 +317,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-9")
   void systemMessageFunctionCanStopItsActor() {
     ActorRef<Cue> actor = startHeeding("actor");
     var notice = witness(actor);
@@ -316,6 +331,7 @@ class SystemMessageTest extends SystemContract {
   }
 
   @Test
+  @Tag("Y-9")
   void killDuringSystemMessageEndsActor() {
     ActorRef<Cue> actor = startHeeding("actor");
     var notice = witness(actor);

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests system messages that arrive while a loop actor waits in a selective receive.
@@ -63,6 +64,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void receiveHandlesSystemMessagesInTheirPlace() {
     CompletableFuture<String> answer = new CompletableFuture<>();
     ActorRef<Line> reader =
@@ -85,6 +87,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void waitingReceiveHandlesSystemMessagesAtOnce() {
     ActorRef<Line> reader = heeding(receiveB(), r -> r.send(text("a")));
     system.settle();
@@ -97,6 +100,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void systemMessageNotUnderstoodDuringReceiveIsDeadLetter() {
     ActorRef<Line> reader = script(receiveB(), "a"); // handles no system messages
     Whisper whisper = noted("not heard");
@@ -111,6 +115,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void currentRequestStaysOpenWhileReceiveHandlesSystemMessages() {
     ActorRef<Line> reader = heeding((_, _) -> {}, _ -> {});
     ActorRef<Cue> asker = start("asker");
@@ -143,6 +148,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void heldSystemMessageComesBackInSameReceive() {
     List<Held<?>> shelf = new ArrayList<>();
     CompletableFuture<String> answer = new CompletableFuture<>();
@@ -175,6 +181,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void receiveSeesMessagesRedeliveredBySystemMessageFunction() {
     List<Held<?>> shelf = new ArrayList<>();
     ActorRef<Line> reader = system.spawn("reader", holder(shelf));
@@ -208,6 +215,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void exceptionInSystemMessageFunctionKeepsSkippedMessages() {
     ActorRef<Line> reader =
         system.spawn(
@@ -234,6 +242,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void stopBySystemMessageFunctionEndsReceive() {
     var ends = system.record(SystemEvent.Stopped.class);
     ActorRef<Line> reader =
@@ -254,6 +263,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void killDuringSystemMessageEndsReceive() {
     Gate gate = system.gate("in the middle");
     ActorRef<Line> reader = heeding(receiveB(), _ -> {});
@@ -278,6 +288,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void pollAndReceiveWithTimeoutHandleSystemMessages() {
     heeding(
         (mailbox, _) -> {
@@ -291,6 +302,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void receiveWithMarkHandlesLaterSystemMessages() {
     ActorRef<Line> reader =
         heeding(
@@ -307,6 +319,7 @@ class SystemReceiveTest extends ReceiveContract {
   }
 
   @Test
+  @Tag("Y-10")
   void receiveDoesNotHandleSystemAskAfterAskerGaveUp() {
     Whisper.Question question = Whisper.echo("too late");
     heeding(
@@ -322,6 +335,7 @@ class SystemReceiveTest extends ReceiveContract {
   // --- the mailbox
 
   @Test
+  @Tag("Y-11")
   void systemMessageFunctionMustNotUseMailbox() {
     ActorRef<Line> reader =
         system.spawn(

@@ -8,6 +8,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Restart;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.MDC;
 
@@ -19,6 +20,7 @@ class ThreadStateTest extends StyledContract {
   private static final InheritableThreadLocal<String> USER = new InheritableThreadLocal<>();
 
   @Test
+  @Tag("G-1")
   void actorInheritsNoThreadLocals() {
     USER.set("alice");
     try (var another = ActorSystem.create("another")) {
@@ -32,6 +34,7 @@ class ThreadStateTest extends StyledContract {
   }
 
   @Test
+  @Tag("G-2")
   void contextClassLoaderIsThatOfThreadThatCreatedSystem() {
     Thread thread = Thread.currentThread();
     ClassLoader before = thread.getContextClassLoader();
@@ -53,6 +56,7 @@ class ThreadStateTest extends StyledContract {
   }
 
   @Test
+  @Tag("G-3")
   void actorThatSetsExceptionHandlerGoesOn() {
     ActorRef<Cue> actor = start("actor");
     tell(
@@ -68,6 +72,7 @@ class ThreadStateTest extends StyledContract {
   }
 
   @Test
+  @Tag("G-3")
   void changeOfThreadDoesNotReachOtherActors() {
     ClassLoader expected = loader();
     try (var marking = ActorSystem.create("marking", s -> s.withLogContext(true))) {
@@ -81,6 +86,7 @@ class ThreadStateTest extends StyledContract {
   }
 
   @Test
+  @Tag("G-3")
   void changeOfThreadDoesNotReachNextRun() {
     ClassLoader expected = loader();
     ActorRef<Cue> actor = system.spawn("actor", puppet("actor").supervised(Restart.always()));
@@ -93,6 +99,7 @@ class ThreadStateTest extends StyledContract {
 
   /// Only the second system has the logging context. So nothing cleans the threads after the first.
   @Test
+  @Tag("G-3")
   void logContextOfSystemBeginsWithoutEntriesOfOtherSystems() {
     try (var marking = ActorSystem.create("marking", s -> s.withLogContext(true))) {
       for (int i = 0; i < ACTORS; i++) {

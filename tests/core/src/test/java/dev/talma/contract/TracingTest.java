@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.slf4j.MDC;
@@ -159,6 +160,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void messagesOfHandlingActorBelongToTraceOfItsMessage() throws InterruptedException {
     ActorRef<Step> a = start("a");
     ActorRef<Step> b = start("b");
@@ -172,6 +174,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void askHasTraceOfItsOwnThatEndsWithOutcome() throws InterruptedException {
     ActorRef<Step> a = start("a");
     ActorRef<Step> b = start("b");
@@ -187,6 +190,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void replyOfContextAskBelongsToTraceOfAsker() throws InterruptedException {
     ActorRef<Step> a = start("a");
     ActorRef<Step> b = start("b");
@@ -200,6 +204,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void codeAfterAsyncAskBelongsToTraceOfAsker() throws InterruptedException {
     ActorRef<Step> a = start("a");
     ActorRef<Step> b = start("b");
@@ -208,6 +213,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void singleTimerKeepsTraceAndPeriodicTimerDoesNot() throws InterruptedException {
     ActorRef<Step> a = start("a");
     sendTraced(a, new Step.Then(ctx -> ctx.schedule(new Step.Say(), SOON)));
@@ -217,6 +223,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void backgroundWorkAndItsResultBelongToTrace() throws InterruptedException {
     ActorRef<Step> a = start("a");
     sendTraced(
@@ -234,6 +241,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void crashEndsSpanAsFailed() throws InterruptedException {
     ActorRef<Step> a = start("a");
     sendTraced(
@@ -246,6 +254,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void crashIsLoggedWithinTraceOfItsMessage() {
     try (LogTap log = LogTap.open()) {
       sendTraced(
@@ -265,6 +274,7 @@ class TracingTest {
   }
 
   @Test
+  @Tag("V-13")
   void selectiveReceiveBelongsToTraceOfReceivedMessage() throws InterruptedException {
     ActorRef<Step> a =
         system.spawn(

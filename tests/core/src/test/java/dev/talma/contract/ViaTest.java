@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests references from `ActorSystem.via`, which look up their actor at each use.
@@ -49,6 +50,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-1")
   void longChainOfViaReferencesWorksAndCircleIsRefused() {
     ActorRef<Cue> actor = start("actor");
     ActorRef<Cue> last = actor;
@@ -66,6 +68,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-1")
   void viaReferenceLooksUpItsActorAtEachUse() {
     for (String name : List.of("first", "second")) {
       ActorRef<Cue> ref = register(name);
@@ -91,6 +94,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-1")
   void stopAndKillReachActorThatLookupFinds() throws Exception {
     ActorRef<Cue> first = register("first");
     assertFalse(via.awaitTermination(Duration.ZERO));
@@ -104,6 +108,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-1")
   void askOfActorToItselfThroughViaReferenceIsRefused() {
     ActorRef<Cue> actor = register("actor");
     AskException refused =
@@ -114,6 +119,7 @@ class ViaTest extends SystemContract {
   // --- lookups without a result
 
   @Test
+  @Tag("Z-2")
   void viaReferenceBehavesLikeEndedActorWhenLookupFindsNone() throws Exception {
     ActorRef<Cue> sender = start("sender");
     assertFalse(via.isAlive());
@@ -135,6 +141,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-2")
   void asksFailAtOnceWhenLookupFindsNoActor() {
     assertSays(assertThrows(NoProcessException.class, () -> via.ask(who(), AGES)), "the service");
     failure(NoProcessException.class, via.askAsync(who(), AGES));
@@ -145,6 +152,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-2")
   void monitorAndLinkGiveNoProcessWhenLookupFindsNoActor() {
     ActorRef<Cue> actor = start("actor");
     tell(actor, ctx -> ctx.monitor(via, News::note));
@@ -155,6 +163,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-2")
   void lookupThatFindsNoActorStartsNoActor() {
     long started = system.counters().started();
     long live = system.counters().live();
@@ -169,6 +178,7 @@ class ViaTest extends SystemContract {
   // --- links and monitors, which stay with the actor that the lookup found first
 
   @Test
+  @Tag("Z-3")
   void monitorStaysWithActorThatLookupFound() {
     ActorRef<Cue> first = register("first");
     ActorRef<Cue> watcher = start("watcher");
@@ -184,6 +194,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-3")
   void linkStaysWithFoundActorAndUnlinkLooksUpAgain() {
     ActorRef<Cue> first = register("first");
     ActorRef<Cue> linked = start("linked");
@@ -200,6 +211,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-3")
   void subscriptionStaysWithActorThatLookupFound() {
     CompletableFuture<SystemEvent> seen = new CompletableFuture<>();
     ActorRef<SystemEvent> subscriber =
@@ -217,6 +229,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-3")
   void routerKeepsActorThatLookupFoundAtItsStart() {
     ActorRef<Cue> first = register("first");
     ActorRef<Cue> router = system.spawn("router", Router.group(List.of(via), Routing.roundRobin()));
@@ -230,6 +243,7 @@ class ViaTest extends SystemContract {
   // --- forwarding and senders
 
   @Test
+  @Tag("Z-1")
   void messageCanBeForwardedToViaReference() {
     ActorRef<Cue> middle = start("middle");
     register("receiver");
@@ -240,6 +254,7 @@ class ViaTest extends SystemContract {
   }
 
   @Test
+  @Tag("Z-1")
   void viaReferenceCanLeadToAnotherViaReference() {
     ActorRef<Cue> outer = system.via("outer", () -> Optional.of(via));
     ActorRef<Cue> watcher = start("watcher");
@@ -255,6 +270,7 @@ class ViaTest extends SystemContract {
   // --- mistakes
 
   @Test
+  @Tag("Z-4")
   void exceptionInLookupReachesCallerAndNothingIsSent() {
     ActorRef<Cue> broken =
         system.via(
@@ -310,6 +326,7 @@ class ViaTest extends SystemContract {
 
   @Test
   @SuppressWarnings("NullAway") // the mistake
+  @Tag("Z-4")
   void lookupThatReturnsNullIsNamedInException() {
     ActorRef<Cue> broken = system.via("broken", () -> null);
     assertSays(

@@ -1,6 +1,5 @@
-/// The tests of `docs/semantics.md`, which use only the public API. Each clause of
-/// `docs/semantics.md` names its tests. [dev.talma.contract.SemanticsPageTest] checks that the
-/// named tests exist.
+/// The tests of the promises for one machine, which use only the public API. Each test has the ids
+/// of its promises as tags.
 ///
 /// Nearly all tests use virtual time, which passes only when a test moves the clock. With virtual
 /// time, a slow machine cannot change the result of a test.

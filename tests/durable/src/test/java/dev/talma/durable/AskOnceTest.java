@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -60,6 +61,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void repeatedRequestIsHandledOnceAndGetsTheSameReply() {
     assertEquals(10, account("a").askOnce("payment 1", new Deposit(10)));
     assertEquals(15, account("a").askOnce("payment 2", new Deposit(5)));
@@ -72,6 +74,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void idOfAnotherRequestIsRefused() {
     account("a").askOnce("payment 1", new Deposit(10));
     var refused =
@@ -84,12 +87,14 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void idBelongsToOneActor() {
     account("a").askOnce("payment 1", new Deposit(10));
     assertEquals(5, account("b").askOnce("payment 1", new Deposit(5)));
   }
 
   @Test
+  @Tag("DU-17")
   void requestIsHandledOnceIfItsAskerGaveUpWhileStoreWasSlow() throws Exception {
     ActorRef<Account> account = account("a");
     account.ask(new Balance());
@@ -105,6 +110,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void requestThatComesSeveralTimesAtOnceIsHandledOnce() throws Exception {
     List<Future<Integer>> replies = new ArrayList<>();
     for (int i = 0; i < 50; i++) {
@@ -117,6 +123,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void requestThatCrashesIsHandledAgain() {
     ActorRef<String> nobody =
         system.spawn(Actor.stateful(() -> "", (state, message, ctx) -> state));
@@ -128,6 +135,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void requestsThatActorSendsMeanwhileAreHandledOnce() {
     account("b").ask(new Balance());
     account("a").ask(new Deposit(100));
@@ -140,6 +148,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void actorWithoutStateInStoreIsRefused() {
     ActorRef<Account> inMemory =
         system.spawn(Actor.<Account, Integer>stateful(() -> 0, (state, message, ctx) -> state));
@@ -150,6 +159,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void idWithoutCharactersIsRefused() {
     assertThrows(IllegalArgumentException.class, () -> account("a").askOnce("", new Deposit(1)));
     assertThrows(
@@ -163,6 +173,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void repeatedRequestGetsTheReplyThatComesLater() throws Exception {
     BlockingQueue<ReplyTo<String>> orders = new LinkedBlockingQueue<>();
     Actor<Kitchen> cook =
@@ -220,6 +231,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void repeatedRequestGetsTheFirstOfTwoReplies() {
     ActorRef<Cook> cook = system.actor(COOK, "a");
     assertEquals("first", cook.askOnce("order 1", new Cook.ReplyTwice()));
@@ -227,6 +239,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void forwardedRequestIsHandledOnce() {
     ActorRef<Cook> cook = system.actor(COOK, "a");
     var request = new Cook.PassOn(system.actor(COOK, "b"));
@@ -237,6 +250,7 @@ class AskOnceTest {
   /// In both requests, the name of the actor, a slash and the id of the request form the text
   /// `a/b/1`.
   @Test
+  @Tag("DU-17")
   void requestsOfTwoActorsAreNotConfused() {
     var pay = new Pay(10, account("shop"));
     account("a").askOnce("b/1", pay);
@@ -245,6 +259,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-17")
   void closedSystemFailsRequest() {
     ActorRef<Account> account = account("a");
     system.close();
@@ -252,6 +267,7 @@ class AskOnceTest {
   }
 
   @Test
+  @Tag("DU-6")
   void timeoutSaysThatActorWaitsForItsStore() {
     ActorRef<Account> account = account("a");
     account.ask(new Balance());

@@ -32,6 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests durable actors at unusual moments: crashes, late replies, and changes that the store
@@ -132,6 +133,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-14")
   void restartedReceiverGetsMessagesWhoseEffectWasRefusedAgain() {
     ActorRef<Book> receiver = system.actor(restarted, "b");
     receiver.ask(new Book.Read());
@@ -141,6 +143,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-7")
   void storedDoesNotReturnIfStoreRefusesChange() {
     ActorId id = new ActorId("book", "a");
     book("a").ask(new Book.Read());
@@ -155,6 +158,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-14")
   void messagesOfReceiverThatHasEndedComeAgainInTheirOrder() {
     List<Integer> pages = IntStream.range(0, 50).boxed().toList();
     book("b").ask(new Book.Read());
@@ -164,6 +168,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-14")
   void messagesComeAgainInTheirOrderAfterRestartOfProcess() {
     List<Integer> pages = IntStream.range(0, 50).boxed().toList();
     book("b").ask(new Book.Read());
@@ -177,6 +182,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-14")
   void messageThatEndsItsReceiverDoesNotComeAgain() {
     ActorType<Book> brief =
         ActorType.of("brief", Book.class, () -> BadDaysTest.readsOne())
@@ -199,6 +205,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-15")
   void deferredReplyOfOtherThreadWaitsForStore() throws Exception {
     book("a").ask(new Book.Read());
     store.hold();
@@ -213,6 +220,7 @@ class BadDaysTest {
 
   /// Four threads call the store at the same time, and the call of each thread fails.
   @Test
+  @Tag("DU-6")
   void outageOfStoreIsLoggedOnce() {
     int lanes = 4;
     Map<Thread, Integer> failures = new ConcurrentHashMap<>();
@@ -255,6 +263,7 @@ class BadDaysTest {
   }
 
   @Test
+  @Tag("DU-16")
   void idleActorEndsAndGoesOnFromItsState() {
     ActorType<Book> brief =
         ActorType.of("brief", Book.class, this::writer)

@@ -12,6 +12,7 @@ import dev.talma.testkit.Await;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what is left of a system after its end.
@@ -33,6 +34,7 @@ class ClosedSystemTest {
   /// A development server often starts an application again with a new class loader, but keeps the
   /// class loader of the libraries.
   @Test
+  @Tag("DU-21")
   void closedSystemDoesNotKeepClassLoaderOfApplication() throws Exception {
     WeakReference<ClassLoader> application = startAndClose();
     Await.untilPasses(

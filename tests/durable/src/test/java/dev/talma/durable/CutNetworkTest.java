@@ -29,6 +29,7 @@ class CutNetworkTest {
 
   @Test
   @Timeout(60 + 60)
+  @Tag("DU-20")
   void nodesLoseAndRepeatNothingWhileNetworkIsCut() throws Exception {
     PGSimpleDataSource source = TestPostgres.newSchema();
     try (var nodes =

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -65,6 +66,7 @@ class DeliveryTest {
   }
 
   @Test
+  @Tag("DU-11")
   void messageIsHandledOnceAndThenForgotten() {
     account("a").ask(new Deposit(10));
     assertEquals(7, account("a").ask(new Transfer(3, account("b"))));
@@ -77,6 +79,7 @@ class DeliveryTest {
   }
 
   @Test
+  @Tag("DU-11")
   void messageThatWasLostWithTheProcessIsSentAgain() {
     account("a").ask(new Deposit(10));
     account("b").ask(new Balance());
@@ -97,6 +100,7 @@ class DeliveryTest {
   /// the other process, the receiver has handled the second copy of the message. The first copy of
   /// the message still waits in a mailbox of this process.
   @Test
+  @Tag("DU-11")
   void lateFirstCopyOfRepeatedMessageIsNotHandled() {
     MemoryStore slow = new MemoryStore();
     slow.hold();
@@ -125,6 +129,7 @@ class DeliveryTest {
   }
 
   @Test
+  @Tag("DU-11")
   void messageIsSentAgainWhileItsReceiverFails() {
     account("a").ask(new Deposit(10));
     account("b").ask(new Balance());

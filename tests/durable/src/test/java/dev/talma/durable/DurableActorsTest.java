@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -79,6 +80,8 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-8")
+  @Tag("C-46")
   void formerOwnerCannotReplyToRead() {
     account().ask(new Deposit(5));
     store.takeOver(id());
@@ -87,6 +90,8 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-8")
+  @Tag("C-46")
   void messagesAndAsksOfFormerOwnerDoNotLeave() {
     ActorRef<Account> other = system.actor(type, "b");
     Queue<String> heard = new ConcurrentLinkedQueue<>();
@@ -111,6 +116,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-1")
   void stateSurvivesEndOfSystem() {
     assertEquals(5, account().ask(new Deposit(5)));
     system.close();
@@ -120,6 +126,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-1")
   void stateSurvivesEndOfActor() {
     account().ask(new Deposit(5));
     account().stop();
@@ -127,6 +134,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-2")
   void replyLeavesOnlyOnceChangeIsStored() {
     account().ask(new Balance()); // the state is loaded
     store.hold();
@@ -138,6 +146,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-2")
   void replyToReadWaitsForEarlierChange() {
     account().ask(new Balance());
     store.hold();
@@ -151,6 +160,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-4")
   void manyMessagesShareOneCommit() {
     account().ask(new Balance());
     store.hold();
@@ -164,6 +174,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-3")
   void crashedMessageChangesNothingAndItsOutputIsDropped() {
     Queue<String> heard = new ConcurrentLinkedQueue<>();
     ActorRef<String> listener = listener(heard);
@@ -177,6 +188,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-2")
   void blockingAskLeavesOnlyOnceChangeIsStored() {
     ActorRef<Account> other = system.actor(type, "b");
     other.ask(new Deposit(3));
@@ -185,6 +197,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-5")
   void changeWhoseAnswerIsLostIsAppliedOnce() {
     account().ask(new Deposit(5));
     store.loseNextAnswer();
@@ -193,6 +206,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-6")
   void askFailsInTimeWhileStoreIsDownAndActorGoesOnLater() {
     account().ask(new Deposit(5));
     store.disconnect();
@@ -205,6 +219,8 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-8")
+  @Tag("C-46")
   void formerOwnerCannotChangeStateOrReply() {
     account().ask(new Deposit(5));
     store.takeOver(id());
@@ -214,6 +230,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-7")
   void refusedChangeFailsItsAskAndStateStays() {
     account().ask(new Deposit(5));
     store.rejectNext(id());
@@ -222,6 +239,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-1")
   void closeStoresChangesOfHandledMessages() {
     for (int i = 0; i < 100; i++) {
       account().send(new Deposit(1));
@@ -233,6 +251,7 @@ class DurableActorsTest {
   }
 
   @Test
+  @Tag("DU-9")
   void systemWithoutStoreRefusesDurableType() {
     try (ActorSystem plain = ActorSystem.create("plain")) {
       var failure = assertThrows(IllegalStateException.class, () -> plain.actor(type, "a"));

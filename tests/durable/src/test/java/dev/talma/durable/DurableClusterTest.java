@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -50,6 +51,8 @@ class DurableClusterTest {
   }
 
   @Test
+  @Tag("DU-10")
+  @Tag("C-48")
   void stateFollowsActorToOtherNode() {
     accounts(cluster.node(0)).forEach(account -> account.ask(new Deposit(5)));
     cluster.add();
@@ -60,6 +63,7 @@ class DurableClusterTest {
   }
 
   @Test
+  @Tag("DU-10")
   void stateSurvivesCrashOfNode() {
     Cluster client = cluster.node(0);
     accounts(client).forEach(account -> account.ask(new Deposit(5)));
@@ -79,6 +83,7 @@ class DurableClusterTest {
   }
 
   @Test
+  @Tag("DU-17")
   void askOnceGoesOnAfterCrashOfNodeAndIsHandledOnce() {
     Cluster client = cluster.node(0);
     List<ActorRef<Account>> accounts = accounts(client);

@@ -31,6 +31,7 @@ class KilledExamplesTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("DU-13")
   void eachAcceptedJobIsDoneOrDeadAndReportedOnce() throws Exception {
     while (kills < KILLS) {
       List<String> last = runUntilItEnds("job-queue", 16).getLast();
@@ -46,6 +47,7 @@ class KilledExamplesTest {
   }
 
   @Test
+  @Tag("DU-13")
   void eachTripIsBookedOnceOrNotAtAll() throws Exception {
     while (kills < KILLS) {
       List<String> last = runUntilItEnds("saga", 13).getLast();
@@ -57,6 +59,7 @@ class KilledExamplesTest {
   }
 
   @Test
+  @Tag("DU-13")
   void sessionsSurviveAndExpire() throws Exception {
     while (kills < KILLS) {
       int least = 0;

@@ -41,6 +41,7 @@ class KilledProcessTest {
   }
 
   @Test
+  @Tag("DU-13")
   void killedProcessLosesAndRepeatsNothing() throws IOException {
     Bank bank = new Bank(BankProcess.CLIENTS);
     String file = folder.resolve("bank.db").toString();
@@ -54,6 +55,8 @@ class KilledProcessTest {
 
   /// Two nodes share a database. The test kills one node, or both nodes at the same time.
   @Test
+  @Tag("DU-13")
+  @Tag("C-48")
   void killedNodesLoseAndRepeatNothing() throws IOException {
     Bank bank = new Bank(2 * BankProcess.CLIENTS);
     List<Integer> ports = List.of(FreePort.find(), FreePort.find());
@@ -85,6 +88,7 @@ class KilledProcessTest {
   }
 
   @Test
+  @Tag("DU-13")
   void killedDatabaseLosesAndRepeatsNothing() throws IOException {
     Bank bank = new Bank(BankProcess.CLIENTS);
     try (PostgresServer database = TestPostgres.start()) {

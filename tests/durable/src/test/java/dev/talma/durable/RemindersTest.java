@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests timers that survive the end of the process.
@@ -105,6 +106,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void reminderComesWhenItIsDue() {
     alarm("a").ask(new Alarm.Set(HOUR));
     time.advance(HOUR.minusSeconds(1));
@@ -114,6 +116,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void reminderStartsActorAfterOutage() {
     alarm("a").ask(new Alarm.Set(HOUR));
     system.close();
@@ -127,6 +130,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void systemThatKnowsTheTypeStartsActorAfterOutage() {
     alarm("a").ask(new Alarm.Set(HOUR));
     system.close();
@@ -139,6 +143,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void reminderOfOutageComesBeforeFirstMessage() {
     alarm("a").ask(new Alarm.Set(HOUR));
     system.close();
@@ -148,6 +153,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void reminderStartsActorThatHasEndedBecauseItWasIdle() {
     ActorRef<Alarm> sleepy = system.actor(ALARM.withIdleTimeout(Duration.ofMinutes(1)), "a");
     sleepy.ask(new Alarm.Set(HOUR));
@@ -158,6 +164,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void lateReminderComesOnceAndThenInTime() {
     alarm("a").ask(new Alarm.Every(HOUR));
     system.close();
@@ -169,6 +176,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void cancelledReminderDoesNotCome() {
     alarm("a").ask(new Alarm.Set(HOUR));
     alarm("a").ask(new Alarm.Cancel());
@@ -180,6 +188,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-3")
   void reminderOfMessageThatCrashesIsNotSet() {
     assertThrows(TargetStoppedException.class, () -> alarm("a").ask(new Alarm.SetAndCrash(HOUR)));
     time.advance(HOUR.multipliedBy(2));
@@ -187,6 +196,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-12")
   void reminderThatCrashesItsActorComesOnce() {
     alarm("a").ask(new Alarm.CrashWhenRung(HOUR));
     ActorRef<Alarm> first = alarm("a");
@@ -201,6 +211,7 @@ class RemindersTest {
 
   /// The system starts at most 1,000 actors with due reminders at the same time.
   @Test
+  @Tag("DU-12")
   void actorsThatCannotStartDoNotKeepLaterOnesFromStarting() {
     IntStream.range(0, 1_000).forEach(i -> alarm("stuck " + i).ask(new Alarm.Set(HOUR)));
     alarm("late").ask(new Alarm.Set(HOUR.plusSeconds(1)));
@@ -272,6 +283,7 @@ class RemindersTest {
 
   /// The store keeps times in microseconds, but the clock of the test has nanoseconds.
   @Test
+  @Tag("DU-17")
   void requestOfReminderThatComesAgainIsHandledOnce() {
     time.advance(Duration.ofNanos(123_456_789));
     ActorRef<Account> shop = system.actor(Account.STATEFUL, "shop");
@@ -288,6 +300,7 @@ class RemindersTest {
   }
 
   @Test
+  @Tag("DU-17")
   void requestsOfRemindersWhileClockStandsStillAreAllHandled() {
     ActorRef<Account> shop = system.actor(Account.STATEFUL, "shop");
     system.actor(payer, "p").ask(new Payer.PayLater(Duration.ZERO, 5, shop));
@@ -297,6 +310,7 @@ class RemindersTest {
 
   /// The factory asks another durable actor, which the system has to load from the store first.
   @Test
+  @Tag("DU-12")
   void factoryOfRemindedActorCanAskDurableActor() {
     alarm("a").ask(new Alarm.Set(HOUR));
     system.close();

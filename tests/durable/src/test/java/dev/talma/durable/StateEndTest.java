@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -56,6 +57,7 @@ class StateEndTest {
   }
 
   @Test
+  @Tag("DU-18")
   void actorDeletesItsState() {
     account(type).ask(new Deposit(5));
     assertEquals(5, account(type).ask(new Close()));
@@ -66,6 +68,7 @@ class StateEndTest {
   }
 
   @Test
+  @Tag("DU-18")
   void actorCanSaveNewStateAfterItHasDeletedTheFormerOne() {
     account(type).ask(new Deposit(5));
     account(type).ask(new Close());
@@ -75,6 +78,7 @@ class StateEndTest {
   }
 
   @Test
+  @Tag("DU-18")
   void stateThatDoesNotChangeExpires() {
     ActorType<Account> expiring = type.withStateExpiry(MONTH);
     account(expiring).ask(new Deposit(5));
@@ -91,6 +95,7 @@ class StateEndTest {
   /// Every change of the stored data delays the expiry, even if the state stays the same. Such
   /// changes are a new reminder, a stored reply, and a sent message.
   @Test
+  @Tag("DU-18")
   void actorThatRunsKeepsItsStateBeyondItsExpiry() {
     ActorType<Account> expiring = type.withStateExpiry(MONTH);
     account(expiring).ask(new Deposit(5));
@@ -102,12 +107,14 @@ class StateEndTest {
   }
 
   @Test
+  @Tag("DU-18")
   void expiryHasToBePositive() {
     assertThrows(IllegalArgumentException.class, () -> type.withStateExpiry(Duration.ZERO));
   }
 
   /// The actor deletes its state, and then sends a message to another actor.
   @Test
+  @Tag("DU-18")
   void deletedStateDoesNotComeBack() {
     ActorType<Account> expiring = type.withStateExpiry(MONTH);
     account(expiring).ask(new Deposit(5));

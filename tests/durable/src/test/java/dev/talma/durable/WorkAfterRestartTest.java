@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests durable actors with unfinished work: after a restart of the process, they continue before
@@ -60,12 +61,14 @@ class WorkAfterRestartTest {
   }
 
   @Test
+  @Tag("DU-19")
   void messageIsSentAgainIfSettingsNameBothTypes() {
     start(Account.LOOP, Account.STATEFUL);
     awaitDelivery();
   }
 
   @Test
+  @Tag("DU-19")
   void messageIsSentAgainOnceTypeOfReceiverIsKnown() {
     start(Account.LOOP);
     system.actor(Account.LOOP, "a").ask(new Balance()); // the sender has loaded its message

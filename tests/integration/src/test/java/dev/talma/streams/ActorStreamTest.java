@@ -19,6 +19,7 @@ import dev.talma.testkit.junit.TalmaExtension;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.Parameter;
@@ -51,6 +52,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-1")
   void subscriberGetsPresentStateAndThenEachEvent() {
     door().send(new Device.Heat(1));
     Viewer viewer = Viewer.of(stream());
@@ -60,6 +62,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-1")
   void eachOfManySubscribersGetsEachEvent() {
     List<Viewer> viewers = IntStream.range(0, 200).mapToObj(_ -> Viewer.of(stream())).toList();
     viewers.forEach(viewer -> viewer.expect(20));
@@ -69,6 +72,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-2")
   void streamGoesOnAfterRestart() {
     Viewer viewer = Viewer.of(stream());
     viewer.expect(20);
@@ -80,6 +84,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-3")
   void streamGoesOnWithNextActorOfName() {
     Viewer viewer = Viewer.of(stream());
     viewer.expect(20);
@@ -94,6 +99,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-4")
   void streamCompletesWhenActorSaysSo() {
     Viewer viewer = Viewer.of(stream());
     viewer.expect(20);
@@ -105,6 +111,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-3")
   void streamCompletesWhenActorEndsNormally() {
     Viewer viewer = Viewer.of(stream());
     viewer.expect(20);
@@ -113,6 +120,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-5")
   void streamOfUnnamedActorEndsWithActor() {
     ActorRef<Device> device = system.spawn(type.factory().apply(""));
     ActorStream<Reading> stream = ActorStream.of(system, device, Device.Watch::new);
@@ -127,6 +135,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-5")
   void streamOfUnnamedActorFailsWhenActorWasKilled() {
     ActorRef<Device> device = system.spawn(type.factory().apply(""));
     Viewer viewer = Viewer.of(ActorStream.of(system, device, Device.Watch::new));
@@ -136,6 +145,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-6")
   void subscriberGetsReasonWhyActorRefusesIt() {
     ActorRef<Device> strict =
         system.spawn(
@@ -154,6 +164,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-6")
   void streamFailsIfActorDoesNotAddSubscriber() {
     ActorRef<Device> forgetful = system.spawn(Actor.handler(() -> (message, ctx) -> {}));
     Viewer.of(ActorStream.of(system, forgetful, Device.Watch::new))
@@ -161,6 +172,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-6")
   void streamFailsIfMessageCannotBeMade() {
     Viewer viewer =
         Viewer.of(
@@ -175,6 +187,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-6")
   void endOfSystemEndsStreamWithError() {
     ActorSystem other = ActorSystem.create("other");
     ActorStream<Reading> stream = ActorStream.of(other, type, "door", Device.Watch::new);
@@ -186,6 +199,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-12")
   void actorCanSubscribeWithMessage() {
     var probe = system.<Reading>probe();
     door().send(new Device.Watch(probe.ref()));
@@ -195,6 +209,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-12")
   void secondSubscriptionOfSameReferenceReplacesFirst() {
     var probe = system.<Reading>probe();
     var first = door().askAsync(new Device.Watch(probe.ref()));
@@ -210,6 +225,7 @@ class ActorStreamTest {
   }
 
   @Test
+  @Tag("ST-6")
   void badInputIsRefusedAtCall() {
     assertThrows(NullPointerException.class, () -> stream().subscribe(null));
     assertThrows(IllegalArgumentException.class, () -> stream().withBuffer(0));

@@ -9,6 +9,7 @@ import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -52,6 +53,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-7")
   void subscriberGetsNoMoreThanItHasRequested() {
     Viewer viewer = Viewer.of(stream, 2);
     viewer.expect(20);
@@ -69,6 +71,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-8")
   void slowSubscriberEndsItsOwnStreamOnly() {
     Viewer slow = Viewer.of(stream.withBuffer(10), 1);
     slow.expect(20);
@@ -83,6 +86,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-8")
   void subscriberCanLoseOldestEventsAndGetsTheirNumber() {
     Viewer viewer = Viewer.of(stream.withBuffer(10).droppingOldest(Lost::new), 1);
     viewer.expect(20);
@@ -96,6 +100,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-8")
   void blockedSubscriberBlocksNeitherActorNorOtherSubscribers(Gate gate) {
     Blocked blocked = new Blocked(gate);
     stream.subscribe(blocked);
@@ -109,6 +114,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-9")
   void subscriberThatCancelsGetsNothingMoreAndLeavesNothing() {
     Viewer viewer = Viewer.of(stream);
     viewer.expect(20);
@@ -123,6 +129,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-9")
   void subscriberCanCancelAtItsFirstEvent() {
     Viewer viewer =
         new Viewer(5) {
@@ -141,6 +148,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-9")
   void subscriberThatThrowsLeavesNothing() {
     Viewer viewer =
         new Viewer(5) {
@@ -155,6 +163,7 @@ class BackPressureTest {
   }
 
   @Test
+  @Tag("ST-7")
   void errorForBadRequestComesAtOnce() {
     Viewer viewer = Viewer.of(stream, 1);
     viewer.expect(20);

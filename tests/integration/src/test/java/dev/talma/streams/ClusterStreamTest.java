@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests streams in a cluster. All subscribers run on one node, and the devices on all nodes.
@@ -57,6 +58,7 @@ class ClusterStreamTest {
   }
 
   @Test
+  @Tag("ST-1")
   void subscriberGetsEachEventOfActorOnOtherNode() {
     for (Watched each : Watched.devices("busy")) {
       IntStream.range(0, 100).forEach(_ -> each.device.send(new Device.Heat(1)));
@@ -67,6 +69,7 @@ class ClusterStreamTest {
   }
 
   @Test
+  @Tag("ST-2")
   void streamGoesOnWhenActorMoves() {
     List<Watched> devices = Watched.devices("moving");
     Cluster third = cluster.add();
@@ -76,6 +79,7 @@ class ClusterStreamTest {
   }
 
   @Test
+  @Tag("ST-2")
   void streamGoesOnWhenNodeOfActorCrashes() {
     Cluster third = cluster.add();
     List<Watched> devices = Watched.devices("lost");
@@ -84,6 +88,7 @@ class ClusterStreamTest {
   }
 
   @Test
+  @Tag("ST-3")
   void streamCompletesWhenActorOnOtherNodeEndsNormally() {
     for (Watched each : Watched.devices("finished")) {
       each.device.send(new Device.End(ExitReason.normal()));
@@ -92,6 +97,7 @@ class ClusterStreamTest {
   }
 
   @Test
+  @Tag("ST-9")
   void actorOnOtherNodeForgetsSubscriberThatCancels() {
     List<Watched> devices = Watched.devices("forgetful");
     devices.forEach(each -> each.viewer.subscription().cancel());

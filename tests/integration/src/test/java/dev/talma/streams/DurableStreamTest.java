@@ -7,6 +7,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -23,6 +24,7 @@ class DurableStreamTest {
   }
 
   @Test
+  @Tag("ST-11")
   void eventComesWhenItsChangeIsStored(TestSystem system) {
     ActorRef<Device> door = system.actor(Device.DURABLE, "door");
     Viewer viewer = viewer(system);
@@ -36,6 +38,7 @@ class DurableStreamTest {
   }
 
   @Test
+  @Tag("ST-11")
   void eventOfCrashedStepDoesNotComeAndStreamGoesOnWithStoredState(TestSystem system) {
     ActorRef<Device> door = system.actor(Device.DURABLE, "door");
     Viewer viewer = viewer(system);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -36,6 +37,7 @@ class ForEachTest {
   }
 
   @Test
+  @Tag("ST-13")
   void loopEndsWhenStreamCompletes() {
     List<Reading> seen = new ArrayList<>();
     stream.forEach(
@@ -47,6 +49,7 @@ class ForEachTest {
   }
 
   @Test
+  @Tag("ST-13")
   void exceptionOfFunctionEndsLoopAndSubscription() {
     IOException closed = new IOException("the browser has gone");
     IOException thrown =
@@ -62,6 +65,7 @@ class ForEachTest {
   }
 
   @Test
+  @Tag("ST-13")
   void loopCallsFunctionWithoutEventWhileActorIsQuiet() {
     List<Optional<Reading>> seen = new ArrayList<>();
     stream.forEach(
@@ -77,6 +81,7 @@ class ForEachTest {
   }
 
   @Test
+  @Tag("ST-13")
   void errorOfStreamHasStackOfCaller() {
     ActorRef<Device> forgetful = system.spawn(Actor.handler(() -> (message, ctx) -> {}));
     ActorStream<Reading> refused = ActorStream.of(system, forgetful, Device.Watch::new);
@@ -87,6 +92,7 @@ class ForEachTest {
   }
 
   @Test
+  @Tag("ST-13")
   void interruptEndsLoopAndStaysSet() {
     assertThrows(
         AskInterruptedException.class,

@@ -8,6 +8,7 @@ import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.OnVirtualTime;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,6 +20,7 @@ class IdleDeviceTest {
   private static final ActorType<Device> IDLE = Device.STATEFUL.withIdleTimeout(LIMIT);
 
   @Test
+  @Tag("ST-10")
   void actorEndsForIdlenessOnlyAfterItsLastSubscriberHasLeft(TestSystem system) {
     ActorRef<Device> door = system.actor(IDLE, "door");
     Viewer viewer = Viewer.of(ActorStream.of(system, IDLE, "door", Device.Watch::new));

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
@@ -43,6 +44,7 @@ class PublisherRulesTest {
 
   @ParameterizedTest
   @MethodSource("rules")
+  @Tag("ST-7")
   void streamObeysRulesOfReactiveStreams(Method rule) throws Throwable {
     Rules rules = new Rules();
     rules.setUp();

@@ -51,6 +51,7 @@ class ClusterLogTest {
   }
 
   @Test
+  @Tag("C-32")
   void bothNodesLogDifferentProtocolsOfOneActorType() throws InterruptedException {
     try (var log = new ClusterLog();
         var good = node("good", s -> s.withTypes(type(Account.class)));

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the documentation. Empty lines divide Java code into pieces, and each piece must be part
-/// of a compiled source. The target of each link must exist. Each test that a document names must
-/// exist.
+/// of a compiled source. The target of each link must exist. No document names a test method.
 class DocumentationTest {
   private static final Path ROOT = Modules.ROOT;
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
@@ -74,28 +74,11 @@ class DocumentationTest {
         .map(link -> document.resolveSibling(link).normalize());
   }
 
-  @TestFactory
-  Stream<DynamicTest> testsThatAreNamedExist() throws IOException {
-    String tests = read(sources());
-    return documents()
-        .map(
-            document ->
-                DynamicTest.dynamicTest(
-                    name(document),
-                    () -> {
-                      List<String> missing =
-                          TEST.matcher(read(document))
-                              .results()
-                              .filter(named -> !exists(tests, named))
-                              .map(MatchResult::group)
-                              .toList();
-                      assertEquals(List.of(), missing, "named tests that do not exist");
-                    }));
-  }
-
-  private static boolean exists(String tests, MatchResult named) {
-    return tests.contains("class " + named.group(1) + " ")
-        && Pattern.compile("void " + named.group(2) + "\\(").matcher(tests).find();
+  /// The ids of promises connect the pages with the tests: see [PromisesTest].
+  @Test
+  void documentsNameNoTestMethods() throws IOException {
+    assertEquals(
+        List.of(), TEST.matcher(read(documents())).results().map(MatchResult::group).toList());
   }
 
   private static void assertShown(String compiled, List<String> blocks) {
@@ -146,7 +129,7 @@ class DocumentationTest {
         .replaceAll("\\s+", "");
   }
 
-  private static Stream<Path> documents() throws IOException {
+  static Stream<Path> documents() throws IOException {
     List<Path> found = new ArrayList<>(List.of(ROOT.resolve("README.md")));
     found.add(ROOT.resolve("CONTRIBUTING.md"));
     found.add(ROOT.resolve("SECURITY.md"));

@@ -12,6 +12,7 @@ import dev.talma.otp.CallResult;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a named generic server in a cluster: calls, casts, and a state that moves to another node.
@@ -49,6 +50,7 @@ class GenServerAcrossNodesTest {
       ActorType.of("sum", Message.class, () -> GenServer.actor(Sum::new)).withState(Integer.class);
 
   @Test
+  @Tag("C-18")
   void genServerWorksAcrossNodesAndMovesWithItsState() {
     try (var cluster = DevelopmentCluster.start(2, SUM)) {
       for (int i = 0; i < 30; i++) {

@@ -15,6 +15,7 @@ import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,7 @@ class SupervisorReportTest {
   }
 
   @Test
+  @Tag("SU-12")
   void restartsAndGivingUpAreReportedWithPathChildAndReason() throws Exception {
     Logger logger = (Logger) LoggerFactory.getLogger("dev.talma.otp.supervisor");
     tap.setContext(logger.getLoggerContext());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests two nodes with different versions of a protocol. V1 contains the old version, and V2 the
@@ -55,6 +56,7 @@ class EvolutionTest {
   }
 
   @Test
+  @Tag("C-29")
   void newFieldGetsItsValueFromConstructorWithoutThatField() {
     assertEquals(new V2.Shop.Inc(3, "items"), up(new V1.Shop.Inc(3)));
     assertEquals(new V2.Shop.Grown(3, true, "items", "none"), up(new V1.Shop.Grown(3, true)));
@@ -67,6 +69,7 @@ class EvolutionTest {
   }
 
   @Test
+  @Tag("C-29")
   void removedFieldIsSkipped() {
     assertEquals(new V1.Shop.Inc(3), down(new V2.Shop.Inc(3, "boxes")));
     V1.Deep deep =
@@ -85,6 +88,7 @@ class EvolutionTest {
   }
 
   @Test
+  @Tag("C-29")
   void newFieldsAreEmptyOrZero() {
     V2.Shop.Loose read = (V2.Shop.Loose) up(new V1.Shop.Loose("x"));
     assertEquals(Optional.empty(), read.comment());
@@ -126,6 +130,7 @@ class EvolutionTest {
   }
 
   @Test
+  @Tag("C-29")
   void missingFieldWithoutDefaultIsRefusedBySender() {
     refused(
         atFirst,
@@ -138,6 +143,7 @@ class EvolutionTest {
   }
 
   @Test
+  @Tag("C-9")
   void messageUnknownToPeerIsRefusedBySender() {
     refused(
         atSecond,
@@ -191,6 +197,7 @@ class EvolutionTest {
   }
 
   @Test
+  @Tag("C-32")
   void unreadableClassIsKnownBeforeItIsWritten() {
     assertEquals(Optional.empty(), atFirst.misfitThere(V1.Shop.Inc.class));
     assertEquals(Optional.empty(), atFirst.misfitHere(V1.Shop.Inc.class));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -74,6 +75,7 @@ class FuzzTest {
   }
 
   @Test
+  @Tag("C-28")
   void brokenValuesGiveOnlyMalformedException() {
     List<byte[]> corpus = corpus(300);
     int read = 0;
@@ -141,6 +143,7 @@ class FuzzTest {
   }
 
   @Test
+  @Tag("C-28")
   void brokenTablesGiveOnlyMalformedException() {
     byte[] table = schema.table();
     List<byte[]> tables =

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests peers that send wrong tables or wrong lengths.
@@ -42,6 +43,7 @@ class HostileTest {
   }
 
   @Test
+  @Tag("C-28")
   void lengthsAreBoundedByBytes() {
     Peer peer = schema.peer(schema.table(), "node-2");
     for (int before = 0; before < 4; before++) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -225,6 +226,7 @@ class RefusalTest {
   }
 
   @Test
+  @Tag("C-9")
   void errorThrownByRecordIsRefusal() {
     assertTrue(refused(new Asserting("")).endsWith("java.lang.AssertionError: not so"));
     Output out = new Output(1_000);

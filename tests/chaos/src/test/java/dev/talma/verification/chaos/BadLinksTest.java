@@ -70,6 +70,7 @@ class BadLinksTest {
   /// the messages.
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-24")
   void linkIsSilentInOneDirection(long seed) {
     String[] names = nodes(seed, 3);
     try (Wires wires = Wires.open();
@@ -91,6 +92,7 @@ class BadLinksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-8")
   void linkFlaps(long seed) {
     String[] names = nodes(seed, 2);
     try (Wires wires = Wires.open();
@@ -115,6 +117,7 @@ class BadLinksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-38")
   void linkBreaksDuringMoves(long seed) {
     String[] names = nodes(seed, 2);
     var random = new SplittableRandom(seed);
@@ -153,6 +156,7 @@ class BadLinksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-8")
   void connectionsAreResetWhileNodesComeAndGo(long seed) {
     try (Wires wires = Wires.open();
         var arena =

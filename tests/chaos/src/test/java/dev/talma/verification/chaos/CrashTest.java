@@ -34,6 +34,7 @@ class CrashTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-21")
   void nodeIsKilled(long seed) {
     try (var arena = arena("kill", seed, "a", "b", "c")) {
       arena.begin(200, "a", "b", "c");
@@ -54,6 +55,7 @@ class CrashTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-5")
   void nodeIsKilledAndRestartedAtOnce(long seed) {
     try (var arena = arena("kill and replace", seed, "a", "b", "c")) {
       arena.start("a", "b", "c");
@@ -93,6 +95,9 @@ class CrashTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-23")
+  @Tag("C-45")
+  @Tag("C-39")
   void nodePauses(long seed) {
     try (var arena = arena("pause", seed, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
@@ -172,6 +177,7 @@ class CrashTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-25")
   void onlySeedStartsLate(long seed) {
     try (var arena = arena("only seed down", seed, "seed", "b", "c").seeds("seed")) {
       arena.start("b", "c");

@@ -55,6 +55,7 @@ class GracefulTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-7")
   void allNodesRestartOneAfterAnother(long seed) {
     try (var arena = new Arena("rolling restart", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.start("a", "b", "c");
@@ -75,6 +76,7 @@ class GracefulTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-7")
   void nodeLeavesWhileItsClientsWork(long seed) {
     try (var arena = new Arena("leave at work", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(200, "a", "b", "c");
@@ -88,6 +90,7 @@ class GracefulTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-7")
   void noMessageIsLostUnderHeavyLoad(long seed) {
     try (var arena =
         new Arena("flood", seed, Optional.empty(), ASK, 1, "a", "b", "c").burst(60_000)) {
@@ -117,6 +120,7 @@ class GracefulTest {
   /// again.
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-2")
   void severalNodesJoinAndLeaveAtOnce(long seed) {
     try (var arena =
         new Arena("come and go", seed, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {

@@ -41,6 +41,8 @@ class PartitionTest {
   /// on.
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-23")
+  @Tag("C-39")
   void nodeIsCutOff(long seed) {
     try (Wires wires = Wires.open();
         var arena = new Arena("cut", seed, Optional.of(wires), ASK, 1, "a", "b", "c")) {
@@ -68,6 +70,7 @@ class PartitionTest {
   @MethodSource("oneSeed")
   @Timeout(180)
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-23")
   void nodeIsCutOffForLongTime(long seed) {
     try (Wires wires = Wires.open();
         var arena = new Arena("long cut", seed, Optional.of(wires), ASK, 1, "a", "b", "c")) {
@@ -90,6 +93,8 @@ class PartitionTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-2")
+  @Tag("C-23")
   void oneHalfOfClusterContinues(long seed) {
     try (Wires wires = Wires.open();
         var arena = new Arena("halves", seed, Optional.of(wires), ASK, 1, "a", "b", "c", "d")) {
@@ -117,6 +122,7 @@ class PartitionTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-22")
   void neitherHalfHasEnoughMembers(long seed) {
     try (Wires wires = Wires.open();
         var arena =
@@ -141,6 +147,7 @@ class PartitionTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @Tag("C-24")
   void connectionBetweenTwoNodesIsCut(long seed) {
     try (Wires wires = Wires.open();
         var arena = new Arena("one link", seed, Optional.of(wires), ASK, 1, "a", "b", "c")) {

@@ -32,6 +32,7 @@ class RolesTest {
   /// The node `front` never runs actors. Nodes with the role `worker` join and leave.
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-4")
   void actorsRunOnlyOnNodesWithTheirRole(long seed) {
     try (var arena = workers("roles", seed, "front", "w1", "w2", "w3")) {
       arena.begin(100, "front", "w1", "w2");
@@ -57,6 +58,7 @@ class RolesTest {
   /// because a node has crashed.
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("C-4")
   void lastNodeWithRoleIsGone(long seed) {
     try (var arena = workers("last of its role", seed, "front", "back", "w1")) {
       arena.begin(100, "front", "back", "w1");

@@ -6,6 +6,7 @@ import dev.talma.verification.faults.Counters.Add;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ class AddedRoleTest {
   /// one after the other, each counter runs on only one node, and keeps its value.
   @Test
   @Timeout(120)
+  @Tag("C-4")
   void countersSurviveADeploymentThatAddsARole() {
     Counters counters = new Counters(200, 0);
     ActorType<Add> next = counters.type.withRole("back");

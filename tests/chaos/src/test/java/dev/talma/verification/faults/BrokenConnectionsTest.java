@@ -36,6 +36,7 @@ class BrokenConnectionsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 6})
   @Timeout(120)
+  @Tag("C-38")
   void countersKeepTheirValueWhenANodeJoins(int seconds) {
     Counters counters = new Counters(2000, 2000);
     try (var nodes = new ProxiedNodes(s -> s.withTypes(counters.type))) {
@@ -50,6 +51,8 @@ class BrokenConnectionsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 6})
   @Timeout(120)
+  @Tag("C-38")
+  @Tag("C-48")
   void countersKeepTheirValueWhenANodeLeaves(int seconds) {
     Counters counters = new Counters(2000, 2000);
     try (var nodes = new ProxiedNodes(s -> s.withTypes(counters.type))) {
@@ -76,6 +79,7 @@ class BrokenConnectionsTest {
   }
 
   @Test
+  @Tag("C-18")
   void countersWithLargeStatesKeepTheirValue() {
     Counters counters = new Counters(10, 5_000_000);
     try (var nodes = new ProxiedNodes(s -> s.withTypes(counters.type))) {
@@ -112,6 +116,8 @@ class BrokenConnectionsTest {
   }
 
   @Test
+  @Tag("C-8")
+  @Tag("C-14")
   void messagesArriveOnceAndInOrderWhileConnectionsAreReset() throws Exception {
     int count = 200_000 * Integer.getInteger("talma.rounds", 1);
     AtomicReference<ActorRef<Log>> spawned = new AtomicReference<>();

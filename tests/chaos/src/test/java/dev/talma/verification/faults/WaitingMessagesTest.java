@@ -180,6 +180,7 @@ class WaitingMessagesTest {
   }
 
   @Test
+  @Tag("C-15")
   void repliesThatWaitForASlowLinkTakeLittleMemory() throws Exception {
     int actors = 400;
     var asked = new CountDownLatch(actors);

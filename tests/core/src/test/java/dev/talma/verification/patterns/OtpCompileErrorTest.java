@@ -21,6 +21,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,11 +126,13 @@ class OtpCompileErrorTest {
   }
 
   @Test
+  @Tag("GS-13")
   void replyOfServerHasTypeThatRequestDeclares() {
     assertRefused(SERVER, "reply(get, \"text\", count)", "String", "reply(get, count, count)");
   }
 
   @Test
+  @Tag("GS-13")
   void lastReplyOfServerHasTypeThatRequestDeclares() {
     assertRefused(
         SERVER,
@@ -139,6 +142,7 @@ class OtpCompileErrorTest {
   }
 
   @Test
+  @Tag("GS-13")
   void replyOfMachineHasTypeThatRequestDeclares() {
     assertRefused(
         MACHINE,

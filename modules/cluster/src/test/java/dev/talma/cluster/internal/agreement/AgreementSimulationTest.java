@@ -19,6 +19,13 @@ class AgreementSimulationTest {
 
   @Test
   @Timeout(value = 1, unit = TimeUnit.HOURS)
+  @Tag("C-2")
+  @Tag("C-6")
+  @Tag("C-38")
+  @Tag("C-44")
+  @Tag("C-46")
+  @Tag("C-40")
+  @Tag("C-39")
   void nodesAgreeThroughAllFaults() {
     long refused = 0;
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the [Agreement] of a single node, with simulated time.
@@ -84,6 +85,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("C-25")
   void nodeWithoutSeedsFoundsClusterAlone() {
     View view = viewOfLoneNode(Founders.alone()).orElseThrow();
     assertTrue(view.contains(SELF));
@@ -91,6 +93,7 @@ class AgreementTest {
   }
 
   @Test
+  @Tag("C-25")
   void nodeThatReachesNoMajorityOfSeedsFoundsNoCluster() {
     assertEquals(Optional.empty(), viewOfLoneNode(new Founders(2, true, Set.of())));
     assertEquals(Optional.empty(), viewOfLoneNode(new Founders(3, true, Set.of())));
@@ -102,6 +105,7 @@ class AgreementTest {
   /// until it follows the view with which it has joined. Other nodes may already run the same
   /// actors.
   @Test
+  @Tag("C-44")
   void removedNodeGetsNoLeaseBeforeItKnowsItsRemoval() {
     View _ = viewOfLoneNode(Founders.alone()).orElseThrow();
     NodeId paused = Views.id("paused");

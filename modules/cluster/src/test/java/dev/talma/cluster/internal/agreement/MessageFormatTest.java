@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Reads valid and broken messages about views. A broken message may only cause a
@@ -89,6 +90,7 @@ class MessageFormatTest {
   }
 
   @Test
+  @Tag("C-28")
   void brokenMessagesGiveOnlyMalformedException() {
     VERSIONS.forEach(MessageFormatTest::readBrokenMessages);
   }

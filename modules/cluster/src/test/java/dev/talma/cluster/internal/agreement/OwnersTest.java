@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which member owns which names, without a network.
@@ -30,12 +31,14 @@ class OwnersTest {
   }
 
   @Test
+  @Tag("C-3")
   void tenMembersHaveAboutSameShare() {
     double largest = largestShare(members(10));
     assertTrue(largest <= 1.2, "the largest share is " + largest + " times the mean");
   }
 
   @Test
+  @Tag("C-3")
   void joiningMemberTakesItsShareAndNoOtherNamesMove() {
     List<AgreedMember> more = members(11);
     Owners before = new Owners(view(members(10)));
@@ -51,6 +54,7 @@ class OwnersTest {
   }
 
   @Test
+  @Tag("C-3")
   void weightMultipliesShareAndKeepsOldNames() {
     List<AgreedMember> members = members(9);
     NodeId first = members.getFirst().id();
@@ -66,6 +70,7 @@ class OwnersTest {
   }
 
   @Test
+  @Tag("C-5")
   void restartedNodeGetsItsNamesBack() {
     List<AgreedMember> members = members(5);
     Owners before = new Owners(view(members));
@@ -77,6 +82,7 @@ class OwnersTest {
   }
 
   @Test
+  @Tag("C-4")
   void onlyMembersWithRoleOwnActorsOfThatRole() {
     List<AgreedMember> members = members(3);
     members.add(member(id("db-1"), 1, "db"));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests how the next view follows from the present view and the reports of the nodes.
@@ -72,6 +73,7 @@ class PlanTest {
   /// A node can join only when it has a version in common with each member. So the node waits until
   /// the members without a common version have left.
   @Test
+  @Tag("C-50")
   void nodeJoinsOnlyIfItHasVersionInCommonWithEachMember() {
     NodeId old = id("old");
     NodeId next = id("next");
@@ -86,6 +88,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("C-38")
   void shardMovesUntilItsNewOwnerHasAllActors() {
     Owners before = new Owners(present);
     NodeId fresh = id("fresh");
@@ -104,6 +107,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("C-38")
   void formerOwnerHandsOverToAnotherNodeIfNewOwnerIsLost() {
     Owners before = new Owners(present);
     NodeId fresh = id("fresh");
@@ -133,6 +137,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("C-40")
   void numberOfVotersIsOddAndAtMostFive() {
     for (int i = 3; i < 8; i++) {
       assertEquals(i < 5 ? 3 : 5, present.voters().size());
@@ -144,6 +149,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("C-26")
   void nodeWithNameOfMemberDoesNotJoin() {
     report(new NodeId("node-1", "2"));
     settle();
@@ -164,6 +170,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("C-41")
   void eachLeaseHasHigherTokenThanAllLeasesBefore() {
     NodeId first = id("node-0");
     NodeId second = id("node-1");
@@ -187,6 +194,7 @@ class PlanTest {
   }
 
   @Test
+  @Tag("C-4")
   void roleOfTypeChangesWhenAllMembersHaveNewRole() {
     List<NodeId> nodes = List.copyOf(reports.keySet());
     for (NodeId node : nodes) {

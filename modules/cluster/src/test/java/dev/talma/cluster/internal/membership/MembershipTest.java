@@ -9,6 +9,7 @@ import dev.talma.cluster.internal.membership.TestNodes.TestNode;
 import dev.talma.cluster.internal.transport.Session;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
@@ -23,6 +24,7 @@ class MembershipTest {
 
   /// The seeds of b do not name c, and the seeds of c do not name b.
   @Test
+  @Tag("C-25")
   void membersConnectAlthoughTheirSeedsDoNotNameThem() {
     TestNode a = nodes.start("a", 1);
     TestNode b = nodes.start("b", 2, 1);
@@ -32,6 +34,7 @@ class MembershipTest {
   }
 
   @Test
+  @Tag("C-25")
   void seedsMayStartLater() {
     TestNode a = nodes.start("a", 1, 2, 3);
     TestNode b = nodes.start("b", 2, 3);
@@ -77,6 +80,7 @@ class MembershipTest {
 
   /// A member that was removed by mistake connects again, because it still follows the old view.
   @Test
+  @Tag("C-23")
   void livingNodeComesBackAfterItsRemoval() {
     TestNode a = nodes.start("a", 1);
     TestNode b = nodes.start("b", 2, 1);
@@ -93,6 +97,7 @@ class MembershipTest {
   }
 
   @Test
+  @Tag("C-24")
   void anotherNodeForwardsConnectionIfDirectOneFails() {
     TestNode a = nodes.start("a", 1);
     TestNode b = nodes.start("b", 2, 1);

@@ -23,6 +23,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests signals that reach a local actor through a reference that could also lead to another node,
@@ -77,6 +78,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-15")
   void stopEndsWaitForRestart() throws Exception {
     ActorRef<String> actor = pausing();
     routeTo(actor).stop(ExitReason.shutdown("enough"));
@@ -85,6 +87,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-15")
   void stopThatWasHeldEndsWaitForRestart() throws Exception {
     ActorRef<String> actor = pausing();
     ref("/there", parcel -> assertTrue(gateway.deliver(actor, parcel))).stop();
@@ -135,6 +138,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-19")
   void killDuringMoveReachesSuccessorAfterWaitingMessages() throws Exception {
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch open = new CountDownLatch(1);
@@ -162,6 +166,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-19")
   void killAfterMoveReachesSuccessor() throws Exception {
     ActorRef<String> actor = departed();
     routeTo(actor).kill();
@@ -171,6 +176,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-19")
   void killBeforeMoveEndsActor() throws Exception {
     CountDownLatch entered = new CountDownLatch(1);
     ActorRef<String> actor = waiting(entered, new CountDownLatch(1));
@@ -184,6 +190,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-19")
   void linkToMovedActorGivesNormalExit() throws Exception {
     ActorRef<String> byName = routeTo(departed());
     ActorRef<String> linking =
@@ -202,6 +209,7 @@ class ByRouteTest {
   }
 
   @Test
+  @Tag("C-19")
   void remoteLinkToMovedActorGivesNormalExit() throws Exception {
     ActorRef<String> actor = departed();
     ActorRef<String> far = ref("/far", parcel -> heard.add(parcel.reason()));

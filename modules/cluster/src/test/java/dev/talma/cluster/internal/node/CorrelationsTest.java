@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests asks that several nodes forward. Each node reports that it has forwarded the request.
@@ -120,6 +121,7 @@ class CorrelationsTest {
   }
 
   @Test
+  @Tag("C-14")
   void forwardedAskSurvivesLossOfFormerNode() {
     long ask = ask();
     correlations.moved(ask, B, C);
@@ -130,6 +132,7 @@ class CorrelationsTest {
   }
 
   @Test
+  @Tag("C-14")
   void forwardedAskFailsWhenNextNodeIsLost() {
     long ask = ask();
     correlations.moved(ask, B, C);
@@ -138,6 +141,7 @@ class CorrelationsTest {
   }
 
   @Test
+  @Tag("C-14")
   void askFailsWhenForwardIsReportedAfterLossOfNextNode() {
     long ask = ask();
     correlations.lost(C, "c is gone");
@@ -231,6 +235,7 @@ class CorrelationsTest {
   }
 
   @Test
+  @Tag("C-47")
   void outcomeFromNodeThatWasNotAskedDoesNotCount() {
     long ask = ask();
     correlations.answered(ask, C, "a guess");
@@ -241,6 +246,7 @@ class CorrelationsTest {
   }
 
   @Test
+  @Tag("C-47")
   void replyToFormerAskDoesNotCount() {
     long former = ask();
     correlations.answered(former, B, "!");
@@ -251,6 +257,7 @@ class CorrelationsTest {
   }
 
   @Test
+  @Tag("C-47")
   void replyCountsWhenItComesBeforeReportOfForward() {
     long ask = ask();
     correlations.answered(ask, D, "!");
@@ -298,6 +305,7 @@ class CorrelationsTest {
   /// Reports a long chain of forwards in random order. The ask must stay open while the last node
   /// of the chain lives, and fail when that node is lost.
   @Test
+  @Tag("C-14")
   void forwardsMayBeReportedInAnyOrder() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);

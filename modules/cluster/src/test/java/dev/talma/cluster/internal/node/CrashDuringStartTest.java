@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a named actor that crashes while its node still delivers the messages that had waited for
@@ -52,6 +53,7 @@ class CrashDuringStartTest {
   /// The asker of the first message knows of the crash when it sends the last message. So the next
   /// actor of the same name must get the last message.
   @Test
+  @Tag("C-52")
   void nextActorGetsMessageThatCameAfterCrash() throws Exception {
     try (var node = new OneNode(type)) {
       CompletableFuture<Object> crash = new CompletableFuture<>();

@@ -27,6 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -128,11 +129,13 @@ class FormerOwnerTest {
   }
 
   @Test
+  @Tag("C-45")
   void replyDoesNotLeaveRemovedNode() throws Exception {
     assertSilent((work, ctx) -> ctx.reply(work, "old"));
   }
 
   @Test
+  @Tag("C-45")
   void messagesDoNotLeaveRemovedNode() throws Exception {
     assertSilent((_, _) -> listener.send("old"));
     assertSilent((_, _) -> listener.trySend("old"));
@@ -141,6 +144,7 @@ class FormerOwnerTest {
   }
 
   @Test
+  @Tag("C-45")
   void asksDoNotLeaveRemovedNode() throws Exception {
     assertSilent((_, _) -> colleague.ask(request()));
     assertSilent((_, _) -> colleague.askAsync(request()));
@@ -148,6 +152,7 @@ class FormerOwnerTest {
   }
 
   @Test
+  @Tag("C-45")
   void messagesOfChildDoNotLeaveRemovedNode() throws Exception {
     CountDownLatch removed = new CountDownLatch(1);
     BlockingQueue<ActorRef<Work>> children = new LinkedBlockingQueue<>();
@@ -195,6 +200,8 @@ class FormerOwnerTest {
   /// In this test, the node reaches the voters again before the voters remove the node. So no other
   /// node has started the actor.
   @Test
+  @Tag("C-45")
+  @Tag("C-48")
   void actorGoesOnWhenLeaseIsBack() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CompletableFuture<String> reply =
@@ -219,6 +226,7 @@ class FormerOwnerTest {
   }
 
   @Test
+  @Tag("C-45")
   void askWithoutLeaseEndsInTime() {
     String reply =
         newActor()
@@ -239,6 +247,7 @@ class FormerOwnerTest {
   /// Any thread may send a deferred reply, and this thread must not wait for the next lease. So the
   /// ask fails if the node has no lease.
   @Test
+  @Tag("C-45")
   void deferredReplyWithoutLeaseFailsAsk() throws Exception {
     BlockingQueue<ReplyTo<String>> deferred = new LinkedBlockingQueue<>();
     CompletableFuture<String> reply =
@@ -259,6 +268,7 @@ class FormerOwnerTest {
   /// In this test, the former actor still runs its code when its node is removed. The next actor of
   /// the same name must get the messages that are sent after the removal.
   @Test
+  @Tag("C-45")
   void nextActorStartsAfterEndOfFormerOne() throws Exception {
     CountDownLatch removed = new CountDownLatch(1);
     CountDownLatch begun = new CountDownLatch(1);

@@ -24,6 +24,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -85,6 +86,7 @@ class HeldMessagesTest {
   @EnumSource(
       value = Overflow.class,
       names = {"BLOCK", "REJECT"})
+  @Tag("C-11")
   void messagesThatHaveWaitedForFullMailboxAreRefused(Overflow overflow) throws Exception {
     CountDownLatch open = new CountDownLatch(1);
     ActorType<Next> type =

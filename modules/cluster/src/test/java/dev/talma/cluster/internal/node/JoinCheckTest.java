@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JoinCheckTest {
@@ -43,6 +44,7 @@ class JoinCheckTest {
   }
 
   @Test
+  @Tag("C-26")
   void connectedNodeWithSameNameLives() {
     var view = view(OTHER, NAMESAKE);
     assertEquals(Optional.of(NAMESAKE), check.living(view, _ -> true, 1));
@@ -52,6 +54,7 @@ class JoinCheckTest {
   }
 
   @Test
+  @Tag("C-5")
   void restartedNodeWaitsForRemovalOfItsFormerRun() {
     var view = view(OTHER, NAMESAKE);
     Set<NodeId> connected = Set.of(OTHER.id());

@@ -15,6 +15,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what happens while two members are not connected yet, or not connected for a while.
@@ -41,6 +42,7 @@ class LateLinkTest {
   }
 
   @Test
+  @Tag("C-19")
   void monitorWaitsUntilNodesAreConnected() {
     BlockingQueue<ExitReason> heard = new LinkedBlockingQueue<>();
     node.formBoth();
@@ -53,6 +55,7 @@ class LateLinkTest {
   }
 
   @Test
+  @Tag("C-25")
   void messageWaitsUntilNodesAreConnected() {
     ActorRef<?> ref;
     try (var other = new OneNode(type)) {

@@ -11,6 +11,7 @@ import dev.talma.Request;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests links with a named actor of another node. The name of the linked actor moves to this node
@@ -67,6 +68,7 @@ class LinksOfOneNodeTest {
   }
 
   @Test
+  @Tag("C-16")
   void linkEndsWithConnectionToItsOriginalNode() throws Exception {
     Link _ = node.connect(new FakeSession(OneNode.peer()), Job.class);
     node.formBoth();

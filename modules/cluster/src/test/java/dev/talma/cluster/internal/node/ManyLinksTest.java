@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the end of an actor with very many links to actors of a slow node. The actor must wait for
@@ -71,12 +72,14 @@ class ManyLinksTest {
   }
 
   @Test
+  @Tag("C-15")
   void exitsToSpawnedActorsWaitForSlowNode() throws Exception {
     Link _ = node.connect(session, String.class);
     assertWaitsForIt(this::tell, node.processes().ref(OneNode.peer(), new Target.Single(7, "/x")));
   }
 
   @Test
+  @Tag("C-15")
   void exitsToNamedActorsWaitForSlowNode() throws Exception {
     node.formBoth();
     Link _ = node.connect(session, String.class);

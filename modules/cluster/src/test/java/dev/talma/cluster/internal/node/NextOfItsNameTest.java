@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a named actor that has just crashed. The asker knows of the crash already, but the
@@ -115,6 +116,7 @@ class NextOfItsNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void newMonitorDoesNotReportEndOfFormerActor() throws Exception {
     crash();
     ActorRef<News> watcher = News.watcher(node, heard);
@@ -134,6 +136,7 @@ class NextOfItsNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void oldMonitorReportsEndOfFormerActor() throws Exception {
     ActorRef<News> watcher = News.watcher(node, heard);
     assertTrue(watcher.ask(new News.Watch(ref()), LONG));
@@ -148,6 +151,7 @@ class NextOfItsNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void watchRenewedAfterCrashStaysWithNextActor() throws Exception {
     node.actors().watches().begin(target, PEER, true);
     crash();

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Two nodes send frames to each other in a random schedule, in which sessions end at any point,
@@ -182,6 +183,7 @@ class PipeModelTest {
   }
 
   @Test
+  @Tag("C-8")
   void everyFrameArrivesOnceInOrderOrIsReported() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     System.out.println("seed " + seed);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests frames that wait in a pipe.
@@ -104,6 +105,7 @@ class PipeTest {
   }
 
   @Test
+  @Tag("C-8")
   void closedPipeReportsWhichFramesMayHaveArrived() {
     Pipe pipe = session.newPipe();
     pipe.send(frame(1));

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a watch that is lost while this node still reports the watch to the owner node of the
@@ -43,6 +44,7 @@ class RenewalsTest {
   }
 
   @Test
+  @Tag("C-16")
   void watchLostWhileItIsReportedLeavesNoTrace() throws Exception {
     AtomicBoolean isSlow = new AtomicBoolean();
     CountDownLatch entered = new CountDownLatch(1);

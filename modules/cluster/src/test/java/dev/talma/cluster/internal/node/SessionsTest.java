@@ -26,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -99,6 +100,7 @@ class SessionsTest {
   }
 
   @Test
+  @Tag("C-47")
   void messagesOfRemovedNodeAreNotHeard() throws Exception {
     CountDownLatch isSent = new CountDownLatch(1);
     CountDownLatch isOver = new CountDownLatch(2);

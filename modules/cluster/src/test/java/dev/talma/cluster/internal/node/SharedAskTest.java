@@ -33,6 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests an ask that was forwarded to several actors, some of them on other nodes. The ask must
@@ -121,6 +122,7 @@ class SharedAskTest {
   }
 
   @Test
+  @Tag("C-13")
   void frameLostBeforeConnectionDoesNotFailSharedAsk() throws Exception {
     CompletableFuture<String> answer =
         forwarder(List.of(far(true), near())).askAsync(new Quiz.Question(), Duration.ofSeconds(50));
@@ -135,6 +137,7 @@ class SharedAskTest {
   }
 
   @Test
+  @Tag("C-13")
   void frameLostAfterConnectionDoesNotFailSharedAsk() throws Exception {
     CompletableFuture<String> answer =
         forwarder(List.of(far(true), near())).askAsync(new Quiz.Question(), Duration.ofSeconds(50));
@@ -148,6 +151,7 @@ class SharedAskTest {
   }
 
   @Test
+  @Tag("C-13")
   void askFailsWhenAllItsReceiversAreLost() {
     CompletableFuture<String> answer =
         forwarder(List.of(far(true), far(true)))
@@ -216,6 +220,7 @@ class SharedAskTest {
   }
 
   @Test
+  @Tag("C-14")
   void ticketStaysWhenAskIsForwardedToSeveralActors() throws Exception {
     PendingReply.Outcome origin =
         new PendingReply.Outcome() {

@@ -18,6 +18,7 @@ import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -80,6 +81,7 @@ class SignalsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("C-15")
   void exitOfLinkedActorIsSentEvenOverFullConnection(WhenFull whenFull) {
     open(whenFull);
     ActorRef<Job> here = spawn();
@@ -93,6 +95,7 @@ class SignalsTest {
   }
 
   @Test
+  @Tag("C-15")
   void stopAndKillOverFullConnectionFailOrAreStillSent() {
     open(WhenFull.FAIL);
     session.beNarrow();
@@ -106,6 +109,7 @@ class SignalsTest {
   }
 
   @Test
+  @Tag("C-16")
   void linkFromActorOfLostNodeEndsAtOnce() throws Exception {
     ActorRef<Job> here = spawn();
     ActorRef<?> from = node.processes().ref(LOST, FAR);
@@ -115,6 +119,7 @@ class SignalsTest {
   }
 
   @Test
+  @Tag("C-16")
   void linkFromNamedActorEndsWithConnectionToItsNode() throws Exception {
     ActorRef<Job> here = spawn();
     ActorRef<?> from = node.actors().handle(new Target.Named("job", "a")).ref();
@@ -125,6 +130,7 @@ class SignalsTest {
   }
 
   @Test
+  @Tag("C-16")
   void linkFromActorOfConnectedNodeStays() {
     ActorRef<Job> here = spawn();
     assertTrue(node.desk().deliver(parcel(Parcel.Kind.LINK, far()), here, PEER));

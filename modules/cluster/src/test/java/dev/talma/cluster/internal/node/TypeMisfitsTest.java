@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the log lines of two nodes whose actor types differ.
@@ -99,6 +100,7 @@ class TypeMisfitsTest {
   }
 
   @Test
+  @Tag("C-32")
   void differentProtocolsAreLoggedOncePerRunOfOtherNode() {
     ClusterSettings here = with(type(Account.class));
     Greeting there = greeting(with(type(Other.class)));
@@ -120,6 +122,7 @@ class TypeMisfitsTest {
   }
 
   @Test
+  @Tag("C-32")
   void unreadableStateIsLoggedWithRecordAndComponent() {
     meet(with(type(Account.class).withState(State2.class)), older());
     String sentence = sentence(true, false);
@@ -142,6 +145,7 @@ class TypeMisfitsTest {
   }
 
   @Test
+  @Tag("C-32")
   void differentStateAndRoleAreLogged() {
     ActorType<Account> plain = type(Account.class);
     meet(with(plain.withState(State1.class)), greeting(with(plain)));

@@ -132,6 +132,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void awaitTerminationDoesNotStartNamedActor() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       for (int node = 0; node < 2; node++) {
@@ -150,6 +151,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void awaitTerminationReturnsWhenNamedActorHasEnded() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       for (int node = 0; node < 2; node++) {
@@ -177,6 +179,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void monitorStartsNamedActorThatIsNotRunning() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       for (int node = 0; node < 2; node++) {
@@ -192,6 +195,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-15")
   void monitorBesideAwaitTerminationGivesOneNotice() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       ActorRef<Job> ref = cluster.node(0).actor(type, nameOn(cluster.node(1)));
@@ -207,6 +211,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-19")
   void awaitTerminationContinuesAfterMove() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       ActorRef<Job> ref = cluster.node(0).actor(type, nameOn(cluster.node(1)));
@@ -223,6 +228,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-20")
   void endForIdlenessReleasesAwaitTerminationButNotMonitor() throws Exception {
     ActorType<Job> idle = type.withIdleTimeout(Duration.ofMillis(50));
     try (var cluster = DevelopmentCluster.start(2, idle)) {
@@ -246,6 +252,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-19")
   void formerNodeDoesNotWatchMovedActors() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       Cluster here = cluster.node(0);
@@ -283,6 +290,7 @@ class WatchesByNameTest {
   }
 
   @Test
+  @Tag("C-19")
   void killOfLeavingActorReachesMonitor() throws Exception {
     try (var cluster = DevelopmentCluster.start(2, type)) {
       Cluster leaver = cluster.node(1);

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -85,6 +86,7 @@ class WireFuzzTest {
 
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // -Dtalma.fuzz can make this test long
+  @Tag("C-28")
   void brokenFramesAreRefused() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);

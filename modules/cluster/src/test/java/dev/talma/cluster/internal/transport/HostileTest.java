@@ -84,6 +84,7 @@ final class HostileTest {
   }
 
   @Test
+  @Tag("C-28")
   void garbageClosesOnlyItsOwnConnection() throws Exception {
     var a = nodes.start("a");
     long seed = Long.getLong("talma.seed", System.nanoTime());
@@ -117,6 +118,7 @@ final class HostileTest {
   }
 
   @Test
+  @Tag("C-31")
   void frameThatIsAnnouncedTooLongEndsSession() throws Exception {
     var a = nodes.start("a");
     try (var raw = raw(a).joined("x")) {
@@ -181,6 +183,7 @@ final class HostileTest {
   }
 
   @Test
+  @Tag("C-31")
   void peerThatReadsNothingIsDisconnected() throws Exception {
     var a = nodes.start("a", Nodes.hasty());
     try (var raw = raw(a).joined("x")) {
@@ -233,6 +236,7 @@ final class HostileTest {
   }
 
   @Test
+  @Tag("C-31")
   void handshakeThatDragsOnIsEnded() throws Exception {
     var a = nodes.start("a", Nodes.hasty());
     byte[] hello = RawPeer.hello("test", new NodeId("x", "1")).frame();
@@ -249,6 +253,7 @@ final class HostileTest {
   }
 
   @Test
+  @Tag("C-31")
   void tooManyOpenHandshakesAreRefused() throws Exception {
     var a = nodes.start("a");
     List<RawPeer> crowd = new ArrayList<>();
@@ -321,6 +326,7 @@ final class HostileTest {
   }
 
   @Test
+  @Tag("C-30")
   void withoutTlsOnlyLoopbackIsServed() {
     var everywhere = NetworkSettings.of(new Address("0.0.0.0", 0), "test");
     var e = assertThrows(IllegalArgumentException.class, () -> nodes.start("a", everywhere));

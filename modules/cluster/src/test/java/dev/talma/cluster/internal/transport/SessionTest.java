@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests sessions between two nodes without faults.
@@ -33,6 +34,7 @@ final class SessionTest {
   }
 
   @Test
+  @Tag("C-50")
   void sessionHasNewestVersionThatBothNodesKnow() throws Exception {
     var old = nodes.start("old", Nodes.with(new Versions(1, 4)));
     var fresh = nodes.start("new", Nodes.with(new Versions(3, 7)));

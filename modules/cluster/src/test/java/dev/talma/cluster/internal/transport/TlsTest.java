@@ -102,6 +102,7 @@ final class TlsTest {
   }
 
   @Test
+  @Tag("C-30")
   void certificateOfAnotherAuthorityIsRefusedInBothDirections() throws Exception {
     var one = nodes.start("a", with(a));
     var foreign = nodes.start("x", with(stranger));
@@ -116,6 +117,7 @@ final class TlsTest {
 
   /// The log and the exception of each side name the file that the other side does not accept.
   @Test
+  @Tag("C-30")
   void handshakeErrorTellsWhatToDo() {
     String alert = advice(new SSLHandshakeException("Received fatal alert: certificate_unknown"));
     assertTrue(alert.contains("does not accept the certificate in " + a.certificate()), alert);
@@ -137,6 +139,7 @@ final class TlsTest {
   }
 
   @Test
+  @Tag("C-30")
   void clientWithoutCertificateIsRefused() throws Exception {
     var one = nodes.start("a", with(a));
     var context = SSLContext.getInstance("TLS");
@@ -186,6 +189,7 @@ final class TlsTest {
   }
 
   @Test
+  @Tag("C-30")
   void connectionBetweenTlsAndPlainNodeFailsWithReason() throws Exception {
     var safe = nodes.start("a", with(a));
     var plain = nodes.start("p");
@@ -301,6 +305,7 @@ final class TlsTest {
   }
 
   @Test
+  @Tag("C-8")
   void lostTlsConnectionReportsEveryLostFrame() throws Exception {
     ConservationTest.run(with(a));
   }
