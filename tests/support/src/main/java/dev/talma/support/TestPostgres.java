@@ -50,11 +50,30 @@ public final class TestPostgres {
     PGSimpleDataSource source = new PGSimpleDataSource();
     source.setUrl(Shared.SERVER.url());
     String schema = "test" + SCHEMAS.incrementAndGet();
-    try (Connection connection = source.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("create schema " + schema);
-    }
+    execute(source, "create schema " + schema);
     source.setCurrentSchema(schema);
     return source;
+  }
+
+  /// {@return a data source with a new database, in which a script has run}
+  ///
+  /// @param script SQL statements, such as those of `pg_dump --inserts`
+  /// @throws SQLException if the server refuses a statement
+  public static PGSimpleDataSource newDatabase(String script) throws SQLException {
+    assumeInstalled();
+    PGSimpleDataSource source = new PGSimpleDataSource();
+    source.setUrl(Shared.SERVER.url());
+    String database = "test" + SCHEMAS.incrementAndGet();
+    execute(source, "create database " + database);
+    source.setDatabaseName(database);
+    execute(source, script);
+    return source;
+  }
+
+  private static void execute(PGSimpleDataSource source, String sql) throws SQLException {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
   }
 }
