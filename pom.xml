@@ -520,39 +520,5 @@
         </plugins>
       </build>
     </profile>
-
-    <!-- Compares the API of each module with its last release. Without a release, this does nothing. -->
-    <profile>
-      <id>compatibility</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.github.siom79.japicmp</groupId>
-            <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.26.2</version>
-            <configuration>
-              <skip>${maven.deploy.skip}</skip>
-              <parameter>
-                <excludes>
-                  <exclude>dev.talma.*internal*</exclude>
-                </excludes>
-                <onlyModified>true</onlyModified>
-                <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
-                <!-- Before 1.0, the report shows incompatible changes, but the build goes on. -->
-                <breakBuildBasedOnSemanticVersioning>true</breakBuildBasedOnSemanticVersioning>
-              </parameter>
-            </configuration>
-            <executions>
-              <execution>
-                <id>compatibility</id>
-                <goals>
-                  <goal>cmp</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

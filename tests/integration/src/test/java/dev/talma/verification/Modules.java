@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -73,20 +72,21 @@ final class Modules {
     return classesIn(
         folders()
             .filter(
-                module ->
-                    !module.startsWith(ROOT.resolve("tests")) && !module.endsWith("template")),
-        "target/classes");
+                module -> !module.startsWith(ROOT.resolve("tests")) && !module.endsWith("template"))
+            .map(module -> module.resolve("target/classes")));
   }
 
-  /// {@return the classes of `src/test/java` of all Maven modules}
+  /// {@return the classes of `src/test/java` of all Maven modules, and the fixtures in `tests`}
   static JavaClasses testClasses() {
-    return classesIn(folders(), "target/test-classes");
+    return classesIn(
+        Stream.concat(
+            folders().map(module -> module.resolve("target/test-classes")),
+            Stream.of("tests/support", "tests/chaos")
+                .map(module -> ROOT.resolve(module).resolve("target/classes"))));
   }
 
-  private static JavaClasses classesIn(Stream<Path> modules, String output) {
-    List<Path> places =
-        modules.map(module -> module.resolve(output)).filter(Files::isDirectory).toList();
-    return new ClassFileImporter().importPaths(places);
+  private static JavaClasses classesIn(Stream<Path> folders) {
+    return new ClassFileImporter().importPaths(folders.filter(Files::isDirectory).toList());
   }
 
   /// {@return the folders of all Maven modules}

@@ -1,0 +1,138 @@
+package dev.talma.api;
+
+import static java.util.stream.Collectors.toSet;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Compares the API of each published module with its listing in `src/test/resources/released-api`.
+/// Only a release changes the listings: `docs/releasing.md` has the command.
+class ReleasedApiTest {
+  private static final Path LISTINGS = Path.of("src/test/resources/released-api");
+
+  /// The interfaces that programs call, but only Talma implements. They may get abstract methods.
+  private static final Set<String> ONLY_TALMA_IMPLEMENTS =
+      Set.of(
+          "dev.talma.ActorOwner",
+          "dev.talma.ActorRef",
+          "dev.talma.ActorScope",
+          "dev.talma.ActorSystem",
+          "dev.talma.Context",
+          "dev.talma.Mailbox",
+          "dev.talma.ReplyTo",
+          "dev.talma.cluster.Cluster",
+          "dev.talma.cluster.Lease",
+          "dev.talma.spi.BehaviourContext");
+
+  @TempDir Path folder;
+
+  static List<String> modules() throws IOException {
+    try (Stream<Path> files = Files.list(LISTINGS)) {
+      return files.map(file -> file.getFileName().toString().replace(".txt", "")).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("modules")
+  void moduleKeepsItsReleasedApi(String module) throws IOException {
+    List<String> breaks =
+        breaks(
+            Files.readAllLines(LISTINGS.resolve(module + ".txt")),
+            ApiListing.of(Path.of("../../modules", module, "target/classes")));
+    assertTrue(
+        breaks.isEmpty(),
+        () -> "These changes of " + module + " break programs:\n" + String.join("\n", breaks));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          class A { public void m() {} }        | class A { void m() {} }
+          class A { public void m(int x) {} }   | class A { public void m(long x) {} }
+          class A { public void m() {} }        | class A { public static void m() {} }
+          class A { public void m() {} }        | class A { public final void m() {} }
+          class A { public void m() {} }        | class A { public void m() throws Exception {} }
+          class A { public Class<Long> f; }     | class A { public Class<Byte> f; }
+          class A {}                            | final class A {}
+          class A {}                            | abstract class A {}
+          class A implements Cloneable {}       | class A {}
+          class A<T> {}                         | class A<T extends Number> {}
+          interface A {}                        | interface A { void m(); }
+          interface A { default void m() {} }   | interface A { void m(); }
+          interface A {}                        | interface A extends Runnable {}
+          interface A {}                        | interface A extends B {} interface B { void m(); }
+          @interface A {}                       | @interface A { int value(); }
+          record A(int x) {}                    | record A(int x, int y) { public A(int x) { this(x, 0); } }
+          record A(int x, int y) {}             | record A(int y, int x) {}
+          enum A { X }                          | enum A { X, Y }
+          sealed interface A { enum X implements A {} } | sealed interface A { enum X implements A {} enum Y implements A {} }
+          """)
+  void incompatibleChangeIsFound(String released, String changed) throws IOException {
+    assertFalse(breaks(listing(released), listing(changed)).isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          class A { void hidden() {} }          | class A { public void m() {} }
+          class A { public void m() {} }        | class A extends B {} class B { public void m() {} }
+          interface A { void m(); }             | interface A { default void m() {} static void n() {} }
+          interface A {}                        | interface A { interface B { void m(); } }
+          @interface A {}                       | @interface A { int value() default 0; }
+          record A(int x) {}                    | record A(int x) { public int twice() { return 2 * x; } }
+          sealed interface A {} enum X implements A {} | sealed interface A {} enum X implements A {} enum Y implements A {}
+          """)
+  void compatibleChangeIsAllowed(String released, String changed) throws IOException {
+    assertEquals(List.of(), breaks(listing(released), listing(changed)));
+  }
+
+  private static List<String> breaks(Collection<String> released, Collection<String> present) {
+    Set<String> subjects = released.stream().map(ReleasedApiTest::subject).collect(toSet());
+    List<String> breaks = new ArrayList<>();
+    for (String line : released) {
+      if (!line.contains(ApiListing.MUST_IMPLEMENT) && !present.contains(line)) {
+        breaks.add("removed or changed: " + line);
+      }
+    }
+    for (String line : present) {
+      if (line.contains(ApiListing.MUST_IMPLEMENT)
+          && subjects.contains(subject(line))
+          && !ONLY_TALMA_IMPLEMENTS.contains(subject(line))
+          && !released.contains(line)) {
+        breaks.add("new, and without a default: " + line);
+      }
+    }
+    return breaks;
+  }
+
+  private static String subject(String line) {
+    return line.substring(0, line.indexOf(':'));
+  }
+
+  /// {@return the API of a source whose first type is the public type `A`}
+  private Set<String> listing(String source) throws IOException {
+    Path classes = Files.createTempDirectory(folder, "classes");
+    Path file = Files.writeString(classes.resolve("A.java"), "package sample; public " + source);
+    String[] arguments = {"-proc:none", "-cp", classes.toString(), file.toString()};
+    assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments));
+    return ApiListing.of(classes);
+  }
+}

@@ -1,0 +1,5 @@
+/// Checks that the published modules keep the API of the last release.
+@NullMarked
+package dev.talma.api;
+
+import org.jspecify.annotations.NullMarked;
