@@ -18,8 +18,8 @@ export default {
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }]],
   srcDir: ROOT,
   outDir: join(ROOT, 'target/site'),
-  srcExclude: ['!(docs|site|benchmarks|*.md)/**', 'benchmarks/*/**', 'site/!(source)/**'],
-  rewrites: { ...PAGES, 'site/source/:page*': 'source/:page*' },
+  srcExclude: ['!(docs|benchmarks|*.md)/**', 'benchmarks/*/**', 'docs/site/!(source)/**'],
+  rewrites: { ...PAGES, 'docs/site/source/:page*': 'source/:page*' },
   ignoreDeadLinks: true, // checkLinks looks at the finished pages, with their anchors and the javadoc
   markdown: {
     languageAlias: { promql: 'sql' }, // the highlighter does not know PromQL

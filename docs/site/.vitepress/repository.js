@@ -4,14 +4,14 @@ import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs'
 import { dirname, extname, join, relative, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-export const ROOT = resolve(fileURLToPath(import.meta.url), '../../..')
+export const ROOT = resolve(fileURLToPath(import.meta.url), '../../../..')
 
 /** The javadoc, which is there before the site. */
 export const JAVADOC = join(ROOT, 'target/run/reports/apidocs')
 
 /** The Markdown files of the repository that are pages, with their paths on the site. */
 export const PAGES = Object.fromEntries(
-  [...markdownIn('.'), ...markdownIn('benchmarks'), ...markdownIn('docs', { recursive: true })].map(
+  [...markdownIn('.'), ...markdownIn('benchmarks'), ...markdownBelow('docs')].map(
     (file) => [file, file.replace(/^docs\//, '').replace(/README\.md$/, 'index.md')],
   ),
 )
@@ -37,12 +37,12 @@ export function sources() {
 }
 
 function sourcePageOf(path) {
-  return `source/${path.replace(/^(\w+)\/src\/(main|test)\/java\/dev\/talma(\/\1)?/, '$1').replace(/\.\w+$/, '')}.html`
+  return `source/${path.replace(/\/src\/(main|test)\/java\/dev\/talma/, '').replace(/\.\w+$/, '')}.html`
 }
 
 /** Returns the page of the javadoc for a class or package; undefined if it has none. */
 function javadocOf(path) {
-  const [, name] = path.match(/^[\w-]+\/src\/main\/java\/(.+)$/) ?? []
+  const [, name] = path.match(/^modules\/[\w-]+\/src\/main\/java\/(.+)$/) ?? []
   if (!name) return undefined
   const page = extname(name) ? name.replace(/\.java$/, '').replace(/package-info$/, 'package-summary') : `${name}/package-summary`
   return existsSync(join(JAVADOC, `${page}.html`)) ? `api/${page}.html` : undefined
@@ -55,8 +55,16 @@ function filesOf(path) {
     .map((name) => join(path, name))
 }
 
-function markdownIn(folder, options) {
-  return readdirSync(join(ROOT, folder), options)
+/** Returns the Markdown files of a folder and of the folders below it, without those of the site itself. */
+function markdownBelow(folder) {
+  const below = readdirSync(join(ROOT, folder), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name !== 'site')
+    .flatMap((entry) => markdownBelow(join(folder, entry.name)))
+  return [...markdownIn(folder), ...below]
+}
+
+function markdownIn(folder) {
+  return readdirSync(join(ROOT, folder))
     .filter((name) => name.endsWith('.md'))
     .map((name) => join(folder, name))
 }
