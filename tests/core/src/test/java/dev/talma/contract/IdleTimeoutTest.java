@@ -184,6 +184,14 @@ class IdleTimeoutTest extends StyledContract {
 
   @Test
   @Tag("N-11")
+  void actorIsNotIdleWhileItHasAdapter() {
+    ActorRef<Cue> ref = cart();
+    ActorRef<String> _ = in(ref, ctx -> ctx.adapt(String.class, Cue::note));
+    assertStays(ref);
+  }
+
+  @Test
+  @Tag("N-11")
   void actorIsNotIdleWhileItWaitsForReply() {
     ActorRef<Cue> ref = cart();
     ActorRef<Cue> other = start("other");

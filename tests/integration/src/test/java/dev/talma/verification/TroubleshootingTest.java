@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Compares the page `docs/troubleshooting.md` with the code. The page has an entry for each public
-/// exception, and for each warning and error in the log.
+/// Compares `docs/troubleshooting.md` and the pages in `docs/troubleshooting` with the code. The
+/// pages have an entry for each public exception, and for each warning and error in the log.
 ///
 /// The headings of entries, and the lines of their `text` blocks, quote messages. `…` stands for
 /// the variable parts. One entry can quote several messages, and need not quote the whole text.
 class TroubleshootingTest {
-  private static final String PAGE = "docs/troubleshooting.md";
+  private static final String PAGE = "docs/troubleshooting";
   private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*\"";
   private static final Pattern JOINT = Pattern.compile("(?<=[^\\\\])\"\\s*\\+\\s*\"");
   private static final Pattern QUOTES = Pattern.compile("(?m)^### (.+)|(?s)```text\\n(.*?)```");
@@ -37,9 +37,12 @@ class TroubleshootingTest {
   static void readPageAndCode() throws IOException {
     Stream<Path> sources = DocumentationTest.sources().filter(TroubleshootingTest::isPublished);
     code = JOINT.matcher(DocumentationTest.read(sources)).replaceAll("");
+    String prefix = Modules.ROOT.resolve(PAGE).toString();
+    Stream<Path> pages =
+        DocumentationTest.documents().filter(page -> page.toString().startsWith(prefix));
     quotes =
         QUOTES
-            .matcher(DocumentationTest.read(Modules.ROOT.resolve(PAGE)))
+            .matcher(DocumentationTest.read(pages))
             .results()
             .flatMap(found -> Stream.of(found.group(1), found.group(2)))
             .filter(found -> found != null)

@@ -1,0 +1,38 @@
+package dev.talma.verification.pages;
+
+import static dev.talma.verification.pages.ReadmeProgram.counter;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.cluster.Cluster;
+import dev.talma.store.Stores;
+import dev.talma.verification.pages.ReadmeProgram.Counter;
+import java.nio.file.Path;
+import javax.sql.DataSource;
+
+/// The README's steps from its program to a durable actor, and to a cluster.
+final class ReadmeSteps {
+  static void durable() {
+    var type =
+        ActorType.of("counter", Counter.class, () -> counter()).withState(Integer.class).durable();
+    try (var system =
+        ActorSystem.create("demo", s -> s.withStore(Stores.sqlite(Path.of("demo.db"))))) {
+      IO.println(system.actor(type, "home").ask(new Counter.Visit()));
+    }
+  }
+
+  static Cluster node(
+      String name, int port, String[] seeds, ActorType<Counter> type, DataSource dataSource) {
+    var system =
+        Cluster.join(
+            c ->
+                c.withNode(name)
+                    .withBind("127.0.0.1", port)
+                    .withSeeds(seeds)
+                    .withTypes(type)
+                    .withSystem(s -> s.withStore(Stores.postgres(dataSource))));
+    return system;
+  }
+
+  private ReadmeSteps() {}
+}
