@@ -24,7 +24,9 @@ class DocumentationTest {
   private static final Path ROOT = Modules.ROOT;
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
   private static final String SNIPPET = "{@snippet :\n";
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(#[^)]*)?\\)");
+
+  /// The target of a link in the text, or of a named link such as `[name]: target`.
+  private static final Pattern LINK = Pattern.compile("(?m)(?:\\]\\(|^\\[[^\\]]+\\]: )([^)#\\s]+)");
 
   private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*Test)#(\\w+)`");
 
