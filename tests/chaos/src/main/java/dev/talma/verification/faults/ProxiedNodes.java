@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -86,7 +87,7 @@ public final class ProxiedNodes implements AutoCloseable {
   ///
   /// @param name its name
   public Cluster node(String name) {
-    return nodes.get(name);
+    return Objects.requireNonNull(nodes.get(name), name);
   }
 
   /// {@return the running nodes, in the order of their start}
@@ -96,7 +97,7 @@ public final class ProxiedNodes implements AutoCloseable {
 
   /// Lets a node leave in good order.
   public void leave(String name) {
-    nodes.remove(name).close();
+    Objects.requireNonNull(nodes.remove(name), name).close();
   }
 
   /// Waits until the members that each node sees are exactly the running nodes.
@@ -155,7 +156,13 @@ public final class ProxiedNodes implements AutoCloseable {
     byte kind = start.readByte();
     String opener = opener(kind, start.readNBytes(length));
     in.reset();
-    link(opener, to).connect(opener, in, from, to, new InetSocketAddress(HOST, ports.get(to)));
+    link(opener, to)
+        .connect(
+            opener,
+            in,
+            from,
+            to,
+            new InetSocketAddress(HOST, Objects.requireNonNull(ports.get(to), to)));
   }
 
   private String opener(byte kind, byte[] frame) throws IOException {
