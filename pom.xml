@@ -46,8 +46,20 @@
   </modules>
 
   <properties>
-    <!-- In seconds; 0 for none. -->
+    <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
+         sets more. -->
+    <talma.forks>1</talma.forks>
+    <!-- The limits for one JVM with tests, and for one test method, in seconds; 0 for none in the first. -->
     <talma.fork.timeout>900</talma.fork.timeout>
+    <talma.test.timeout>60</talma.test.timeout>
+    <!-- The first seed of random tests. It is fixed, so that each run tests the same cases; ./talma soak
+         takes a new one. -->
+    <talma.seed>1</talma.seed>
+    <!-- How long the testkit waits for what a test expects. A busy machine needs more than the default. -->
+    <talma.patience>PT15S</talma.patience>
+    <!-- Options for the JVMs of the tests. -->
+    <talma.jvm/>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
 
@@ -60,7 +72,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- What javac checks. A module that has to be milder says so, with the reason, in its own pom. -->
     <talma.lint>all</talma.lint>
-    <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 
     <!-- Where a build leaves its files. ./talma uses another place, so that it and Maven by hand
          never stand on each other's classes. -->
@@ -303,16 +314,20 @@
           <version>3.6.1</version>
           <configuration>
             <!-- @{…} is read when the tests start, after JaCoCo has put its agent there. -->
-            <argLine>@{argLine} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>@{argLine} ${talma.jvm} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
+            <forkCount>${talma.forks}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <!-- A test that hangs is a failure that names itself, with the threads' stacks. -->
             <forkedProcessTimeoutInSeconds>${talma.fork.timeout}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/tests/support/logback-test.xml</logback.configurationFile>
+              <talma.seed>${talma.seed}</talma.seed>
+              <talma.patience>${talma.patience}</talma.patience>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.default = 60 s
+                junit.jupiter.execution.timeout.default = ${talma.test.timeout} s
                 junit.jupiter.execution.timeout.mode = disabled_on_debug
                 junit.jupiter.execution.timeout.threaddump.enabled = true
               </configurationParameters>
@@ -420,8 +435,22 @@
   </build>
 
   <profiles>
-    <!-- The guards. On unless -Dtalma.quick is given, which ./talma does to run an example soon;
-         whatever is tested, merged or released has passed them. -->
+    <!-- -Dtalma.quick: no guards, and the tests under load run at a smaller size. Their JVMs live for
+         seconds, so the optimizing compiler would cost more time than it saves. -->
+    <profile>
+      <id>quick</id>
+      <activation>
+        <property>
+          <name>talma.quick</name>
+        </property>
+      </activation>
+      <properties>
+        <talma.jvm>-XX:TieredStopAtLevel=1 -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
+      </properties>
+    </profile>
+
+    <!-- The guards: the formatter, Error Prone and NullAway, with warnings as errors. On unless
+         -Dtalma.quick is given; whatever is merged or released has passed them. -->
     <profile>
       <id>guards</id>
       <activation>
@@ -429,6 +458,9 @@
           <name>!talma.quick</name>
         </property>
       </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -497,6 +529,15 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+
+    <!-- Writes the coverage of each module to target/site/jacoco, after its tests. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
@@ -507,10 +548,15 @@
                 <goals>
                   <goal>prepare-agent</goal>
                 </goals>
+                <configuration>
+                  <includes>
+                    <include>dev.talma.*</include>
+                  </includes>
+                </configuration>
               </execution>
               <execution>
                 <id>coverage</id>
-                <phase>verify</phase>
+                <phase>test</phase>
                 <goals>
                   <goal>report</goal>
                 </goals>

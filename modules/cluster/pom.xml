@@ -15,6 +15,10 @@
   <name>Talma Cluster</name>
   <description>The same actors on many machines: membership, placement, transport.</description>
 
+  <properties>
+    <talma.forks>4</talma.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>

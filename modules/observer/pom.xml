@@ -15,6 +15,10 @@
   <name>Talma Observer</name>
   <description>A live web page that shows the actors of a running system or cluster.</description>
 
+  <properties>
+    <talma.forks>2</talma.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>

@@ -15,6 +15,10 @@
   <name>Talma Store</name>
   <description>Keeps the state of durable actors in SQLite or PostgreSQL.</description>
 
+  <properties>
+    <talma.forks>2</talma.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>

@@ -15,6 +15,11 @@
   <name>Talma testkit for JUnit</name>
   <description>A JUnit extension that gives each test its own actor system and says what the test left behind.</description>
 
+  <properties>
+    <!-- Some tests let the default patience pass. -->
+    <talma.patience>PT3S</talma.patience>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>

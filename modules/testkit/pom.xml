@@ -15,6 +15,12 @@
   <name>Talma testkit</name>
   <description>Probes, bounded awaits and virtual time to test actors without sleeping. Needs no test framework.</description>
 
+  <properties>
+    <!-- Some tests let the default patience pass. -->
+    <talma.patience>PT3S</talma.patience>
+    <talma.forks>2</talma.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>

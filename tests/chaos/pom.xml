@@ -16,6 +16,7 @@
   <description>Clusters whose nodes are killed and paused, and whose connections break. Not published.</description>
 
   <properties>
+    <talma.forks>3</talma.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -16,6 +16,7 @@
   <description>The contract of actors on one machine, and tests under load. Not published.</description>
 
   <properties>
+    <talma.forks>2</talma.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -16,6 +16,9 @@
   <description>The contract of durable actors, alone and in a cluster. Not published.</description>
 
   <properties>
+    <talma.forks>3</talma.forks>
+    <!-- A JVM for each class: ClosedSystemTest must not meet the threads of earlier actor systems. -->
+    <reuseForks>false</reuseForks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

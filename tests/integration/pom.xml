@@ -16,6 +16,7 @@
   <description>Tests of several modules together, of the architecture, and of the code in the manual. Not published.</description>
 
   <properties>
+    <talma.forks>2</talma.forks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 
@@ -170,23 +171,17 @@
 
   <profiles>
     <profile>
-      <id>coverage-of-all</id>
-      <activation>
-        <property>
-          <name>!talma.quick</name>
-        </property>
-      </activation>
+      <id>coverage</id>
       <build>
         <plugins>
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
             <executions>
-              <!-- Tests in this module cover most of the core, so this report counts the tests of all
-                   modules. -->
+              <!-- The tests of core are in other modules, so this report counts the tests of all modules. -->
               <execution>
                 <id>coverage-of-all</id>
-                <phase>verify</phase>
+                <phase>test</phase>
                 <goals>
                   <goal>report-aggregate</goal>
                 </goals>

@@ -69,7 +69,8 @@ final class CatalogueTest {
   @Test
   @Timeout(120)
   void the_script_for_the_beam_has_its_rows() throws Exception {
-    assumeTrue(JobRunner.hasBeam());
+    assumeTrue(
+        JobRunner.hasBeam(), "Erlang is not installed; install it with apt install erlang-base");
     var brief = new Effort("test", 1, 0, Duration.ZERO, 1, Duration.ofMillis(1), 1);
     try (var jobRunner = new JobRunner(brief, Options.parse().forks())) {
       for (var job : jobs(Job.Beam.class).filter(job -> !job.row().equals("skynet")).toList()) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /// Tests the messages that actors send while their node leaves: the other nodes must get them.
 @Tag("long")
 class LastWordsTest {
-  private static final int ROUNDS = Integer.getInteger("talma.rounds", 50);
+  private static final int ROUNDS = 50 * Integer.getInteger("talma.rounds", 1);
   private static final Duration LONG = Duration.ofSeconds(20);
 
   sealed interface Post {

@@ -1,7 +1,7 @@
 package dev.talma.verification;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -13,17 +13,18 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /// Runs the jcstress tests of this Maven module in a new JVM, for about two seconds each. In a
 /// stress test, two or more threads race on one small part of Talma, many times. Each observed
 /// result must be permitted. The tests use internal classes of Talma, so they are in the same
 /// packages as these classes, in `src/main`.
 ///
-/// `-Dtalma.stress=false` skips the tests. `-Dtalma.stress.args="-m default"` runs them for a long
-/// time. `-Dtalma.stress.args="-t Inbox"` runs only tests whose name contains `Inbox`.
+/// `./talma soak` runs the tests, and so does `-Dtalma.stress=true`. `-Dtalma.stress.args="-m
+/// default"` runs them for a long time. `-Dtalma.stress.args="-t Inbox"` runs only tests whose name
+/// contains `Inbox`. `-Dtalma.stress=false` skips them in any case.
 @Tag("long")
-@DisabledIfSystemProperty(named = "talma.stress", matches = "false")
+@EnabledIf(value = "isRequested", disabledReason = "jcstress takes minutes: ./talma soak runs it")
 class StressTest {
 
   /// The default arguments of jcstress: one short iteration for each JVM mode, without separate
@@ -32,11 +33,17 @@ class StressTest {
   private static final String BRIEF =
       "-m quick -f 1 -iters 1 -time 150 -sc false -strideSize 32 -strideCount 16 -pth false";
 
+  static boolean isRequested() {
+    return System.getProperty("talma.stress") == null
+        ? System.getProperty("talma.stress.args") != null
+        : Boolean.getBoolean("talma.stress");
+  }
+
   @Test
   @Timeout(value = 2, unit = TimeUnit.HOURS) // for long runs; the default run takes much less time
   void nothingForbiddenIsSeen() throws IOException, InterruptedException {
-    assumeTrue(
-        StressTest.class.getResource("/META-INF/TestList") != null, "there are no stress tests");
+    assertNotNull(
+        StressTest.class.getResource("/META-INF/TestList"), "jcstress has generated no tests");
 
     Path directory = Files.createDirectories(Path.of("target", "stress"));
     Path log = directory.resolve("stress.log");

@@ -13,7 +13,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -50,6 +49,7 @@ class BadLinksTest {
   /// Each link delays everything by 50 to 100 ms. A node joins, and another node leaves.
   @ParameterizedTest
   @MethodSource("seeds")
+  @SoakOnly
   void allLinksAreSlow(long seed) {
     String[] names = nodes(seed, 2);
     try (Wires wires = Wires.open();
@@ -71,6 +71,7 @@ class BadLinksTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("C-24")
+  @SoakOnly
   void linkIsSilentInOneDirection(long seed) {
     String[] names = nodes(seed, 3);
     try (Wires wires = Wires.open();
@@ -91,7 +92,7 @@ class BadLinksTest {
   /// A link is silent for one second, works for one second, and so on.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-8")
   void linkFlaps(long seed) {
     String[] names = nodes(seed, 2);
@@ -116,7 +117,7 @@ class BadLinksTest {
   /// silent for a second.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-38")
   void linkBreaksDuringMoves(long seed) {
     String[] names = nodes(seed, 2);
@@ -155,7 +156,7 @@ class BadLinksTest {
   /// Connections are reset at random moments, while nodes join and leave, and many actors move.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-8")
   void connectionsAreResetWhileNodesComeAndGo(long seed) {
     try (Wires wires = Wires.open();

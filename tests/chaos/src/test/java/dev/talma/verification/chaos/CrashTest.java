@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -54,7 +53,7 @@ class CrashTest {
   /// A killed node starts again at once, with the same name and the same port.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-5")
   void nodeIsKilledAndRestartedAtOnce(long seed) {
     try (var arena = arena("kill and replace", seed, "a", "b", "c")) {
@@ -76,7 +75,7 @@ class CrashTest {
   /// Kills a node, starts it again, and kills it again soon after its start.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   void nodeIsKilledRepeatedly(long seed) {
     try (var arena = arena("kill and kill", seed, "a", "b", "c")) {
       arena.begin(100, "a", "b", "c");
@@ -121,7 +120,7 @@ class CrashTest {
   /// wait for room in this queue, but no longer than they wait for a reply.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   void nodePausesUnderHeavyLoad(long seed) {
     try (var arena = arena("pause in a flood", seed, "a", "b", "c").burst(40_000).outbound(500)) {
       arena.begin(5, "a", "b", "c");
@@ -140,7 +139,7 @@ class CrashTest {
   /// other nodes to remove the paused node.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   void nodePausesBriefly(long seed) {
     try (var arena = arena("short pause", seed, "a", "b", "c")) {
       arena.start("a", "b", "c");
@@ -162,7 +161,7 @@ class CrashTest {
   /// nodes.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   void seedStartsLate(long seed) {
     try (var arena = arena("seed down", seed, "seed", "b", "c")) {
       arena.begin(50, "b", "c");
@@ -176,7 +175,7 @@ class CrashTest {
   /// All nodes have the same single seed, which starts after the other nodes.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-25")
   void onlySeedStartsLate(long seed) {
     try (var arena = arena("only seed down", seed, "seed", "b", "c").seeds("seed")) {

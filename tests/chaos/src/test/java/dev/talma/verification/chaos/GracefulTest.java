@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -42,7 +41,7 @@ class GracefulTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   void nodeJoins(long seed) {
     try (var arena = new Arena("join", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(200, "a", "b");
@@ -56,6 +55,7 @@ class GracefulTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("C-7")
+  @SoakOnly
   void allNodesRestartOneAfterAnother(long seed) {
     try (var arena = new Arena("rolling restart", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.start("a", "b", "c");
@@ -75,7 +75,7 @@ class GracefulTest {
   /// The clients on the leaving node continue to send.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-7")
   void nodeLeavesWhileItsClientsWork(long seed) {
     try (var arena = new Arena("leave at work", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
@@ -89,7 +89,7 @@ class GracefulTest {
   /// While actors move, clients send many more messages at a time than the queues can hold.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-7")
   void noMessageIsLostUnderHeavyLoad(long seed) {
     try (var arena =
@@ -106,7 +106,7 @@ class GracefulTest {
   /// All nodes leave at the same time. No node may wait long for another node.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   void allNodesLeaveAtTheSameTime(long seed) {
     try (var arena = new Arena("shutdown", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(50, "a", "b", "c");
@@ -121,6 +121,7 @@ class GracefulTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("C-2")
+  @SoakOnly
   void severalNodesJoinAndLeaveAtOnce(long seed) {
     try (var arena =
         new Arena("come and go", seed, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {

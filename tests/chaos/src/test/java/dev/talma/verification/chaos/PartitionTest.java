@@ -10,7 +10,6 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -69,7 +68,7 @@ class PartitionTest {
   @ParameterizedTest
   @MethodSource("oneSeed")
   @Timeout(180)
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-23")
   void nodeIsCutOffForLongTime(long seed) {
     try (Wires wires = Wires.open();
@@ -92,7 +91,7 @@ class PartitionTest {
   /// actor runs twice.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-2")
   @Tag("C-23")
   void oneHalfOfClusterContinues(long seed) {
@@ -121,7 +120,7 @@ class PartitionTest {
   /// The other half reaches no majority of the voters. So no actor runs until the cut ends.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-22")
   void neitherHalfHasEnoughMembers(long seed) {
     try (Wires wires = Wires.open();
@@ -146,7 +145,7 @@ class PartitionTest {
   /// Two nodes cannot reach each other, but both reach the third node.
   @ParameterizedTest
   @MethodSource("seeds")
-  @EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+  @SoakOnly
   @Tag("C-24")
   void connectionBetweenTwoNodesIsCut(long seed) {
     try (Wires wires = Wires.open();

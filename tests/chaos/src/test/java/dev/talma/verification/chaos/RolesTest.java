@@ -12,14 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests clusters whose nodes have different roles and weights. Nodes join, leave and crash while
 /// clients on all nodes send messages.
 @Tag("long")
-@EnabledIfSystemProperty(named = "talma.chaos", matches = "full")
+@SoakOnly
 class RolesTest {
   private static final Duration ASK = Duration.ofSeconds(2);
   private static final String WORKER = "roles=worker,other";

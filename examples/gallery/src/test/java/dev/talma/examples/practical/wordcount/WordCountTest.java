@@ -183,7 +183,7 @@ class WordCountTest {
     file("closed/b", "two\n");
     Path closed = directory.resolve("closed");
     assertTrue(closed.toFile().setReadable(false));
-    assumeTrue(!Files.isReadable(closed), "nothing is closed to this user");
+    assumeTrue(!Files.isReadable(closed), "this user can read every folder");
     try {
       assertEquals(1, run("--top=0", directory.toString()));
     } finally {

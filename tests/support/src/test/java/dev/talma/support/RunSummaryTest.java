@@ -1,0 +1,67 @@
+package dev.talma.support;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the verdict of `./talma test`.
+class RunSummaryTest {
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+  @TempDir Path root;
+
+  /// {@return whether a run is a success in which one test passes, and another has this result}
+  private boolean succeeds(String result, boolean built, boolean requiresTools) throws IOException {
+    Path folder = Files.createDirectories(root.resolve("modules/a/target/surefire-reports"));
+    Files.writeString(
+        folder.resolve("TEST-a.ATest.xml"),
+        """
+        <testsuite name="a.ATest" time="1.5">
+          <testcase classname="a.ATest" name="first"/>
+          <testcase classname="a.ATest" name="second">%s</testcase>
+        </testsuite>
+        """
+            .formatted(result));
+    return RunSummary.read(root).print(built, requiresTools, new PrintStream(output, true, UTF_8));
+  }
+
+  private void assertPrinted(String text) {
+    assertTrue(output.toString(UTF_8).contains(text), () -> output.toString(UTF_8));
+  }
+
+  @Test
+  void failedTestFailsTheRun() throws IOException {
+    assertFalse(succeeds("<failure/>", true, false));
+    assertFalse(succeeds("<error/>", true, false));
+    assertPrinted("1 passed, 1 failed, 0 skipped");
+  }
+
+  @Test
+  void failedBuildFailsTheRun() throws IOException {
+    assertTrue(succeeds("", true, false));
+    assertFalse(succeeds("", false, false));
+  }
+
+  @Test
+  void missingToolFailsTheRunOnlyIfToolsAreRequired() throws IOException {
+    String skip =
+        "<skipped>a.TestAbortedException: Assumption failed: no Chromium\n at a</skipped>";
+    assertTrue(succeeds(skip, true, false));
+    assertPrinted("Skipped (no Chromium)");
+    assertPrinted("1 passed, 0 failed, 1 skipped");
+    assertFalse(succeeds(skip, true, true));
+  }
+
+  @Test
+  void testOfTheSoakMayBeSkipped() throws IOException {
+    assertTrue(succeeds("<skipped message=\"long: ./talma soak runs it\"/>", true, true));
+  }
+}
