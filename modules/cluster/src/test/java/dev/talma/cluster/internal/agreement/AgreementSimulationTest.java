@@ -42,8 +42,10 @@ class AgreementSimulationTest {
   ///   voters had removed the node.
   /// - 5012147: after a cut, restarted nodes created a cluster at once. Half of the nodes joined
   ///   it, the other half stayed in the old cluster, and neither cluster had a majority.
+  /// - 9004619: a node was removed and joined again, and then got a message from a node that still
+  ///   followed a view from before the removal.
   @ParameterizedTest
-  @ValueSource(longs = {5001687, 5008196, 5009026, 5012147})
+  @ValueSource(longs = {5001687, 5008196, 5009026, 5012147, 9004619})
   void seedsOfFormerFaultsPass(long seed) {
     long _ = simulate(seed);
   }

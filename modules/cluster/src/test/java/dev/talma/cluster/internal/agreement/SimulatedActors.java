@@ -81,8 +81,9 @@ final class SimulatedActors {
   private final Map<String, Resident> residents = new HashMap<>();
   private final SimulatedDurableActors durable;
 
-  /// The members that have reported, over their present links, which view they follow.
-  private final Set<NodeId> known = new HashSet<>();
+  /// The members that have reported, over their present links, which view they follow, with the
+  /// number of that view.
+  private final Map<NodeId, Long> known = new HashMap<>();
 
   private long numbers;
   private boolean member;
@@ -111,7 +112,7 @@ final class SimulatedActors {
       return;
     }
     Optional<View> before = placement.routing().owners().map(Owners::view);
-    known.removeIf(peer -> before.isEmpty() || !view.keeps(before.get(), peer));
+    known.keySet().removeIf(peer -> before.isEmpty() || !view.keeps(before.get(), peer));
     if (before.isPresent() && !view.keeps(before.get(), self)) {
       dropAll();
     }
@@ -220,10 +221,10 @@ final class SimulatedActors {
   void received(NodeId from, Frame frame) {
     boolean isMember =
         member && placement.routing().owners().filter(o -> o.view().contains(from)).isPresent();
-    if (isMember && frame instanceof Frame.Control(PlacementMessage.Follows _)) {
-      known.add(from);
+    if (isMember && frame instanceof Frame.Control(PlacementMessage.Follows follows)) {
+      known.put(from, follows.number());
     }
-    if (!isMember || !known.contains(from)) {
+    if (!isMember || !known.containsKey(from)) {
       lost(frame);
       return;
     }
@@ -242,12 +243,22 @@ final class SimulatedActors {
         } else if (placement.routing().place(key(note.key()))
                 instanceof Place.There(NodeId owner, Step step)
             && step == null) {
-          throw new IllegalStateException(note + " belongs to " + owner + ", not to " + self);
+          if (known.getOrDefault(from, Long.MAX_VALUE) >= memberSince()) {
+            throw new IllegalStateException(note + " belongs to " + owner + ", not to " + self);
+          }
+          // The sender does not know yet that this node was removed and has joined again. A real
+          // node redirects such a message, too.
+          host.send(owner, frame);
         } else {
           take(note);
         }
       }
     }
+  }
+
+  /// {@return the number of the view with which this node has last joined}
+  private long memberSince() {
+    return placement.routing().owners().orElseThrow().view().find(self).orElseThrow().since();
   }
 
   /// {@return how many requests to durable actors have no reply yet}
