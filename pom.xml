@@ -314,7 +314,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- @{…} is read when the tests start, after JaCoCo has put its agent there. -->
-            <argLine>@{argLine} ${talma.jvm} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>@{argLine} ${talma.jvm} -Dtalma.seed=${talma.seed} -Dtalma.patience=${talma.patience} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
             <forkCount>${talma.forks}</forkCount>
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -322,8 +322,6 @@
             <forkedProcessTimeoutInSeconds>${talma.fork.timeout}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/tests/support/logback-test.xml</logback.configurationFile>
-              <talma.seed>${talma.seed}</talma.seed>
-              <talma.patience>${talma.patience}</talma.patience>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>
