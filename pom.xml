@@ -49,6 +49,7 @@
     <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
          sets more. -->
     <talma.forks>1</talma.forks>
+    <talma.order>alphabetical</talma.order>
     <!-- The limits for one JVM with tests, and for one test method, in seconds; 0 for none in the first. -->
     <talma.fork.timeout>900</talma.fork.timeout>
     <talma.test.timeout>60</talma.test.timeout>
@@ -316,7 +317,7 @@
             <!-- @{…} is read when the tests start, after JaCoCo has put its agent there. -->
             <argLine>@{argLine} ${talma.jvm} -Dtalma.seed=${talma.seed} -Dtalma.patience=${talma.patience} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
             <forkCount>${talma.forks}</forkCount>
-            <runOrder>alphabetical</runOrder>
+            <runOrder>${talma.order}</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <!-- A test that hangs is a failure that names itself, with the threads' stacks. -->
             <forkedProcessTimeoutInSeconds>${talma.fork.timeout}</forkedProcessTimeoutInSeconds>

@@ -17,6 +17,8 @@
 
   <properties>
     <talma.forks>3</talma.forks>
+    <!-- The package faults first: the classes of the package chaos wait for each other. -->
+    <talma.order>reversealphabetical</talma.order>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
 @Timeout(180)
+@ExtendWith(OneClassAtATime.class)
 class BadLinksTest {
   /// The timeout of asks. It is so long that an ask gets its reply after the link works again.
   private static final Duration ASK = Duration.ofSeconds(20);

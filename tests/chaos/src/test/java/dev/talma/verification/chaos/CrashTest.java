@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// end in time, with an exception that names the reason.
 @Tag("long")
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
+@ExtendWith(OneClassAtATime.class)
 class CrashTest {
   private static final Duration ASK = Duration.ofSeconds(2);
 

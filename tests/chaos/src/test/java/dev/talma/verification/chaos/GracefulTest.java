@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// message may be lost, and no message may be handled twice. Clients see only delays.
 @Tag("long")
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
+@ExtendWith(OneClassAtATime.class)
 class GracefulTest {
   private static final Duration ASK = Duration.ofSeconds(5);
 

@@ -10,12 +10,14 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests clusters whose network is cut and repaired while clients send messages.
 @Tag("long")
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
+@ExtendWith(OneClassAtATime.class)
 class PartitionTest {
   private static final Duration ASK = Duration.ofSeconds(2);
 

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// clients on all nodes send messages.
 @Tag("long")
 @SoakOnly
+@ExtendWith(OneClassAtATime.class)
 class RolesTest {
   private static final Duration ASK = Duration.ofSeconds(2);
   private static final String WORKER = "roles=worker,other";

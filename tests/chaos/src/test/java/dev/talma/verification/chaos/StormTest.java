@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs a [Storm]. The same seed repeats the same events, but not their exact times.
 @Tag("long")
 @SoakOnly
+@ExtendWith(OneClassAtATime.class)
 class StormTest {
   private static final int STEPS = 20;
 
