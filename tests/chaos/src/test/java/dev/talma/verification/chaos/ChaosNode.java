@@ -142,7 +142,7 @@ final class ChaosNode {
               Boolean.toString(
                   cluster.awaitMembers(Integer.parseInt(words[1]), Duration.ofMillis(1))
                       && cluster.shares().size() == Integer.parseInt(words[1])));
-      case "running" -> List.copyOf(Tally.RUNNING);
+      case "running" -> Tally.running();
       case "owners" -> owners(Integer.parseInt(words[1]));
       case "load" -> load(words);
       case "progress" ->

@@ -6,10 +6,10 @@ import dev.talma.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /// The messages of the named actors in the chaos tests. Each actor records the messages that it has
 /// handled. A *life* of an actor begins when the actor starts without a saved state, and ends when
@@ -28,8 +28,22 @@ sealed interface Tally {
   /// A fault: a message was handled after a message that was sent later.
   String LATE = "late";
 
-  /// The names of the actors that run in this JVM now.
-  Queue<String> RUNNING = new ConcurrentLinkedQueue<>();
+  /// The threads of the actors in this JVM that have not ended, with the names of the actors.
+  Map<Thread, String> RUNNING = new ConcurrentHashMap<>();
+
+  /// {@return the names of the actors that run in this JVM now} If the lease ends before an actor
+  /// has sent its reply, the actor does not end, but waits for the lease. It does not run, either.
+  static List<String> running() {
+    return RUNNING.entrySet().stream()
+        .filter(each -> !waitsForLease(each.getKey().getStackTrace()))
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private static boolean waitsForLease(StackTraceElement[] stack) {
+    return Stream.of(stack).anyMatch(frame -> frame.getMethodName().equals("parkNanos"))
+        && Stream.of(stack).anyMatch(frame -> frame.getClassName().endsWith(".NodeLease"));
+  }
 
   /// A request; the reply confirms that the actor has handled it.
   record Add(String client, long number) implements Tally, Request<Tally, Added> {}
@@ -64,7 +78,7 @@ sealed interface Tally {
       Map<String, List<NumberRange>> handled = new TreeMap<>();
       former.handled().forEach((client, ranges) -> handled.put(client, new ArrayList<>(ranges)));
       List<String> faults = new ArrayList<>(former.faults());
-      RUNNING.add(name);
+      RUNNING.put(Thread.currentThread(), name);
       try {
         for (var msg : mailbox) {
           switch (msg) {
@@ -78,7 +92,7 @@ sealed interface Tally {
         }
         ctx.save(new Books(former.life(), "", handled, faults));
       } finally {
-        boolean _ = RUNNING.remove(name);
+        RUNNING.remove(Thread.currentThread());
       }
     };
   }
