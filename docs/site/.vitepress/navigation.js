@@ -21,6 +21,10 @@ const TOPICS = {
   },
   'State and clusters': {
     'Durable actors': 'docs/durable.md',
+    'Retries and parked work': 'docs/durable/failures.md',
+    'Changing classes': 'docs/durable/classes.md',
+    'Running durable actors': 'docs/durable/operation.md',
+    'Promises of durable actors': 'docs/durable/promises.md',
     'The cluster': 'docs/cluster/README.md',
   },
   'In production': {

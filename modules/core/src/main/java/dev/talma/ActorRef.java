@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 
 /// The address of an actor, and the only way to reach it. A program can keep references, and can
 /// send them in messages. A reference leads to the same actor until that actor ends, even if the
-/// actor restarts. If a new actor gets the same name later, it has a new reference. A reference by
-/// lookup is different: it can lead to another actor later. See [ActorSystem#via(String,
-/// java.util.function.Supplier)].
+/// actor restarts. If a new actor gets the same name later, it has a new reference. Two kinds of
+/// references can lead to another actor later: that of a [named actor][ActorSystem#actor(ActorType,
+/// String)], and a [reference by lookup][ActorSystem#via(String, java.util.function.Supplier)].
 ///
 /// *Threading*: every method may be called from every thread.
 ///
@@ -93,10 +93,10 @@ public interface ActorRef<M> {
   /// is lost, the ask sends the request again, until the timeout is over. If the ask fails, call
   /// the method again with the same id. This works even after a restart of your program.
   ///
-  /// If the first request with this id had an effect, the actor does not handle a repeated request,
-  /// and the caller gets the reply to the first request. An effect is a changed state, a changed
-  /// reminder or a sent message. If the first request had no effect, or has crashed the actor, the
-  /// actor handles the repeated request. The actor remembers the id for 30 days.
+  /// The actor does not handle a repeated request: the caller gets the reply to the first request,
+  /// or its [failure][Context#fail]. Only if the first request has ended without a reply and
+  /// without an effect, as in a crash, the actor handles the repeated request. The actor remembers
+  /// the id for 30 days.
   ///
   /// *Threading*: as for [#ask(Request)].
   ///
@@ -107,6 +107,8 @@ public interface ActorRef<M> {
   /// @return the reply
   /// @throws IllegalArgumentException if the actor is not durable, or if the id is empty or too
   ///   long
+  /// @throws RequestFailedException if the actor has handled a request of another class with this
+  ///   id
   /// @throws NotAnsweredException if the actor handles the request and does not reply. Also thrown
   ///   if the actor has handled the request before, and the store has no reply to it at the end of
   ///   the timeout

@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.durable.ParkedWork;
 import dev.talma.internal.LocalSystem;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
@@ -77,6 +78,9 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// threads call this at the same time, all get the same actor. Use this method for an actor that
   /// several parts of a program reach by its name. Actors of different types can have the same
   /// name. An actor that [#spawn] starts can also have the same name as a named actor.
+  ///
+  /// The reference leads to the name. After the end or the crash of the actor, the next message
+  /// starts the next actor of the name. All references of a system to one name are equal.
   ///
   /// @param type the type of the actor
   /// @param name the name of the actor: any text of 1 to 255 characters
@@ -159,6 +163,15 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// {@return counts of what has happened since the start of the system} While actors run, the
   /// figures may be from slightly different moments.
   Counters counters();
+
+  /// {@return the stored messages and reminders that Talma has stopped trying} In a cluster, each
+  /// node sees the parked work of all nodes.
+  ///
+  /// @throws IllegalStateException if the system has no store, or a store of
+  ///   [format][dev.talma.durable.Store#format()] 1
+  default ParkedWork parkedWork() {
+    throw new UnsupportedOperationException(getClass().getName() + " has no parked work");
+  }
 
   /// {@return the tree of the living actors} While actors run, the parts of the tree may be from
   /// slightly different moments.

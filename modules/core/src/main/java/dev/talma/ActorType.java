@@ -1,7 +1,11 @@
 package dev.talma;
 
+import dev.talma.durable.Retries;
+import java.util.stream.Stream;
 import dev.talma.internal.Names;
 import dev.talma.internal.Nanos;
+import java.lang.reflect.Type;
+import dev.talma.internal.GenericType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -111,7 +115,33 @@ public final class ActorType<M> {
   /// @param value the class of the state: a record, an enum, or a value such as Integer
   public ActorType<M> withState(Class<?> value) {
     Objects.requireNonNull(value, "the class of the state");
-    return with(copy -> copy.state = Optional.of(value));
+    return withStateOf(value, value);
+  }
+
+  /// As [#withState(Class)], for a generic class. For a `GenStateMachine`, the class is
+  /// `StateAndData`, and the arguments are the classes of the machine's state and data.
+  ///
+  /// @param value the generic class of the state
+  /// @param first the first type argument
+  /// @param more the other type arguments
+  /// @return a copy of this type
+  /// @throws IllegalArgumentException if the class has another number of type parameters
+  public ActorType<M> withGenericState(Class<?> value, Class<?> first, Class<?>... more) {
+    List<Type> arguments = Stream.<Type>concat(Stream.of(first), Stream.of(more)).toList();
+    return withStateOf(value, new GenericType(value, arguments));
+  }
+
+  private ActorType<M> withStateOf(Class<?> value, Type type) {
+    return with(
+        copy -> {
+          copy.state = Optional.of(value);
+          copy.stateType = Optional.of(type);
+        });
+  }
+
+  /// {@return the class of the [state][#state()], with its type arguments if it has any}
+  public Optional<Type> stateType() {
+    return options.stateType;
   }
 
   /// {@return a copy of this type whose actors live only on nodes with this role}
@@ -173,6 +203,45 @@ public final class ActorType<M> {
     return with(copy -> copy.durable = true);
   }
 
+  /// {@return the result of [#withRetries(Retries)]; empty by default: [Retries#standard()]}
+  public Optional<Retries> retries() {
+    return options.retries;
+  }
+
+  /// {@return a copy of this type with other retries} They apply to the stored messages and
+  /// reminders that the actors of this type handle.
+  ///
+  /// @param value the attempts and the pauses between them
+  public ActorType<M> withRetries(Retries value) {
+    Objects.requireNonNull(value, "the retries");
+    return with(copy -> copy.retries = Optional.of(value));
+  }
+
+  /// {@return whether the initial state is [constant][#withConstantInitialState()]}
+  public boolean hasConstantInitialState() {
+    return options.isInitialStateConstant;
+  }
+
+  /// {@return a copy of this type that declares: an actor begins with the same state at each start}
+  /// Talma then stores no state before its first change, so reading a new name writes no state.
+  /// Without this declaration, the initial state is stored before the actor's first output leaves,
+  /// because the state may contain a random number or the time.
+  public ActorType<M> withConstantInitialState() {
+    return with(copy -> copy.isInitialStateConstant = true);
+  }
+
+  /// {@return whether the actors [compare repeated requests][#withRequestComparison()]}
+  public boolean comparesRequests() {
+    return options.comparesRequests;
+  }
+
+  /// {@return a copy of this type whose actors refuse a repeated id of [askOnce][ActorRef#askOnce(String,
+  /// Request)] unless the request equals the first one} The store then keeps each such request
+  /// beside its reply. By default, only the classes of the requests are compared.
+  public ActorType<M> withRequestComparison() {
+    return with(copy -> copy.comparesRequests = true);
+  }
+
   /// {@return how long the store keeps a state that does not change; empty by default: no limit}
   public Optional<Duration> stateExpiry() {
     return options.stateExpiry;
@@ -182,8 +251,8 @@ public final class ActorType<M> {
   /// change of the actor was stored for this time} Use this for sessions or shopping carts, for
   /// example. The next actor with the same name begins without a saved state.
   ///
-  /// The time begins again with each stored change: a new state, a sent message, a reply or a
-  /// reminder. The expiry does not end a running actor, which still has its state in memory. To end
+  /// The time begins again with each new state, sent message, reply and reminder. After a message
+  /// or reply that changes nothing, the state may expire up to 1% early. The expiry does not end a running actor, which still has its state in memory. To end
   /// the actor as well, use [#withIdleTimeout(Duration)].
   ///
   /// @param value a positive duration
@@ -230,6 +299,10 @@ public final class ActorType<M> {
     private Optional<String> role = Optional.empty();
     private Optional<Duration> idleTimeout = Optional.empty();
     private boolean durable;
+    private Optional<Type> stateType = Optional.empty();
+    private Optional<Retries> retries = Optional.empty();
+    private boolean isInitialStateConstant;
+    private boolean comparesRequests;
     private Optional<Duration> stateExpiry = Optional.empty();
     private List<String> kept = List.of();
 
@@ -240,6 +313,10 @@ public final class ActorType<M> {
       role = from.role;
       idleTimeout = from.idleTimeout;
       durable = from.durable;
+      stateType = from.stateType;
+      retries = from.retries;
+      isInitialStateConstant = from.isInitialStateConstant;
+      comparesRequests = from.comparesRequests;
       stateExpiry = from.stateExpiry;
       kept = from.kept;
     }

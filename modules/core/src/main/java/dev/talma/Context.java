@@ -1,6 +1,7 @@
 package dev.talma;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -285,7 +286,8 @@ public interface Context<M> extends ActorOwner {
   /// Does work in the background, and turns its result into a message of this actor. The work runs
   /// in a child actor with its own thread, and may block. If the work throws an exception, the
   /// result is a failure, and the exception is not logged. When this actor stops, crashes or
-  /// restarts, the work is interrupted at once, and its result is dropped.
+  /// restarts, the work is interrupted at once, and its result is dropped. A named actor logs a
+  /// warning then.
   ///
   /// {@snippet :
   /// ctx.async(() -> store.load(key), result -> new Loaded(key, result));
@@ -448,7 +450,11 @@ public interface Context<M> extends ActorOwner {
   /// which it stores the effects of the reminder's message. So the message of a reminder takes
   /// effect only once. If this actor does not run when the reminder is due, the system starts the
   /// actor. The message can then be up to about 10 s late. All reminders are kept when this actor
-  /// restarts, ends or moves.
+  /// restarts, ends or moves. If the message crashes the actor, it is [tried
+  /// again][ActorType#withRetries].
+  ///
+  /// If the code at the start of the actor sets a reminder that is due, the actor first gets the
+  /// due message, and the new setting applies afterwards.
   ///
   /// @param key names the reminder; a new one replaces the reminder with the same key
   /// @param delay zero or longer
@@ -457,7 +463,9 @@ public interface Context<M> extends ActorOwner {
   void remind(String key, Duration delay, M message);
 
   /// As [#remind(String, Duration, Object)], but sends the message again and again, first after one
-  /// period. After an outage, the actor gets the message once, not once for each missed period.
+  /// period. After an outage, the actor gets the message once, not once for each missed period. If
+  /// the code at the start of the actor sets a stored reminder with its period again, the reminder
+  /// keeps its due time.
   ///
   /// @param key names the reminder
   /// @param period the time between two messages; positive
@@ -468,6 +476,31 @@ public interface Context<M> extends ActorOwner {
   ///
   /// @param key names the reminder
   void cancelReminder(String key);
+
+  /// {@return the reminder with a key; empty if there is none} A reminder exists until the actor
+  /// has handled its last message.
+  ///
+  /// @param key names the reminder
+  /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
+  default Optional<Reminder<M>> reminder(String key) {
+    return reminders().stream().filter(each -> each.key().equals(key)).findFirst();
+  }
+
+  /// {@return all reminders of this actor, in the order in which they come}
+  ///
+  /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
+  default List<Reminder<M>> reminders() {
+    throw new UnsupportedOperationException(getClass().getName() + " has no reminders");
+  }
+
+  /// A reminder of a durable actor.
+  ///
+  /// @param key names the reminder
+  /// @param due when the next message is due
+  /// @param period the time between two messages; empty if the reminder sends only one message
+  /// @param message the message
+  /// @param <M> the type of the actor's messages
+  record Reminder<M>(String key, Instant due, Optional<Duration> period, M message) {}
 
   // --- monitors and links
 

@@ -20,8 +20,8 @@ final class StatefulHandler<M, S> implements Handler<M> {
   @SuppressWarnings("unchecked") // an actor of the same type has saved this state
   public void init(Context<M> ctx) {
     state = Objects.requireNonNull(start.apply(ctx), "the initial state");
-    ctx.saved(Object.class).ifPresent(left -> state = (S) left);
     BehaviourContext.of(ctx).stateFrom(() -> state);
+    ctx.saved(Object.class).ifPresent(left -> state = (S) left);
   }
 
   @Override

@@ -8,6 +8,9 @@ import dev.talma.codec.format.UnwritableException;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import java.lang.reflect.AnnotatedElement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /// Converts the states, messages and replies of one actor type to readable JSON, and back. These
@@ -96,6 +99,28 @@ public final class JsonTranslator implements Translator {
   @Override
   public Object readReply(Request<?, ?> request, String text) {
     return read(replies(request), text);
+  }
+
+  /// Includes the former name that [KnownAs] gives.
+  @Override
+  public List<String> namesOf(Request<?, ?> request) {
+    List<String> names = new ArrayList<>(Translator.super.namesOf(request));
+    KnownAs former = declarationOf(request).getAnnotation(KnownAs.class);
+    if (former != null) {
+      String name = former.value();
+      names.add(name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1));
+    }
+    return names;
+  }
+
+  private static AnnotatedElement declarationOf(Request<?, ?> request) {
+    try {
+      return request instanceof Enum<?> constant
+          ? constant.getDeclaringClass().getField(constant.name())
+          : request.getClass();
+    } catch (NoSuchFieldException e) {
+      throw new AssertionError("each constant of an enum has a field", e);
+    }
   }
 
   private Json.Kind states() {

@@ -20,6 +20,9 @@ import java.util.Optional;
 /// the stored data. The runtime repeats the call until it succeeds. So a repeated call must have
 /// the same result as a single call, even if the first call takes effect late.
 ///
+/// *Formats*: the abstract methods are format 1. A store of [format][#format()] 2 also implements
+/// the methods for failures and notes, and so can keep [parked work][ParkedWork].
+///
 /// *Time*: a store keeps instants in microseconds, and cuts off nanoseconds.
 public interface Store extends AutoCloseable {
 
@@ -86,7 +89,8 @@ public interface Store extends AutoCloseable {
   /// Deletes old data: old replies, and states whose [expiry][Change#expires()] has come. One call
   /// deletes only a limited number of rows.
   ///
-  /// @param repliesBefore replies from before this time are deleted
+  /// @param repliesBefore replies from before this time are deleted. A store of format 2 keeps the
+  ///   reply to a message as long as it has the message, parked or not
   /// @param messagesBefore the reply to a [message][StoredReply#message()] is deleted if the reply
   ///   is from before this time, and the store does not have the message any more
   /// @param now the present time
@@ -101,6 +105,82 @@ public interface Store extends AutoCloseable {
   /// {@return how many calls may run at the same time} The default is 1.
   default int lanes() {
     return 1;
+  }
+
+  /// {@return for each actor whether its epoch and its revision are those in the store} After a
+  /// restored backup, an actor can have the stored epoch, but a later revision. By default, this
+  /// method compares only the epochs.
+  ///
+  /// @param owned at most 1,000 actors with their epochs
+  /// @param revisions the revision of each of these actors
+  /// @throws StoreException if the store cannot be reached
+  default List<Boolean> isCurrent(List<Owned> owned, List<Long> revisions) {
+    return isOwner(owned);
+  }
+
+  /// {@return which data the store can keep: 1 or 2} The default is 1. The runtime calls the
+  /// methods of format 2 only if the result is at least 2.
+  default int format() {
+    return 1;
+  }
+
+  /// Format 2: as [#commit(List)], and stores the remarks of each change together with the change.
+  ///
+  /// @param changes the changes
+  /// @param remarks the remarks of each change, in the same order
+  /// @return the outcome of each change, in the order of the argument
+  default List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+    throw needsFormat2();
+  }
+
+  /// {@return the notes on requests; empty for a request without a note} Format 2.
+  ///
+  /// @param requests at most 1,000 requests
+  default List<Optional<RequestNote>> notes(List<RequestId> requests) {
+    throw needsFormat2();
+  }
+
+  /// {@return the failures that the given actors own, without the parked work} Format 2.
+  ///
+  /// @param owners at most 1,000 actors
+  default List<StoredFailure> failures(List<ActorId> owners) {
+    throw needsFormat2();
+  }
+
+  /// {@return a page of the parked work, sorted by time, then by id} Format 2. Any thread may call
+  /// this.
+  ///
+  /// @param time the page begins after the entry with this time and this id
+  /// @param id see `time`
+  /// @param limit the greatest number of entries
+  default List<StoredFailure> parkedAfter(Instant time, String id, int limit) {
+    throw needsFormat2();
+  }
+
+  /// {@return the parked work with an id; empty if there is none} Format 2. Any thread may call
+  /// this.
+  ///
+  /// @param id the id
+  default Optional<StoredFailure> parked(String id) {
+    throw needsFormat2();
+  }
+
+  /// {@return the number of parked messages and reminders} Format 2. Any thread may call this.
+  default long countParked() {
+    throw needsFormat2();
+  }
+
+  /// Format 2: deletes parked work. Any thread may call this.
+  ///
+  /// @param id the id
+  /// @return false if no work with this id is parked
+  default boolean discard(String id) {
+    throw needsFormat2();
+  }
+
+  private UnsupportedOperationException needsFormat2() {
+    return new UnsupportedOperationException(
+        "The store " + this + " does not implement this method of format 2");
   }
 
   /// Closes the connections or the file. The actor system that uses the store calls this method.

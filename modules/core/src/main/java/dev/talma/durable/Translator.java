@@ -1,6 +1,7 @@
 package dev.talma.durable;
 
 import dev.talma.Request;
+import java.util.List;
 
 /// Converts the states, messages and replies of one actor type to text, and back. Every thread may
 /// use a translator.
@@ -40,4 +41,14 @@ public interface Translator {
   /// @param request the request to which the reply belongs
   /// @param text a result of [#writeReply(Request, Object)]
   Object readReply(Request<?, ?> request, String text);
+
+  /// {@return the names for the kind of a request: its present name, then its former names} An id
+  /// of `askOnce` belongs to one kind of request. By default, the only name is the simple name of
+  /// the class; for an enum, it is the name of the constant.
+  ///
+  /// @param request the request
+  default List<String> namesOf(Request<?, ?> request) {
+    return List.of(
+        request instanceof Enum<?> constant ? constant.name() : request.getClass().getSimpleName());
+  }
 }

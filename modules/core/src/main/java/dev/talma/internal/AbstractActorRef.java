@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.time.Duration;
@@ -14,8 +15,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The common part of all references except [ViaRef]: sending, asking, links and monitors. A
-/// [TreeNode] is an actor of a system in this JVM. A [RemoteRef] leads to an actor on another node.
-abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNode, RemoteRef {
+/// [TreeNode] is an actor of a system in this JVM. A [NamedRef] leads to the actors of a name. A
+/// [RemoteRef] leads to an actor on another node.
+abstract sealed class AbstractActorRef<M> implements ActorRef<M>
+    permits TreeNode, NamedRef, RemoteRef {
   private static final VarHandle RELATIONS;
 
   static {
@@ -53,7 +56,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   ///
   /// @throws IllegalArgumentException if the actor is on another node
   static ActorCell<?> local(ActorRef<?> ref) {
-    if (of(ref) instanceof ActorCell<?> cell) {
+    if (of(ref).pinned() instanceof ActorCell<?> cell) {
       return cell;
     }
     throw new IllegalArgumentException(ref + " is not an actor of this system");
@@ -63,9 +66,37 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   static @Nullable ActorCell<?> here(Object ref) {
     return switch (ref) {
       case ActorCell<?> cell -> cell;
+      case NamedRef<?> named -> named.latest();
       case RemoteRef<?> remote when remote.here() instanceof ActorCell<?> cell -> cell;
       default -> null;
     };
+  }
+
+  /// {@return the type and name if this reference leads to a named actor; otherwise null}
+  @Nullable ActorId id() {
+    return null;
+  }
+
+  /// {@return the reference that programs get for this actor}
+  ActorRef<?> publicRef() {
+    return this;
+  }
+
+  /// {@return the reference that programs get for the actor of a reference}
+  static ActorRef<?> shown(ActorRef<?> ref) {
+    return ref instanceof ActorCell<?> cell && cell.system.extension().isEmpty()
+        ? cell.publicRef()
+        : ref;
+  }
+
+  /// {@return the reference that keeps the links and monitors to this actor}
+  AbstractActorRef<?> pinned() {
+    return this;
+  }
+
+  /// As [#pinned()], but never starts an actor.
+  AbstractActorRef<?> awaited() {
+    return this;
   }
 
   // --- messages
@@ -87,7 +118,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   /// method waits until the actor may send, see [NodeLease].
   final void deliverFrom(@Nullable ActorCell<?> self, Envelope envelope) {
     if (self != null && self.isDurable) {
-      self.durability().say(new Output.Sent(this, envelope));
+      Outputs.say(self, this, new Outputs.Sent(this, envelope));
     } else {
       NodeLease.await(self);
       deliver(envelope);
@@ -98,7 +129,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   public final void send(M message) {
     ActorCell<?> self = Runner.currentCell();
     if (self != null && self.isDurable) {
-      self.durability().send(this, message(message));
+      StoredSend.send(self, self, this, message(message), false);
       return;
     }
     NodeLease.await(self);
@@ -113,11 +144,11 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   @Override
   public final boolean trySend(M message) {
     ActorCell<?> self = Runner.currentCell();
-    Envelope envelope = Envelope.sent(system, message(message), self, self, false);
     if (self != null && self.isDurable) {
-      deliverFrom(self, envelope);
+      send(message);
       return true;
     }
+    Envelope envelope = Envelope.sent(system, message(message), self, self, false);
     return NodeLease.isValid(self) && offer(envelope);
   }
 
@@ -161,6 +192,22 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   public final <R> CompletableFuture<R> askAsync(Request<M, R> request, Duration timeout) {
     return Asks.async(this, request, timeout);
   }
+
+  @Override
+  public final void stop(ExitReason reason) {
+    Objects.requireNonNull(reason, "reason");
+    ActorCell<?> self = Runner.currentCell();
+    if (self == null || !self.isDurable) {
+      stopAtOnce(reason);
+    } else if (self == this) { // whatever becomes of its messages to itself
+      self.durability().say(new Outputs.Stop(this, reason));
+    } else {
+      Outputs.say(self, this, new Outputs.Stop(this, reason));
+    }
+  }
+
+  /// Sends the stop signal, even if the calling actor is durable.
+  abstract void stopAtOnce(ExitReason reason);
 
   // --- links and monitors
 
@@ -239,8 +286,9 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
         reason ->
             end.completeAsync(
                 () -> reason, work -> Threads.virtual("talma-exit", system.loader, work).start());
-    if (!onEnd(callback)) {
-      callback.accept(exitReason().orElse(ExitReason.noProcess()));
+    AbstractActorRef<?> actor = awaited();
+    if (!actor.onEnd(callback)) {
+      callback.accept(actor.exitReason().orElse(ExitReason.noProcess()));
     }
     return end;
   }
@@ -248,21 +296,22 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M> permits TreeNod
   @Override
   public final boolean awaitTermination(Duration timeout) throws InterruptedException {
     long nanos = Nanos.notNegative(timeout, "The timeout");
-    requireOutside();
+    AbstractActorRef<?> actor = awaited();
+    actor.requireOutside();
     StackReserve.require(2);
     if (Runner.currentCell() instanceof ActorRuntime<?> self && self.isDurable) {
       self.endStep(); // a stop signal from this actor is sent only after the step
     }
     CountDownLatch ended = new CountDownLatch(1);
     Consumer<ExitReason> callback = _ -> ended.countDown();
-    if (!onEnd(callback)) {
+    if (!actor.onEnd(callback)) {
       return true;
     }
     Dispatcher.aboutToBlock();
     try {
       return ended.await(nanos, TimeUnit.NANOSECONDS);
     } finally {
-      offEnd(callback);
+      actor.offEnd(callback);
     }
   }
 

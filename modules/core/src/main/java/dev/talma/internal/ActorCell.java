@@ -4,6 +4,8 @@ import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Durability;
 import dev.talma.observation.ActorSnapshot;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -51,6 +53,9 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   /// state. The messages and replies of a durable actor are sent only after its state is stored.
   boolean isDurable;
 
+  /// Whether this is a named actor.
+  final boolean isNamed;
+
   /// The lease that this actor needs to send something. Null if the actor may send without a lease:
   /// only the named actors of a cluster and their children need one.
   @Nullable NodeLease lease;
@@ -71,15 +76,24 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
             : new LinkedInbox(blueprint.body() instanceof Blueprint.Loop);
     this.inbox =
         system.instruments == null ? made : system.instruments.counted(made, givenName, blueprint);
+    this.isNamed = givenName != null && givenName.indexOf(':') >= 0; // other names escape a colon
     this.lease = owner == null ? null : owner.lease;
   }
 
-  /// {@return the reference that other actors get to this actor} For a named actor of a cluster,
-  /// this is the same reference as that of `system.actor(type, name)`. So it also leads to the next
-  /// actor of the name, on any node.
+  /// For a named actor, this is the same reference as that of `system.actor(type, name)`. So it
+  /// also leads to the next actor of the name, on any node.
+  @Override
   final ActorRef<?> publicRef() {
     NodeLease needed = lease;
-    return needed == null || (owner != null && owner.lease == needed) ? this : needed.self;
+    if (needed == null) {
+      return isNamed ? system.typedActors().referTo(this) : this;
+    }
+    return isNamed ? needed.self : this;
+  }
+
+  @Override
+  final @Nullable ActorId id() {
+    return isNamed ? Names.idIn(Objects.requireNonNull(givenName)) : null;
   }
 
   /// Makes the actor begin its first run, on its own thread or on a worker.
@@ -150,7 +164,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
       case RUNNING ->
           now.order() != null
               ? ActorSnapshot.State.STOPPING
-              : inbox.isAsleep() && !(isDurable && durability().commits.isBusy())
+              : inbox.isAsleep() && !(isDurable && durability().isBusy())
                   ? ActorSnapshot.State.IDLE
                   : ActorSnapshot.State.RUNNING;
     };
@@ -228,18 +242,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   // --- orders
 
   @Override
-  public final void stop(ExitReason reason) {
-    var call = new SystemSignal.StopCall(Objects.requireNonNull(reason, "reason"));
-    ActorCell<?> self = Runner.currentCell();
-    if (self != null && self.isDurable) {
-      self.durability().say(new Output.Stopped(this, call));
-    } else {
-      boolean _ = stop(call, false);
-    }
-  }
-
-  /// As [#stop(ExitReason)], but called by the owner of the actor when the owner ends.
-  final void stopHere(ExitReason reason) {
+  final void stopAtOnce(ExitReason reason) {
     boolean _ = stop(new SystemSignal.StopCall(reason), false);
   }
 
@@ -308,7 +311,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     deliver(nudge);
     endDelay(before);
     if (isDurable) {
-      durability().commits.signal();
+      durability().signal();
     }
     interrupt();
     return true;

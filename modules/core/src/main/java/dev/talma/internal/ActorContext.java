@@ -14,6 +14,8 @@ import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.Signal;
 import dev.talma.TalmaException;
+import dev.talma.TaskResult;
+import dev.talma.internal.durable.Durability;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.Held;
 import dev.talma.spi.SystemMessage;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -216,9 +219,8 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void stored() {
-    Durability durability = durability("Context.stored");
-    cell.endStep();
-    if (!durability.commits.awaitOwned(cell.system.time().nanoTime() + PendingAsk.LONGEST_NANOS)) {
+    Durability _ = durability("Context.stored");
+    if (!DurableCell.awaitOwned(cell, cell.system.time().nanoTime() + PendingAsk.LONGEST_NANOS)) {
       throw new SendInterruptedException(
           "The thread was interrupted while " + cell + " waited for its state to be stored");
     }
@@ -229,6 +231,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public void stateFrom(Supplier<?> state) {
     cell.requireSelf("Context.stateFrom");
     cell.resources().stateSource = Objects.requireNonNull(state, "state");
+    if (cell.isDurable) {
+      cell.durability().beginsWith(Objects.requireNonNull(state.get(), "the state"));
+    }
   }
 
   // --- children
@@ -279,6 +284,21 @@ final class ActorContext<M> implements BehaviourContext<M> {
       String what, @Nullable String name, Actor<C> actor, Consumer<ActorCell<?>> beforeStart) {
     cell.requireSelf(what);
     return cell.system.start(cell, name, actor, beforeStart);
+  }
+
+  @Override
+  public <R> ActorRef<?> async(
+      Callable<? extends R> work, Function<? super TaskResult<R>, ? extends M> onEnd) {
+    Objects.requireNonNull(onEnd, "onEnd");
+    ActorRef<?> worker =
+        BehaviourContext.super.<R>async(
+            work,
+            result -> {
+              cell.resources().asyncWork--;
+              return onEnd.apply(result);
+            });
+    cell.resources().asyncWork++;
+    return worker;
   }
 
   @Override
@@ -370,6 +390,23 @@ final class ActorContext<M> implements BehaviourContext<M> {
     durability("Context.cancelReminder").cancelReminder(Objects.requireNonNull(key, "key"));
   }
 
+  @Override
+  public Optional<Reminder<M>> reminder(String key) {
+    return durability("Context.reminder")
+        .reminder(Objects.requireNonNull(key, "key"))
+        .map(this::typed);
+  }
+
+  @Override
+  public List<Reminder<M>> reminders() {
+    return durability("Context.reminders").reminders().stream().map(this::typed).toList();
+  }
+
+  @SuppressWarnings("unchecked") // the actor has set the reminder itself
+  private Reminder<M> typed(Reminder<?> reminder) {
+    return (Reminder<M>) reminder;
+  }
+
   /// {@return the object that manages the state and the outputs of this durable actor}
   ///
   /// @throws IllegalStateException if the actor is not durable
@@ -402,7 +439,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   private Cancellable watch(
       AbstractActorRef<?> target, @Nullable Function<? super Down, ?> mapping) {
-    ActorMonitor watch = new ActorMonitor(cell, target, mapping);
+    ActorMonitor watch = new ActorMonitor(cell, target.pinned(), mapping);
     watch.begin();
     return watch;
   }
@@ -420,7 +457,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   /// reference to the same remote actor. The exit signal comes from the reference that belongs to
   /// this actor's system.
   private AbstractActorRef<?> linked(ActorRef<?> other) {
-    return AbstractActorRef.of(other).knownTo(cell.system);
+    return AbstractActorRef.of(other).pinned().knownTo(cell.system);
   }
 
   /// Links this actor with another actor. If the other actor has already ended, this actor gets an

@@ -3,6 +3,8 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.Exit;
 import dev.talma.Signal;
+import dev.talma.internal.durable.Arrivals;
+import dev.talma.internal.durable.Durability;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.Tracing.Trace;
@@ -76,6 +78,12 @@ public final class ActorResources {
 
   /// Present if the type of the actor is durable. The field is set before the actor starts.
   @Nullable Durability durability;
+
+  /// The stored messages to a named actor that is not durable; null until the first one.
+  @Nullable Arrivals arrivals;
+
+  /// How many calls of `ctx.async` have not given their result to the actor yet.
+  int asyncWork;
 
   @Nullable Consumer<? super Signal> signalHandler;
   @Nullable Predicate<? super SystemMessage> systemHandler;
@@ -198,10 +206,15 @@ public final class ActorResources {
     return all;
   }
 
-  /// Whether the actor has no timers, no messages on hold, no asks of its own and no deferred
-  /// replies. If an actor has none of these, only a new message or signal can give it work.
+  /// Whether the actor has no timers, no messages on hold, no asks or background work of its own,
+  /// and no deferred replies. If an actor has none of these, only a new message or signal can give
+  /// it work.
   boolean isAtRest() {
-    return timers.isEmpty() && held.isEmpty() && !isAsking() && !deferred.isOpen();
+    return timers.isEmpty()
+        && held.isEmpty()
+        && !isAsking()
+        && !deferred.isOpen()
+        && asyncWork == 0;
   }
 
   /// Fails the asks whose reply the actor has deferred.
@@ -222,6 +235,7 @@ public final class ActorResources {
       asks.forEach(ContextAsk::cancel);
       asks = null;
     }
+    asyncWork = 0;
     adapters = null;
     keyedTimers = null;
     ofLibraries = null;

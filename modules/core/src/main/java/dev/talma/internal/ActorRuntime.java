@@ -3,16 +3,17 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.Context;
-import dev.talma.Done;
 import dev.talma.EscalatedException;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Supervision;
+import dev.talma.internal.durable.Work;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemMessage;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -139,12 +140,11 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     return switch (envelope) {
       case Adapter.Adapted adapted -> Adapter.admit(this, adapted);
       case AskEnvelope ask when ask.pending.isGivenUp() -> abandoned(ask);
-      case RepeatableAsk ask -> isDurable ? durability().commits.outbox().admit(ask) : ask;
+      case DeliveryProbe.InMailbox probe -> StoredWork.answer(this, probe);
+      case IdempotentAsk _, Delivered _, ReminderTick _ ->
+          StoredWork.admit(this, envelope) ? envelope : null;
       case AskEnvelope ask -> ask;
-      case Delivered delivered ->
-          isDurable ? durability().commits.outbox().admit(delivered) : delivered;
       case Timer.Tick tick -> tick.isWanted() ? tick : null;
-      case Reminders.Tick tick -> tick.isWanted(this) ? tick : null;
       case Notice.OfEvent event -> event.isWanted() ? event : null;
       case SystemSignal signal -> Signals.apply(this, signal);
       default -> envelope;
@@ -155,8 +155,8 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// built on. If the behaviour does not understand the system message, the message becomes a dead
   /// letter.
   final void handleSystemMessage(Envelope envelope) {
-    if (envelope.message instanceof WakeUp) {
-      return; // this message only had to start the actor, which runs now
+    if (StoredWork.handleSystemMessage(this, envelope.message)) {
+      return;
     }
     ActorResources has = resourcesIfAny();
     Predicate<? super SystemMessage> handler = has == null ? null : has.systemHandler;
@@ -212,6 +212,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     }
     if (envelope.getClass() == Envelope.class) { // most messages
       countHandled();
+      if (isDurable) {
+        durability().handled(null);
+      }
       return;
     }
     boolean isUnanswered =
@@ -224,21 +227,14 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     if (!envelope.isCounted()) {
       if (envelope instanceof Timer.Tick tick) {
         tick.handled();
-      } else if (envelope instanceof Reminders.Tick tick) {
-        tick.done(this);
       }
     } else {
       countHandled();
     }
-    if (envelope instanceof Delivered delivered) {
-      if (isDurable) {
-        durability().applied(delivered);
-      } else {
-        NodeLease.answer(this, delivered.pending, Done.DONE);
-      }
-    }
-    if (isDurable && envelope instanceof RepeatableAsk ask) {
-      durability().handled(ask);
+    if (isDurable) {
+      durability().handled(envelope.work());
+    } else if (envelope instanceof Delivered stored) {
+      StoredWork.confirm(this, stored);
     }
     if (isUnanswered && envelope instanceof AskEnvelope ask) {
       ask.endHandling(new AskFailure.NotAnswered(this));
@@ -294,25 +290,22 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   ///   letters
   final void settleMessagesInHand(boolean completed, ExitReason reason) {
     if (isDurable) {
-      durability().commits.tellDropped(reason);
+      durability().tellDropped(reason);
     }
     if (completed) {
       settleAll();
       flushHandled();
       return;
     }
-    AskFailure failure = new AskFailure.Stopped(this, reason);
     Envelope first = received;
     received = null;
     if (first != null) {
-      Undeliverable.discardOne(
-          this, first, Ending.fate(reason), Delivered.failure(first, reason, failure));
+      StoredWork.fail(this, first, reason);
     }
     Envelope second = current;
     current = null;
     if (second != null) {
-      Undeliverable.discardOne(
-          this, second, Ending.fate(reason), Delivered.failure(second, reason, failure));
+      StoredWork.fail(this, second, reason);
     }
   }
 
@@ -408,15 +401,39 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// and then its messages and replies are sent.
   final void endStep() {
     if (isDurable) {
+      StackReserve.require(3); // an overflow could lose a reply, or the end of a store call
       durability().endStep();
     }
   }
 
   /// Called when the code of the actor has returned or thrown an exception.
   final void concludeStep(@Nullable Throwable thrown) {
-    if (isDurable) {
-      durability().concludeStep(thrown);
+    if (!isDurable) {
+      return;
     }
+    if (thrown == null && !isKilled()) {
+      durability().conclude();
+    } else {
+      Throwable why = thrown == null ? new ActorStoppingException(this + " was killed") : thrown;
+      durability().abort(why, isKilled() || isStop(why) || system.isClosing());
+    }
+  }
+
+  /// Called when the store's wake-up time for this actor has come.
+  final void woken() {
+    if (isDurable) {
+      durability().woken();
+    }
+  }
+
+  /// {@return the work that the actor is handling, the latest first}
+  final List<Work> workInHand() {
+    Work last = received == null ? null : received.work();
+    Work first = current == null ? null : current.work();
+    if (last == null) {
+      return first == null ? List.of() : List.of(first);
+    }
+    return first == null ? List.of(last) : List.of(last, first);
   }
 
   // --- the end of a run
@@ -466,11 +483,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       Log.cleanUpFailed(this, reason, failure);
     }
     if (isDurable && reason instanceof ExitReason.Crashed) {
-      try {
-        durability().endCleanUp();
-      } catch (RuntimeException notStored) { // the store had refused a change before
-        durability().discardStep();
-      }
+      durability().endCleanUp();
     }
   }
 
@@ -541,6 +554,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   final void prepareRestart(RunResult.Again again) {
     ActorResources has = resourcesIfAny();
     if (has != null) {
+      Log.abandoned(this, has, again.reason());
       has.endRun(new AskFailure.Stopped(this, again.reason()));
       has.stateSource = null;
       has.saved = null; // the next run must not inherit this state
@@ -551,7 +565,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     }
     if (life == Life.RUNNING) { // otherwise the actor has an order to end
       Log.restarting(this, again.delay());
-      publish(new SystemEvent.Restarting(this, again.delay()));
+      publish(new SystemEvent.Restarting(shown(this), again.delay()));
     }
   }
 

@@ -53,7 +53,7 @@ final class AlwaysRunning {
   private void look() {
     for (String name : type.alwaysRunning()) {
       try {
-        system.typedActors().wake(new ActorId(type.name(), name));
+        system.typedActors().wake(new ActorId(type.name(), name), false);
       } catch (RuntimeException notStarted) {
         if (system.root().isAlive()) {
           Log.notKeptRunning(type, name, notStarted);

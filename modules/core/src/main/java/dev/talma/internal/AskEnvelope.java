@@ -104,10 +104,9 @@ class AskEnvelope extends Envelope {
     return Optional.of(pending);
   }
 
-  /// {@return an envelope with another request but the same ask: the actor that gets this envelope
-  /// can reply to the asker}
-  AskEnvelope forwardedAs(Object request) {
-    return new AskEnvelope(request, sender, pending);
+  /// {@return an envelope with another request, whose reply goes to the given ask}
+  AskEnvelope forwardedAs(Object request, PendingAsk ask) {
+    return new AskEnvelope(request, sender, ask);
   }
 
   final boolean isOpen() {

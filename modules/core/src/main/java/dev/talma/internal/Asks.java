@@ -6,9 +6,12 @@ import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -21,20 +24,34 @@ final class Asks {
   static <R> R blocking(AbstractActorRef<?> target, Request<?, R> request, Duration timeout) {
     StackReserve.require(2);
     RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
-    return blocking(target, request, timeout, Asks::envelope);
+    ActorCell<?> asker = Runner.currentCell();
+    Work.AskId id = asker != null && asker.isDurable ? nestedId(asker, target) : null;
+    return id == null
+        ? blocking(target, request, timeout, AskEnvelope::new)
+        : RepeatingAsk.nested(target, id, request, timeout);
   }
 
-  /// {@return the envelope of a request} If a durable actor asks another durable actor, the request
-  /// may get an id.
+  /// {@return the id for an ask; null if it needs none} If a durable actor handles work that may
+  /// come again, it may also repeat its asks. Another durable actor recognizes them by their ids.
+  private static Work.@Nullable AskId nestedId(
+      @Nullable ActorCell<?> asker, AbstractActorRef<?> target) {
+    if (asker instanceof ActorRuntime<?> cell && cell.isDurable) {
+      List<Work> inHand = cell.workInHand();
+      if (!inHand.isEmpty() && cell.system.typedActors().durable(target) != null) {
+        return inHand.getFirst().nextAsk(cell.durability().id());
+      }
+    }
+    return null;
+  }
+
+  /// {@return the envelope of a request whose asker does not wait}
   private static AskEnvelope envelope(
       Object request, @Nullable ActorCell<?> asker, PendingAsk ask) {
-    RepeatableRequest<?> repeatable =
-        asker != null && asker.isDurable && ask.asked instanceof AbstractActorRef<?> target
-            ? asker.durability().repeatable(target, request)
-            : null;
-    return repeatable == null
+    Work.AskId id = nestedId(asker, (AbstractActorRef<?>) ask.asked);
+    return id == null
         ? new AskEnvelope(request, asker, ask)
-        : new RepeatableAsk(repeatable, asker, ask);
+        : new IdempotentAsk(
+            new RepeatableRequest<>(id.text(), id.isRepeated(), request, true), asker, ask);
   }
 
   static <R> R blocking(AbstractActorRef<?> target, SystemRequest<R> request, Duration timeout) {
@@ -47,7 +64,7 @@ final class Asks {
       AbstractActorRef<?> target, Request<?, R> request, Duration timeout) {
     StackReserve.require(3);
     RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
-    return async(target, request, timeout, AskEnvelope::new);
+    return async(target, request, timeout, Asks::envelope);
   }
 
   static <R> CompletableFuture<R> async(
@@ -80,7 +97,24 @@ final class Asks {
     }
     long nanos = granted(timeout, asker);
     var ask = new BlockingAsk(target.system, asker, request, target, nanos);
-    if (nanos <= 0) {
+    if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.workInHand().isEmpty()) {
+      return (R) sendAndWait(target, ask, kind);
+    }
+    Conditions before = Conditions.of(cell.system);
+    try {
+      return (R) sendAndWait(target, ask, kind);
+    } catch (AskException failure) {
+      if (before.explain(ask) || (cell.isDurable && cell.durability().isBehind())) {
+        cell.workInHand().forEach(Work::disturb);
+      }
+      throw failure;
+    }
+  }
+
+  private static Object sendAndWait(AbstractActorRef<?> target, BlockingAsk ask, Kind kind) {
+    ActorCell<?> asker = ask.asker;
+    Object request = ask.request;
+    if (ask.timeoutNanos <= 0) {
       throw failed(ask, new AskFailure.TimedOut());
     }
     if (Thread.currentThread().isInterrupted()) {
@@ -92,16 +126,22 @@ final class Asks {
               + request.getClass().getName()
               + " was not sent");
     }
-    if (asker != null && asker.isDurable) {
-      awaitStored(asker, ask);
+    boolean isDurable = asker != null && asker.isDurable;
+    if (asker instanceof ActorRuntime<?> cell
+        && isDurable
+        && !DurableCell.awaitOwned(cell, ask.deadline)) {
+      throw notSent(ask);
     }
     if (!NodeLease.await(asker, ask)) {
       throw notSent(ask);
     }
     Cancellable announced = ask.announce();
     try {
-      target.deliver(kind.envelope(request, asker, ask));
-      return (R) ask.await();
+      AskEnvelope envelope = kind.envelope(request, asker, ask);
+      if (!isDurable || !waitsBehindStored(Objects.requireNonNull(asker), target, envelope)) {
+        target.deliver(envelope);
+      }
+      return ask.await();
     } catch (SendInterruptedException e) {
       boolean _ = ask.finish(new AskFailure.Interrupted());
       throw new AskInterruptedException(
@@ -114,13 +154,10 @@ final class Asks {
     }
   }
 
-  /// Called before a durable actor blocks: stores the changes of the actor and sends its output. So
-  /// a blocking ask ends the present step, see [Durability].
-  private static void awaitStored(ActorCell<?> asker, PendingAsk ask) {
-    ((ActorRuntime<?>) asker).endStep();
-    if (!asker.durability().commits.awaitOwned(ask.deadline)) {
-      throw notSent(ask);
-    }
+  private static boolean waitsBehindStored(
+      ActorCell<?> asker, AbstractActorRef<?> target, AskEnvelope request) {
+    ActorId to = target.id();
+    return to != null && asker.durability().sendBehind(to, new Outputs.Sent(target, request));
   }
 
   /// {@return the exception for an asker that was interrupted or has waited too long}
@@ -178,7 +215,7 @@ final class Asks {
       return;
     }
     try {
-      target.deliverFrom(asker, new AskEnvelope(request, asker, ask));
+      target.deliverFrom(asker, envelope(request, asker, ask));
     } catch (TalmaException notSent) {
       boolean _ = ask.complete(new AskFailure.Refused(notSent));
     }

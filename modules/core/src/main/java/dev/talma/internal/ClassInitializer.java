@@ -21,22 +21,17 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      durable.StoredFailure$Status
       internal.AbstractActorRef
-      internal.RuntimeTimers
+      internal.ActorCell
+      internal.ActorCell$1
       internal.AlwaysRunning
       internal.AskEnvelope
       internal.AskEnvelope$Duty
-      internal.Batch
       internal.BlockingAsk
       internal.Blueprint
-      internal.ActorCell
-      internal.ActorCell$1
       internal.Children
-      internal.SystemShutdown
       internal.Dispatcher
-      internal.Commits$Need
-      internal.DueActors
-      internal.DueActors$Found
       internal.Ending
       internal.Ending$Step
       internal.ExitCallers
@@ -51,37 +46,49 @@ final class ClassInitializer implements Runnable {
       internal.Life$Order$Kill
       internal.Life$Stage
       internal.LinkedInbox
+      internal.LinksAndMonitors
       internal.Log
       internal.LogContext
       internal.LogQueue
       internal.Nanos
       internal.OpenSystems
-      internal.Outbox
       internal.PendingAsk
       internal.PostponedWork
-      internal.Undeliverable$1
-      internal.LinksAndMonitors
       internal.RepeatingAsk
       internal.RequestShape
+      internal.RuntimeTimers
       internal.StackReserve
       internal.StopChildren
-      internal.StoreWriter
+      internal.SystemShutdown
       internal.SystemSignal$1
       internal.SystemTime
       internal.Texts
       internal.Timer$Repeat
       internal.TreeNode
+      internal.Undeliverable$1
       internal.Wait
       internal.Worker
+      internal.durable.Commits$1
+      internal.durable.DueActors
+      internal.durable.DueActors$Found
+      internal.durable.DurableLog
+      internal.durable.DurableSystem
+      internal.durable.Fate$Cause
+      internal.durable.MessageNumbers
+      internal.durable.Need
+      internal.durable.Outbox
+      internal.durable.Step
+      internal.durable.StoreOutage
+      internal.durable.StoreWriter
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
       observation.DeadLetter$Reason
-      spi.Metrics$AskOutcome
-      spi.Tracing$Span
-      spi.Tracing$Trace
       remote.Gateway
       remote.Parcel$Kind
       routing.RouterHandler
+      spi.Metrics$AskOutcome
+      spi.Tracing$Span
+      spi.Tracing$Trace
       streams.Delivery
       streams.Follower
       streams.Follower$Cue

@@ -94,7 +94,9 @@ final class Conclusion {
     Trace trace = failed == null ? Trace.NONE : failed.trace();
     cell.system.systemCounters().crashed();
     Instruments.within(cell.system, trace, () -> Log.crashed(cell, messageType, cause));
-    cell.publish(new SystemEvent.Crashed(cell, messageType, cause, History.before(failed)));
+    cell.publish(
+        new SystemEvent.Crashed(
+            AbstractActorRef.shown(cell), messageType, cause, History.before(failed)));
   }
 
   private static RunResult afterCrash(ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
@@ -147,11 +149,10 @@ final class Conclusion {
     Supervision supervision = cell.supervision();
     boolean mayResume =
         supervision == Supervision.resume() || supervision instanceof Supervision.ByCause;
-    boolean isStateInCode = cell.isDurable && cell.resources().stateSource == null;
     if (!mayResume
-        // the state is in the handler's fields: after a crash, these fields may be only partly
-        // changed, and may not agree with the stored state
-        || isStateInCode
+        // a state in the handler's fields may be only partly changed, and may not agree with the
+        // stored state
+        || (cell.isDurable && !cell.durability().canResume())
         || cell.isKilled()
         || cell.runEndReason != null
         || cell.isStop(thrown)

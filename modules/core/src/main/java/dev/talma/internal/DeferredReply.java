@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ReplyTo;
+import dev.talma.internal.durable.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
@@ -51,7 +52,8 @@ final class DeferredReply<R> implements ReplyTo<R> {
 
   @Override
   public boolean isOpen() {
-    return pending.isOpen();
+    Work.Request request = pending.storedFor; // its asker may repeat it after the timeout
+    return pending.isOpen() || (request != null && request.wantsReply());
   }
 
   @Override

@@ -4,18 +4,20 @@ import dev.talma.Done;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.spi.SystemRequest;
 
-/// A message from a durable actor to another actor. The store keeps the message until the receiver
-/// has handled it.
+/// A stored message as it goes to another node. [Courier.Header] explains the fields.
 ///
-/// @param id the id of the message
-/// @param repeated whether the receiver may have handled the message already
-/// @param message the message
 /// @param <M> the type of the receiver's messages
-public record Delivery<M>(MessageId id, boolean repeated, M message)
+public record Delivery<M>(MessageId id, boolean repeated, M message, long after, int retries)
     implements SystemRequest<Done> {
 
   @Override
   public Object carried() {
     return message;
+  }
+
+  /// Nodes find the type of a reply only by a [dev.talma.Request] without type parameters.
+  @Override
+  public Class<?> answeredAs() {
+    return DeliveryProbe.class;
   }
 }

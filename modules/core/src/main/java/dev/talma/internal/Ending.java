@@ -156,9 +156,10 @@ final class Ending {
       case RESOURCES -> {
         ActorResources had = cell.resourcesIfAny();
         if (had != null) {
+          Log.abandoned(cell, had, reason);
           had.endRun(new AskFailure.Stopped(cell, reason));
           if (had.durability != null) {
-            had.durability.end();
+            had.durability.end(Idleness.hasEnded(cell));
           }
           if (had.idleness != null) {
             had.idleness.cancel();
@@ -199,7 +200,7 @@ final class Ending {
   /// with the same name. If no such actor will get the messages, they become dead letters.
   static void settleWaiting(ActorRuntime<?> cell, ExitReason reason) {
     LeftMessages leftMessages = cell.life.leftMessages();
-    if (leftMessages != null) {
+    if (leftMessages != null && leftMessages.takesWaiting) {
       putBackHeld(cell);
       Envelope first = cell.front;
       cell.front = null;

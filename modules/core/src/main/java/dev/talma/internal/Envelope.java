@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
+import dev.talma.internal.durable.Work;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Parcel;
@@ -37,6 +38,11 @@ class Envelope implements Parcel {
   /// Whether this message is a [SystemMessage] for the behaviour that the actor is built on.
   boolean isSystem() {
     return false;
+  }
+
+  /// {@return this message as work that may come again; null for all other messages}
+  @Nullable Work work() {
+    return null;
   }
 
   /// {@return the events that led to this message; null if there are none}

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
+import dev.talma.internal.durable.Need;
 import dev.talma.spi.Tracing;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -226,12 +227,12 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
       continuation = null;
       next.run(worker);
     }
-    if (phase == Phase.TO_START && !mustAwait(Commits.Need.LOADED)) {
+    if (phase == Phase.TO_START && !mustAwait(Need.LOADED)) {
       begin(worker);
     }
     boolean more = true;
     for (int left = BATCH;
-        more && left > 0 && phase == Phase.RUNNING && !mustAwait(Commits.Need.ROOM);
+        more && left > 0 && phase == Phase.RUNNING && !mustAwait(Need.ROOM);
         left--) {
       if (isWithoutWork() || !step(worker)) {
         flushHandled();
@@ -260,8 +261,8 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
 
   /// Whether a durable actor has to wait for its store now. While the actor waits for the store, it
   /// stays awake without a thread, and later continues in the same phase.
-  private boolean mustAwait(Commits.Need need) {
-    if (!isDurable || durability().commits.has(need)) {
+  private boolean mustAwait(Need need) {
+    if (!isDurable || durability().has(need)) {
       return false;
     }
     Phase present = phase;
@@ -269,10 +270,10 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
     return true;
   }
 
-  private void awaitStore(Commits.Need need, Continuation next) {
+  private void awaitStore(Need need, Continuation next) {
     phase = Phase.WAITING;
     continuation = next;
-    beginWait = () -> durability().commits.await(need, this::wakeOrStrand);
+    beginWait = () -> durability().await(need, this::wakeOrStrand);
   }
 
   private void begin(Worker worker) {
@@ -284,10 +285,11 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
         durability().beginRun();
       }
       Handler<M> made = system.instruments == null ? make() : makeInSpan(system.instruments);
-      if (isDurable) {
-        durability().began();
-      }
       handler = made;
+      if (isDurable) {
+        durability().started();
+        endStep();
+      }
       phase = Phase.RUNNING;
       forgetInterrupt();
     } catch (Throwable t) {
@@ -415,7 +417,9 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
   }
 
   private void awaitChildren(Worker worker, Continuation next) {
-    if (hasChildren()) {
+    if (hasChildren() && isDurable && !durability().has(Need.SETTLED)) {
+      awaitStore(Need.SETTLED, later -> awaitChildren(later, next)); // outputs may be for children
+    } else if (hasChildren()) {
       phase = Phase.WAITING;
       continuation = next;
       beginWait = () -> stopChildren(this::wakeOrStrand);
@@ -427,8 +431,8 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
   private void follow(RunResult result) {
     switch (result) {
       case RunResult.End end -> {
-        if (isDurable && !durability().commits.has(Commits.Need.SETTLED)) {
-          awaitStore(Commits.Need.SETTLED, _ -> follow(result));
+        if (isDurable && !durability().has(Need.SETTLED)) {
+          awaitStore(Need.SETTLED, _ -> follow(result));
         } else {
           phase = Phase.ENDED;
           end(end);

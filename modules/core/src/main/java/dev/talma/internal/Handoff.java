@@ -111,7 +111,7 @@ final class Handoff {
     if (envelope instanceof SystemSignal.KillCall) {
       successor.kill();
     } else if (envelope instanceof SystemSignal.StopCall stop) {
-      successor.stop(stop.reason);
+      successor.stopAtOnce(stop.reason);
     } else if (envelope instanceof Adapter.Adapted) { // the successor has other adapters
       Undeliverable.noProcess(successor, envelope, reason);
     } else if (envelope.isCounted()) {

@@ -142,7 +142,7 @@ final class Idleness {
         && self.inbox.count(1) == 0
         && !self.hasChildren()
         && self.resources().isAtRest()
-        && !(self.isDurable && self.durability().isRemindedSoon())
+        && (!self.isDurable || self.durability().isAtRest())
         && !asked.isOpen();
   }
 

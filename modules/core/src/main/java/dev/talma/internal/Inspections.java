@@ -22,7 +22,7 @@ public final class Inspections {
 
   /// {@return the inspection of an actor; empty if the actor has ended, or lives on another node}
   public static Optional<ActorInspection> of(ActorRef<?> actor) {
-    return AbstractActorRef.of(actor) instanceof ActorRuntime<?> cell && cell.isAlive()
+    return AbstractActorRef.of(actor).awaited() instanceof ActorRuntime<?> cell && cell.isAlive()
         ? Optional.of(new OfActor(cell))
         : Optional.empty();
   }
@@ -40,7 +40,11 @@ public final class Inspections {
       Envelope shown = last != null ? last : cell.current;
       return shown == null
           ? Optional.empty()
-          : Optional.of(new Handled(shown.carried(), Optional.ofNullable(shown.sender), shown));
+          : Optional.of(
+              new Handled(
+                  shown.carried(),
+                  Optional.ofNullable(shown.sender).map(AbstractActorRef::shown),
+                  shown));
     }
 
     @Override

@@ -113,6 +113,13 @@ final class Instruments {
     }
   }
 
+  void parked(String type) {
+    Metrics.Recorder to = recorder;
+    if (to != null) {
+      run(() -> to.parked(type));
+    }
+  }
+
   /// {@return an inbox that also counts its messages for the metrics} Actors of the runtime itself
   /// are not counted.
   Inbox counted(Inbox inbox, @Nullable String step, Blueprint<?> blueprint) {
@@ -163,7 +170,7 @@ final class Instruments {
     if (asked instanceof ActorCell<?> cell) {
       return typeOf(cell.givenName, cell.blueprint);
     }
-    String type = asked instanceof RemoteRef<?> ref ? Names.typeIn(ref.path()) : null;
+    String type = asked instanceof AbstractActorRef<?> ref ? Names.typeIn(ref.path()) : null;
     return type == null ? "remote" : type;
   }
 

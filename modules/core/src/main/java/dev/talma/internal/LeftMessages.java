@@ -1,13 +1,14 @@
 package dev.talma.internal;
 
 import dev.talma.ActorType;
-import dev.talma.SystemClosedException;
 import org.jspecify.annotations.Nullable;
 
-/// The messages that a named actor leaves when it ends without a crash or a kill. The next actor
-/// with the same name, the *successor*, gets these messages before any message that is sent to the
-/// successor directly. So a caller that looks up an actor by its name loses no message if that
-/// actor is about to end.
+/// The messages that a named actor leaves when it ends. The next actor with the same name, the
+/// *successor*, gets these messages before any message that is sent to the successor directly. So a
+/// caller that looks up an actor by its name loses no message if that actor is about to end.
+///
+/// After a crash or a kill, the waiting messages become dead letters, and the successor gets only
+/// the later messages.
 ///
 /// After the end of the former actor, actors and threads may still send messages to its reference.
 /// These messages wait here until the successor has the name. From then on, each message to the old
@@ -15,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 final class LeftMessages {
   final ActorType<?> type;
   final String name;
+
+  /// Whether the successor also gets the messages that have waited in the mailbox.
+  final boolean takesWaiting;
+
   private final TypedActors actors;
 
   /// The lock of the named actors. This object has no lock of its own, because [#pass] changes the
@@ -32,7 +37,9 @@ final class LeftMessages {
   private boolean passed;
 
   /// @param siblings the children among which the actor has its name
-  LeftMessages(TypedActors actors, Children siblings, ActorType<?> type, String name) {
+  LeftMessages(
+      TypedActors actors, Children siblings, ActorType<?> type, String name, boolean takesWaiting) {
+    this.takesWaiting = takesWaiting;
     this.actors = actors;
     this.lock = siblings;
     this.type = type;
@@ -83,14 +90,7 @@ final class LeftMessages {
         return;
       }
     }
-    ActorCell<?> next;
-    try {
-      next = actors.currentActor(type, name);
-    } catch (SystemClosedException closed) {
-      Undeliverable.noProcess(former, envelope, former.endReason());
-      return;
-    }
-    next.deliver(envelope);
+    AbstractActorRef.of(actors.referTo(former)).deliver(envelope);
   }
 
   /// Gives the messages and the name to the successor. Both steps happen under the lock, so no

@@ -9,8 +9,9 @@ import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.SystemSettings;
-import dev.talma.durable.ActorId;
+import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Store;
+import dev.talma.internal.durable.DurableSystem;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
@@ -67,7 +68,7 @@ public final class LocalSystem implements ActorSystem {
   private int historyUsers;
 
   /// Null if there is no store.
-  private final @Nullable StoreWriter writer;
+  private final @Nullable DurableSystem durable;
 
   /// The cluster node that this system belongs to; null for a system without a cluster. The field
   /// is set before any other code can use the system.
@@ -108,8 +109,8 @@ public final class LocalSystem implements ActorSystem {
     this.historyUsers = settings.tracing().isPresent() ? 1 : 0;
     this.recordsHistory = historyUsers > 0;
     this.logContext = LogContext.isOn(settings.logContext());
-    this.writer =
-        settings.store().map(store -> new StoreWriter(store, this, this::wake)).orElse(null);
+    this.durable =
+        settings.store().map(store -> new DurableSystem(store, new StoreHost(this))).orElse(null);
     StackReserve.require(3);
     OpenSystems.add(this);
     try {
@@ -132,20 +133,10 @@ public final class LocalSystem implements ActorSystem {
     }
   }
 
-  private void wake(ActorId actor) {
-    try {
-      typed.wake(actor);
-    } catch (RuntimeException notStarted) { // the system closes, or the factory of the type fails
-      if (root.isAlive()) {
-        Log.notWoken(actor, notStarted);
-      }
-    }
-  }
-
   private void ended() {
     endReports();
-    if (writer != null) {
-      writer.close();
+    if (durable != null) {
+      durable.close();
     }
     OpenSystems.remove(this);
   }
@@ -157,9 +148,9 @@ public final class LocalSystem implements ActorSystem {
     }
   }
 
-  /// {@return the writer that stores the changes of durable actors}
-  StoreWriter storeWriter(ActorType<?> type) {
-    if (writer == null) {
+  /// {@return the store of this system, for a durable type}
+  DurableSystem durable(ActorType<?> type) {
+    if (durable == null) {
       throw new IllegalStateException(
           "The type \""
               + type.name()
@@ -167,7 +158,27 @@ public final class LocalSystem implements ActorSystem {
               + name
               + "\" has no store; give it one with SystemSettings.withStore");
     }
-    return writer;
+    return durable;
+  }
+
+  @Nullable DurableSystem durableIfAny() {
+    return durable;
+  }
+
+  @Override
+  public ParkedWork parkedWork() {
+    if (durable == null) {
+      throw new IllegalStateException(
+          "The system \""
+              + name
+              + "\" has no store, and so no parked work; give it one with SystemSettings.withStore");
+    }
+    return durable.parkedWork();
+  }
+
+  /// Whether the system has begun to stop its actors.
+  boolean isClosing() {
+    return top.children().isClosed();
   }
 
   private ActorCell<?> scopeCell(@Nullable ActorCell<?> owner) {
@@ -219,7 +230,7 @@ public final class LocalSystem implements ActorSystem {
         child.resources().trace = trace;
       }
       beforeStart.accept(child);
-      child.publish(new SystemEvent.Started(child));
+      child.publish(new SystemEvent.Started(AbstractActorRef.shown(child)));
       child.start();
       started = true;
     } finally {
@@ -269,7 +280,7 @@ public final class LocalSystem implements ActorSystem {
   void ended(ActorCell<?> cell, ExitReason reason) {
     if (!isInternal(cell)) {
       systemCounters.stopped();
-      events.publish(new SystemEvent.Stopped(cell, reason));
+      events.publish(new SystemEvent.Stopped(AbstractActorRef.shown(cell), reason));
     }
   }
 
@@ -277,7 +288,11 @@ public final class LocalSystem implements ActorSystem {
     StackReserve.require(2);
     systemCounters.dead(reason);
     DeadLetter letter =
-        new DeadLetter(envelope.message, target, Optional.ofNullable(envelope.sender), reason);
+        new DeadLetter(
+            envelope.message,
+            AbstractActorRef.shown(target),
+            Optional.ofNullable(envelope.sender).map(AbstractActorRef::shown),
+            reason);
     deadLetterLog.add(letter);
     if (events.isHeard()) {
       events.publish(new SystemEvent.DeadLettered(letter), envelope.trail());
@@ -332,9 +347,7 @@ public final class LocalSystem implements ActorSystem {
 
   @Override
   public <M> ActorRef<M> actor(ActorType<M> type, String actorName) {
-    return extension == null
-        ? typed.get(type, actorName, Optional.empty())
-        : extension.actor(type, actorName);
+    return extension == null ? typed.actor(type, actorName) : extension.actor(type, actorName);
   }
 
   /// {@return the registry of the named actors}
@@ -345,7 +358,7 @@ public final class LocalSystem implements ActorSystem {
   @Override
   public <M> ActorRef<M> via(
       String shownName, Supplier<? extends Optional<? extends ActorRef<M>>> lookup) {
-    return new ViaRef<>(this, shownName, lookup, null);
+    return new ViaRef<>(this, shownName, lookup);
   }
 
   /// {@return an actor that has ended and never ran} This object stands for an actor that does not
@@ -473,13 +486,12 @@ public final class LocalSystem implements ActorSystem {
   public boolean awaitTermination(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Nanos.notNegative(timeout, "The timeout");
     return root.awaitTermination(timeout)
-        && (writer == null
-            || writer.awaitClosed(Duration.ofNanos(Math.max(0, deadline - System.nanoTime()))));
+        && (durable == null || durable.awaitClosed(deadline - System.nanoTime()));
   }
 
   @Override
   public boolean isTerminated() {
-    return !root.isAlive() && (writer == null || writer.isClosed());
+    return !root.isAlive() && (durable == null || durable.isClosed());
   }
 
   @Override
@@ -494,8 +506,8 @@ public final class LocalSystem implements ActorSystem {
     terminate();
     SystemShutdown.await(root, Nanos.of(settings.shutdownTimeout()));
     endReports(); // the JVM may end before `ended()` runs
-    if (writer != null) {
-      writer.awaitClosedOrGiveUp(settings.shutdownTimeout());
+    if (durable != null) {
+      durable.awaitClosedOrGiveUp(Nanos.of(settings.shutdownTimeout()));
     }
   }
 

@@ -1,11 +1,10 @@
 package dev.talma.internal;
 
+import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.EscalatedException;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.durable.Store;
-import dev.talma.durable.StoredMessage;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.observation.DeadLetter;
 import java.time.Duration;
@@ -23,7 +22,7 @@ final class Log {
   /// Writes a log line. The thread of an actor or a sender writes the line at once, with its own
   /// logging context. A [SharedThread] must not wait for the log, so it passes the line to the
   /// [LogQueue].
-  private static void say(Runnable line) {
+  static void say(Runnable line) {
     if (SharedThread.isCurrent()) {
       LogQueue.add(() -> sayNow(line));
     } else {
@@ -146,47 +145,6 @@ final class Log {
             LOG.error("The saved state could not be given to the successor {}", successor, cause));
   }
 
-  static void storeFails(Store store, Throwable cause) {
-    say(
-        () ->
-            LOG.error(
-                "The store {} does not work. Durable actors keep their messages and replies until"
-                    + " it works again: {}",
-                store,
-                Texts.of(cause),
-                cause));
-  }
-
-  static void notTranslated(ActorType<?> type, Throwable cause) {
-    say(
-        () ->
-            LOG.warn(
-                "Messages to actors of the type {} cannot be stored. Durable actors send them without"
-                    + " storing them, so a crash can lose them",
-                type.name(),
-                cause));
-  }
-
-  static void replyNotStored(ActorCell<?> cell, Throwable cause) {
-    say(
-        cell,
-        () ->
-            LOG.warn(
-                "A reply of {} cannot be stored. If the request comes again, its asker gets no reply",
-                cell,
-                cause));
-  }
-
-  static void typeUnknown(ActorId sender, ActorId target) {
-    say(
-        () ->
-            LOG.warn(
-                "{} has a stored message to {}, whose type this system does not know yet. The message"
-                    + " is sent once it does. Name the type in SystemSettings.withTypes",
-                sender,
-                target));
-  }
-
   static void notKeptRunning(ActorType<?> type, String name, Throwable cause) {
     say(
         () ->
@@ -197,36 +155,29 @@ final class Log {
                 cause));
   }
 
-  static void messageTooOld(ActorId sender, StoredMessage message) {
-    say(
-        () ->
-            LOG.error(
-                "The message {} of {} to {} was stored on {} and is too old to be sent again: the"
-                    + " receiver may have handled it, and does not remember. It stays in the store",
-                message.number(),
-                sender,
-                message.target(),
-                message.sent()));
-  }
-
-  static void storeTaskFailed(Store store, Throwable cause) {
-    say(() -> LOG.error("A call to the store {} failed", store, cause));
-  }
-
   static void notWoken(ActorId actor, Throwable cause) {
     say(() -> LOG.warn("{} has a reminder that is due, and could not be started", actor, cause));
   }
 
-  static void storeIsBack(Store store, Duration outage) {
-    say(() -> LOG.info("The store {} works again, after {}", store, Texts.of(outage)));
+  static void notStarted(ActorRef<?> actor, Throwable cause) {
+    say(() -> LOG.error("{} could not be started", actor, cause));
   }
 
-  static void storeNotClosed(Store store, Throwable cause) {
-    say(() -> LOG.error("The store {} could not be closed", store, cause));
-  }
-
-  static void notStored(ActorCell<?> cell, Throwable cause) {
-    say(cell, () -> LOG.error("The last changes of {} are not stored", cell, cause));
+  /// Called at the end of a run. The next actor of the name knows nothing of the work that this run
+  /// has begun in the background.
+  static void abandoned(ActorCell<?> cell, ActorResources had, ExitReason reason) {
+    int work = had.asyncWork + (cell.isDurable ? had.openAsks().size() : 0);
+    if (cell.isNamed && work > 0) {
+      say(
+          cell,
+          () ->
+              LOG.warn(
+                  "{} does not get the results of {} calls of ctx.async or ctx.ask, because its run"
+                      + " has ended: {}. If the work must finish, let a reminder start it again",
+                  cell,
+                  work,
+                  Texts.why(reason)));
+    }
   }
 
   static void signalNotSent(AbstractActorRef<?> other, Throwable cause) {

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.Actor;
 import dev.talma.ExitReason;
+import dev.talma.internal.durable.Need;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -122,7 +123,7 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
       awaitChildren();
       switch (result) {
         case RunResult.End end -> {
-          awaitStore(Commits.Need.SETTLED);
+          awaitStore(Need.SETTLED);
           end(end);
           return;
         }
@@ -150,7 +151,7 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
     Throwable thrown = null;
     beginRun();
     mailbox.reset();
-    awaitStore(Commits.Need.LOADED);
+    awaitStore(Need.LOADED);
     boolean _ = Thread.interrupted(); // clears the last run's interrupt; a kill is noticed below
     try {
       requireNotKilled(); // before the user's code begins
@@ -170,10 +171,9 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
   }
 
   /// If the actor is durable, waits for its store.
-  void awaitStore(Commits.Need need) {
-    if (isDurable && !durability().commits.has(need)) {
-      durability().commits.await(need, () -> LockSupport.unpark(thread));
-      parkUntil(() -> durability().commits.has(need));
+  void awaitStore(Need need) {
+    if (isDurable && !durability().has(need)) {
+      parkUntil(DurableCell.unparkWhen(durability(), need)::get);
     }
   }
 
@@ -183,6 +183,7 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
     if (!hasChildren()) {
       return;
     }
+    awaitStore(Need.SETTLED); // outputs may be for the children
     AtomicBoolean gone = new AtomicBoolean();
     stopChildren(
         () -> {

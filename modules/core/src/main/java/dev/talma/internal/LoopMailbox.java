@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorStoppingException;
 import dev.talma.Mailbox;
 import dev.talma.Selection;
+import dev.talma.internal.durable.Need;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
 import java.util.Iterator;
@@ -80,6 +81,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         handleSystemMessage(envelope);
         LoopSpans.end(cell, null);
         cell.settleAll();
+        endStep();
       } else if (envelope != null) {
         cell.current = envelope;
         LoopSpans.begin(cell, envelope, false);
@@ -95,8 +97,11 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   }
 
   private void endStep() {
-    cell.endStep();
-    cell.awaitStore(Commits.Need.ROOM);
+    if (cell.isDurable) {
+      cell.durability().started();
+      cell.endStep();
+      cell.awaitStore(Need.ROOM);
+    }
   }
 
   /// Gives a system message to the behaviour. The code of the behaviour must not take messages
@@ -344,6 +349,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
     LoopSpans.endReceived(cell);
     cell.settle(cell.received);
     cell.received = null;
+    cell.endStep();
     return cell.front != first;
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.durable.ActorId;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -142,5 +143,13 @@ public final class Names {
 
   private static boolean isEscaped(char c) {
     return c == '/' || c == '%' || Character.isISOControl(c) || c == '\u2028' || c == '\u2029';
+  }
+
+  /// {@return the type and name in a step; null if the step does not belong to a named actor}
+  static @Nullable ActorId idIn(String step) {
+    int colon = step.indexOf(':');
+    return colon < 0 || step.indexOf('/') >= 0
+        ? null
+        : new ActorId(step.substring(0, colon), nameIn(step));
   }
 }

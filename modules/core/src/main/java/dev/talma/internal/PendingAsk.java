@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
+import dev.talma.internal.durable.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Tracing.Trace;
@@ -65,9 +66,8 @@ abstract class PendingAsk implements PendingReply {
   /// are stored.
   volatile boolean isReplyHeld;
 
-  /// The request, with the id under which the store keeps the reply; null if the store does not
-  /// keep the reply.
-  volatile @Nullable RepeatableAsk storedFor;
+  /// The request as the durable actor that handles it knows it; null if the request has no id.
+  volatile Work.@Nullable Request storedFor;
 
   /// The reason of the last release. A plain field: [#release] writes it before it changes
   /// `others`, and [#leaveToOthers()] reads it after it has changed `others`.
@@ -136,7 +136,11 @@ abstract class PendingAsk implements PendingReply {
   /// of the actor are stored.
   final void answerFrom(@Nullable ActorCell<?> self, Object value) {
     if (self != null && self.isDurable) {
-      self.durability().say(new Output.Reply(this, value));
+      Work.Request request = storedFor;
+      if (request != null) {
+        self.durability().reply(request, value);
+      }
+      self.durability().say(new Outputs.Reply(this, value));
       isReplyHeld = true;
     } else {
       answer(value);
@@ -233,19 +237,22 @@ abstract class PendingAsk implements PendingReply {
     return failure.exception(request, asked + delayed, Duration.ofNanos(timeoutNanos));
   }
 
+  /// Whether an actor waits for its restart, its store or its cluster.
+  static boolean waitsForRuntime(Object asked) {
+    return !delayOf(asked).isEmpty();
+  }
+
   /// {@return why an actor does not handle messages now; empty if it does}
   private static String delayOf(Object asked) {
     if (asked instanceof RemoteRef<?> remote) {
       return remote.route().delay().map(why -> ", which waits because " + why + ",").orElse("");
     }
-    if (!(asked instanceof ActorCell<?> cell)) {
+    if (!(AbstractActorRef.here(asked) instanceof ActorCell<?> cell)) {
       return "";
     }
     if (cell.life.stage() == Life.Stage.RESTARTING) {
       return ", which has crashed and waits for its restart,";
     }
-    return cell.isDurable && cell.durability().commits.isBehind()
-        ? ", which waits for its store,"
-        : "";
+    return cell.isDurable && cell.durability().isBehind() ? ", which waits for its store," : "";
   }
 }

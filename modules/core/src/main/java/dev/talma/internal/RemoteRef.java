@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.TalmaException;
+import dev.talma.durable.ActorId;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   private final String path;
   private final Route route;
+  private final @Nullable ActorId id;
 
   /// The exit reason, if the actor has ended and will not run again; otherwise null.
   private volatile @Nullable ExitReason ended;
@@ -40,6 +42,12 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
     super(system);
     this.path = Objects.requireNonNull(path, "path");
     this.route = Objects.requireNonNull(route, "route");
+    this.id = Names.idIn(path.substring(1));
+  }
+
+  @Override
+  @Nullable ActorId id() {
+    return id;
   }
 
   Route route() {
@@ -227,8 +235,8 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   // --- life
 
   @Override
-  public void stop(ExitReason reason) {
-    deliver(new SystemSignal.StopCall(Objects.requireNonNull(reason, "reason")));
+  void stopAtOnce(ExitReason reason) {
+    deliver(new SystemSignal.StopCall(reason));
   }
 
   @Override

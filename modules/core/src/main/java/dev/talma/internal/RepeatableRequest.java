@@ -9,8 +9,9 @@ import dev.talma.spi.SystemRequest;
 /// @param id unique among the requests to the same actor
 /// @param repeated whether the actor may have handled the request already
 /// @param message the request
+/// @param nested whether Talma has made the id, for an ask of a durable actor
 /// @param <M> the type of the receiver's messages
-public record RepeatableRequest<M>(String id, boolean repeated, M message)
+public record RepeatableRequest<M>(String id, boolean repeated, M message, boolean nested)
     implements SystemRequest<Object> {
 
   @Override

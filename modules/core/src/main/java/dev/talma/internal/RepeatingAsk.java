@@ -3,8 +3,8 @@ package dev.talma.internal;
 import dev.talma.AskException;
 import dev.talma.ExitReason;
 import dev.talma.Request;
-import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
@@ -18,19 +18,27 @@ final class RepeatingAsk {
   private static final long FIRST_PAUSE = Duration.ofMillis(20).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofSeconds(1).toNanos();
 
-  private final LocalSystem system;
-  private final ActorId actor;
-  private final String id;
+  private final AbstractActorRef<?> target;
+  private final Work.AskId id;
+  private final boolean isNested;
 
   /// The ask of the last try; null before the first try.
   private @Nullable PendingAsk last;
 
-  private RepeatingAsk(LocalSystem system, ActorId actor, String id) {
-    this.system = system;
-    this.actor = actor;
+  private RepeatingAsk(AbstractActorRef<?> target, Work.AskId id, boolean isNested) {
+    this.target = target;
     this.id = id;
+    this.isNested = isNested;
   }
 
+  /// Implements the blocking ask of a durable actor whose id Talma has made.
+  static <R> R nested(
+      AbstractActorRef<?> target, Work.AskId id, Request<?, R> request, Duration timeout) {
+    return new RepeatingAsk(target, id, true)
+        .ask(request, Nanos.positive(timeout, "The timeout of an ask"));
+  }
+
+  /// Implements `askOnce`.
   static <R> R of(AbstractActorRef<?> target, String id, Request<?, R> request, Duration timeout) {
     StackReserve.require(2);
     Objects.requireNonNull(id, "requestId");
@@ -49,24 +57,24 @@ final class RepeatingAsk {
               + "; nothing was sent. Call durable() on its ActorType, and get the reference from"
               + " system.actor(type, name)");
     }
-    return new RepeatingAsk(target.system, actor, id).ask(request, nanos);
+    return new RepeatingAsk(
+            AbstractActorRef.of(target.system.typedActors().refer(actor)),
+            new Work.AskId(id, true),
+            false)
+        .ask(request, nanos);
   }
 
   private <R> R ask(Request<?, R> request, long nanos) {
-    long end = System.nanoTime() + nanos;
+    long end = System.nanoTime() + Math.min(nanos, PendingAsk.LONGEST_NANOS);
     long pause = FIRST_PAUSE;
     while (true) {
-      long left = Math.max(1, end - System.nanoTime());
+      long left = last == null ? nanos : Math.max(1, end - System.nanoTime());
       try {
-        // look up the actor again, because the first reference may lead to an ended actor
-        AbstractActorRef<?> present = AbstractActorRef.of(system.typedActors().resolve(actor));
-        return Asks.blocking(present, request, Duration.ofNanos(left), this::envelope);
+        return Asks.blocking(target, request, Duration.ofNanos(left), this::envelope);
       } catch (AskException failure) {
         if (!isWorthAnotherTry() || end - System.nanoTime() <= pause) {
           throw failure;
         }
-      } catch (TalmaException notSent) { // the system is closed
-        throw AskException.of(notSent);
       }
       Dispatcher.aboutToBlock();
       LockSupport.parkNanos(this, pause); // an interrupt ends the next try
@@ -75,13 +83,16 @@ final class RepeatingAsk {
   }
 
   private AskEnvelope envelope(Object request, @Nullable ActorCell<?> asker, PendingAsk ask) {
+    boolean repeated = id.isRepeated() || last != null;
     last = ask;
-    return new RepeatableAsk(new RepeatableRequest<>(id, true, request), asker, ask);
+    return new IdempotentAsk(
+        new RepeatableRequest<>(id.text(), repeated, request, isNested), asker, ask);
   }
 
   /// Whether another try may get a reply.
   private boolean isWorthAnotherTry() {
     return last != null
+        && !target.system.isClosing()
         && switch (last.outcome()) {
           case AskFailure.NodeLost _ -> true;
           case AskFailure.NotSent _ -> true;

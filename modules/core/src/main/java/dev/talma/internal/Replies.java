@@ -42,6 +42,9 @@ final class Replies {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
         cell.resources().deferred(ask.pending);
+        if (cell.isDurable && ask instanceof IdempotentAsk once) {
+          cell.durability().postpone(once.work, false);
+        }
         yield new DeferredReply<>(ask.pending, cell.isDurable || cell.lease != null ? cell : null);
       }
       default -> new DeferredReply.Unasked<>(cell.system.systemCounters());
@@ -55,7 +58,11 @@ final class Replies {
     Envelope from = same != null ? same : cell.latest();
     if (!(from instanceof AskEnvelope ask)) {
       ActorRef<?> sender = from == null ? null : from.sender;
-      to.deliverFrom(cell, Envelope.sent(cell.system, message, sender, cell, false));
+      if (cell.isDurable) {
+        StoredSend.send(cell, sender, to, message, false);
+      } else {
+        to.deliverFrom(cell, Envelope.sent(cell.system, message, sender, cell, false));
+      }
       return;
     }
     if (ask.isSystem()) {
@@ -79,8 +86,15 @@ final class Replies {
     }
     RequestShape.of(request).check(request);
     ask.pending.share();
+    PendingAsk replies = ask.pending;
+    if (cell.isDurable && ask instanceof IdempotentAsk once) {
+      replies = new Relay(cell, once, to);
+      if (ask.isOpen()) {
+        cell.durability().postpone(once.work, true);
+      }
+    }
     try {
-      to.deliverFrom(cell, ask.forwardedAs(message));
+      to.deliverFrom(cell, ask.forwardedAs(message, replies));
     } catch (Throwable notSent) {
       ask.pending.release(new AskFailure.Full(to)); // the target will not reply
       throw notSent;
@@ -112,5 +126,35 @@ final class Replies {
               + " already; nothing was sent");
     }
     return envelope;
+  }
+
+  /// Passes on the outcome of a request with an id that a durable actor has forwarded. The actor
+  /// gets the outcome, too, and stores it.
+  private static final class Relay extends PendingAsk {
+    private final ActorCell<?> forwarder;
+    private final IdempotentAsk original;
+
+    Relay(ActorCell<?> forwarder, IdempotentAsk original, Object target) {
+      super(
+          forwarder.system,
+          forwarder,
+          original.pending.request,
+          target,
+          original.pending.nanosLeft());
+      this.trace = original.pending.trace;
+      this.forwarder = forwarder;
+      this.original = original;
+    }
+
+    @Override
+    void completed() {
+      Object outcome = Objects.requireNonNull(outcome());
+      forwarder.deliver(new SystemSignal.Relayed(original.work, outcome));
+      if (outcome instanceof AskFailure failure && !(failure instanceof AskFailure.Failed)) {
+        original.pending.release(failure);
+      } else {
+        original.pending.answer(outcome);
+      }
+    }
   }
 }

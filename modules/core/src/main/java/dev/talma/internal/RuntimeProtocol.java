@@ -12,6 +12,13 @@ public final class RuntimeProtocol implements SystemProtocol {
 
   @Override
   public List<Class<? extends SystemMessage>> messages() {
-    return List.of(WakeUp.class, Delivery.class, RepeatableRequest.class, WaitProbe.class);
+    return List.of(
+        WakeUp.class,
+        Delivery.class,
+        CastDelivery.class,
+        DeliveryProbe.class,
+        RetryParked.class,
+        RepeatableRequest.class,
+        WaitProbe.class);
   }
 }

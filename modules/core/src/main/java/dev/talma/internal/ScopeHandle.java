@@ -50,12 +50,10 @@ final class ScopeHandle implements ActorScope {
     if (Runner.currentCell() instanceof ActorRuntime<?> self && self.isDurable) {
       self.endStep(); // sends the caller's messages to the actors of the scope
       boolean _ =
-          self.durability()
-              .commits
-              .awaitStored(self.system.time().nanoTime() + PendingAsk.LONGEST_NANOS);
+          DurableCell.awaitStored(self, self.system.time().nanoTime() + PendingAsk.LONGEST_NANOS);
     }
     cell.closeChildren();
-    cell.stopHere(ExitReason.shutdown());
+    cell.stopAtOnce(ExitReason.shutdown());
     SystemShutdown.await(cell, Nanos.MAX);
   }
 }

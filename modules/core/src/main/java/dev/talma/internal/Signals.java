@@ -43,9 +43,18 @@ final class Signals {
         cell.endStep();
         yield null;
       }
+      case SystemSignal.Relayed relayed -> {
+        cell.durability().reply(relayed.request, relayed.outcome);
+        cell.endStep();
+        yield null;
+      }
+      case SystemSignal.Due due -> {
+        cell.woken();
+        yield null;
+      }
       case SystemSignal.Nudge nudge -> {
         if (cell.isDurable) {
-          cell.durability().commits.requireStored();
+          boolean _ = cell.durability().requireStored();
         }
         yield null;
       }
@@ -55,7 +64,7 @@ final class Signals {
   private static @Nullable Envelope linkExit(ActorRuntime<?> cell, SystemSignal.LinkExit exit) {
     ActorResources has = cell.resourcesIfAny();
     if (has != null && has.trapsExits) {
-      Exit notice = new Exit(exit.from, exit.reason);
+      Exit notice = new Exit(AbstractActorRef.shown(exit.from), exit.reason);
       if (has.exitMapping != null) {
         return notice(has.exitMapping.apply(notice), exit.from, Trace.NONE);
       }
@@ -74,7 +83,7 @@ final class Signals {
     ActorMonitor watch = signal.watch;
     watch.over = true;
     cell.resources().watches.remove(watch);
-    Down notice = new Down(watch.watched, signal.reason);
+    Down notice = new Down(AbstractActorRef.shown(watch.watched), signal.reason);
     if (watch.mapping != null) {
       return notice(watch.mapping.apply(notice), watch.watched, watch.trace);
     }

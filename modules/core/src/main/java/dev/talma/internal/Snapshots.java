@@ -45,6 +45,11 @@ final class Snapshots {
             ? ActorSnapshot.Style.SCOPE
             : cell instanceof LoopCell<?> ? ActorSnapshot.Style.LOOP : ActorSnapshot.Style.HANDLER;
     return new ActorSnapshot(
-        cell, style, cell.state(), cell.waiting(), cell.restarts(), place.children.reversed());
+        AbstractActorRef.shown(cell),
+        style,
+        cell.state(),
+        cell.waiting(),
+        cell.restarts(),
+        place.children.reversed());
   }
 }

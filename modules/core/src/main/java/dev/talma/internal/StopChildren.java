@@ -81,12 +81,12 @@ final class StopChildren {
       return false;
     }
     if (child.isScope()) {
-      child.stopHere(REASON); // no timer: the scope stops its own actors with their timeouts
+      child.stopAtOnce(REASON); // no timer: the scope stops its own actors with their timeouts
     } else if (child.stopTimeout().isZero()) {
       child.killHere();
     } else {
       setTimer(child);
-      child.stopHere(REASON);
+      child.stopAtOnce(REASON);
     }
     return true;
   }

@@ -15,7 +15,11 @@ public final class SystemCalls {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     ActorCell<?> self = Runner.currentCell();
     SystemMessage sent = AbstractActorRef.message(to, message);
-    to.deliverFrom(self, Envelope.sent(to.system, sent, self, self, true));
+    if (self != null && self.isDurable) {
+      StoredSend.send(self, self, to, sent, true);
+    } else {
+      to.deliverFrom(self, Envelope.sent(to.system, sent, self, self, true));
+    }
   }
 
   /// Sends a system request and waits for the reply.

@@ -135,7 +135,16 @@ public final class SystemGateway implements Gateway {
     @Nullable ActorRef<?> from = sender.orElse(null);
     RemoteAsk ask =
         new RemoteAsk(system, request, nanosLeft, Instruments.read(system, trace), taken, outcome);
-    return isSystem ? Delivered.ofSystem(request, from, ask) : new AskEnvelope(request, from, ask);
+    if (!isSystem) {
+      return new AskEnvelope(request, from, ask);
+    }
+    return switch (request) {
+      case Delivery<?> delivery -> new Delivered(delivery, from, ask, false, false);
+      case CastDelivery<?> cast -> new Delivered(cast.delivery(), from, ask, true, false);
+      case DeliveryProbe probe -> new DeliveryProbe.InMailbox(probe, from, ask);
+      case RepeatableRequest<?> repeatable -> new IdempotentAsk(repeatable, from, ask);
+      default -> new AskEnvelope.OfSystem(request, from, ask);
+    };
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
+import dev.talma.internal.durable.Work;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -244,6 +245,20 @@ abstract sealed class SystemSignal extends Envelope {
       this.value = value;
     }
   }
+
+  /// Tells a durable actor the outcome of a request with an id that it has forwarded.
+  static final class Relayed extends SystemSignal {
+    final Work.Request request;
+    final Object outcome;
+
+    Relayed(Work.Request request, Object outcome) {
+      this.request = request;
+      this.outcome = outcome;
+    }
+  }
+
+  /// Tells a durable actor that the store's wake-up time for it has come.
+  static final class Due extends SystemSignal {}
 
   /// Wakes the actor, so that it reads its [Life].
   static final class Nudge extends SystemSignal {}

@@ -6,10 +6,15 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.UnnamedActorException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
+import dev.talma.remote.Extension;
+import dev.talma.remote.WeakTable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -30,6 +35,9 @@ final class TypedActors {
   /// The tasks that wait until a type is known, by the name of the type.
   private final Map<String, List<Runnable>> awaited = new ConcurrentHashMap<>();
 
+  /// The references to names, by their steps. A cluster has its own references.
+  private final WeakTable<String, NamedRef<?>> references = new WeakTable<>();
+
   TypedActors(LocalSystem system, ActorCell<?> owner) {
     this.system = system;
     this.owner = owner;
@@ -46,7 +54,7 @@ final class TypedActors {
   /// Remembers a type. Two types with the same name must have the same protocol.
   void learn(ActorType<?> type) {
     if (type.isDurable()) {
-      StoreWriter _ = system.storeWriter(type); // fails if there is no store
+      system.durable(type).requireSupported(type); // also fails if there is no store
     }
     ActorType<?> known = types.putIfAbsent(type.name(), type);
     if (known == null) {
@@ -69,22 +77,18 @@ final class TypedActors {
   /// checks regularly whether there are more such actors to start.
   private void startThoseWithWork(ActorType<?> type) {
     if (type.isDurable()) {
-      system.storeWriter(type).dueActors.add(type);
+      system.durable(type).startDueActors(type);
     }
     AlwaysRunning.begin(system, type);
     runAwaited(type.name());
   }
 
   /// Runs a task as soon as this system knows a type. The task must not wait.
-  ///
-  /// @return whether the type is known already
-  boolean whenKnown(String type, Runnable task) {
+  void whenKnown(String type, Runnable task) {
     awaited.computeIfAbsent(type, _ -> new CopyOnWriteArrayList<>()).add(task);
-    if (!types.containsKey(type)) {
-      return false;
+    if (types.containsKey(type)) {
+      runAwaited(type);
     }
-    runAwaited(type);
-    return true;
   }
 
   private void runAwaited(String type) {
@@ -127,14 +131,13 @@ final class TypedActors {
       child.lease =
           system
               .extension()
-              .map(node -> new NodeLease(node, node.named(child, new ActorId(type.name(), name))))
+              .map(node -> new NodeLease(node, node.named(new ActorId(type.name(), name))))
               .orElse(null);
       if (type.isDurable()) {
-        var durability =
-            new Durability((ActorRuntime<?>) child, type, name, system.storeWriter(type));
-        child.resources().durability = durability;
+        child.resources().durability =
+            new Durability(
+                new DurableCell((ActorRuntime<?>) child), type, name, system.durable(type));
         child.isDurable = true;
-        durability.commits.load();
       } else {
         state.ifPresent(left -> child.resources().begin(left));
       }
@@ -145,7 +148,7 @@ final class TypedActors {
   }
 
   /// {@return the present actor with this type and name, started if it does not run}
-  <M> ActorCell<?> currentActor(ActorType<M> type, String name) {
+  ActorCell<?> currentActor(ActorType<?> type, String name) {
     return (ActorCell<?>) get(type, name, Optional.empty());
   }
 
@@ -164,11 +167,11 @@ final class TypedActors {
         && (cell.hasServed() || cell.life.order() != null || Idleness.hasEnded(cell));
   }
 
-  /// {@return keeps the messages of an actor that ends for the next actor with the same name; null
-  /// if they become dead letters} In a cluster, the result is always null, because the cluster
-  /// keeps the messages: see [dev.talma.remote.Extension#left].
+  /// {@return keeps messages for the next actor with the name of an actor that ends; null if there
+  /// is no next actor} In a cluster, the result is always null, because the cluster keeps the
+  /// messages: see [dev.talma.remote.Extension#left].
   @Nullable LeftMessages leftMessagesOf(ActorRuntime<?> cell, ExitReason reason) {
-    if (system.extension().isPresent() || !leavesMessages(cell, reason)) {
+    if (system.extension().isPresent() || !cell.isNamed || owner.children().isClosed()) {
       return null;
     }
     Optional<ActorId> found = nameOf(cell);
@@ -176,7 +179,10 @@ final class TypedActors {
       return null;
     }
     ActorType<?> type = types.get(found.get().type());
-    return type == null ? null : new LeftMessages(this, owner.children(), type, found.get().name());
+    return type == null
+        ? null
+        : new LeftMessages(
+            this, owner.children(), type, found.get().name(), leavesMessages(cell, reason));
   }
 
   /// Frees the name of an actor that ends. If the actor has left messages, starts the next actor
@@ -222,30 +228,17 @@ final class TypedActors {
 
   /// {@return the type and name of an actor; empty if the actor is not a named actor}
   Optional<ActorId> nameOf(ActorCell<?> cell) {
-    return cell.givenName == null || cell.owner != owner
-        ? Optional.empty()
-        : Optional.ofNullable(idIn(cell.givenName));
+    return cell.owner == owner ? Optional.ofNullable(cell.id()) : Optional.empty();
   }
 
-  /// {@return the type and name in a step of a path; null if the step does not belong to a named
-  /// actor}
-  private static @Nullable ActorId idIn(String step) {
-    int colon = step.indexOf(':');
-    return colon < 0 || step.indexOf('/') >= 0
-        ? null
-        : new ActorId(step.substring(0, colon), Names.nameIn(step));
-  }
-
-  /// {@return the type and name of a named actor whose type this system knows; null for another
-  /// actor}
-  @Nullable ActorId named(AbstractActorRef<?> reference) {
-    ActorId id = idIn(reference.path().substring(1));
-    return id != null && types.containsKey(id.type()) ? id : null;
+  /// {@return the actor that has a name now; null if there is none}
+  @Nullable ActorCell<?> holder(String step) {
+    return owner.children().byName(step);
   }
 
   /// {@return the type and name of a durable actor; null for another actor}
   @Nullable ActorId durable(AbstractActorRef<?> reference) {
-    ActorId id = named(reference);
+    ActorId id = reference.id();
     ActorType<?> type = id == null ? null : types.get(id.type());
     return type != null && type.isDurable() ? id : null;
   }
@@ -254,56 +247,94 @@ final class TypedActors {
     return types.get(name);
   }
 
+  /// {@return the type of a named actor}
+  ///
+  /// @throws IllegalStateException if this system does not know the type
+  ActorType<?> known(ActorId actor) {
+    ActorType<?> type = types.get(actor.type());
+    if (type == null) {
+      throw unknownType(actor);
+    }
+    return type;
+  }
+
+  static IllegalStateException unknownType(ActorId actor) {
+    return new IllegalStateException(
+        "A stored reference leads to "
+            + actor
+            + ", and this system does not know its type yet; name it in SystemSettings.withTypes");
+  }
+
+  // --- references
+
+  /// Implements `system.actor` without a cluster. A durable actor gets the reference even if the
+  /// named actor cannot start now, because its messages are stored.
+  @SuppressWarnings("unchecked") // learn() has checked the protocol of the type
+  <M> ActorRef<M> actor(ActorType<M> type, String name) {
+    NamedRef<?> reference = named(type.name(), Names.checkNamed(type.name(), name));
+    if (types.get(type.name()) != type) {
+      learn(type);
+    }
+    try {
+      reference.start(type);
+    } catch (RuntimeException notStarted) {
+      if (!(Runner.currentCell() instanceof ActorCell<?> caller && caller.isDurable)) {
+        throw notStarted;
+      }
+    }
+    return (ActorRef<M>) reference;
+  }
+
+  private NamedRef<?> named(String type, String name) {
+    return references.get(
+        Names.step(type, name), step -> new NamedRef<>(system, new ActorId(type, name), step));
+  }
+
+  /// {@return the reference to the name of a named actor, without a cluster}
+  ActorRef<?> referTo(ActorCell<?> actor) {
+    NamedRef<?> reference =
+        references.get(
+            Objects.requireNonNull(actor.givenName),
+            step -> new NamedRef<>(system, Objects.requireNonNull(actor.id()), step));
+    reference.know(actor);
+    return reference;
+  }
+
+  /// {@return the reference to a name} No actor starts.
+  ActorRef<?> refer(ActorId actor) {
+    Extension node = system.extension().orElse(null);
+    return node != null && types.containsKey(actor.type())
+        ? node.named(actor)
+        : named(actor.type(), actor.name());
+  }
+
   /// {@return the type and name of the actor to which a reference leads}
   ///
   /// @throws IllegalArgumentException if the actor is not a named actor
   ActorId identify(ActorRef<?> reference) {
-    if (reference instanceof ViaRef<?> via && via.named != null) {
-      return via.named;
-    }
-    ActorId id = idIn(AbstractActorRef.of(reference).path().substring(1));
+    ActorId id = AbstractActorRef.of(reference).id();
     if (id == null) {
-      throw new IllegalArgumentException(
-          reference
-              + " is no named actor, so no reference to it can be stored: it does not survive the"
-              + " end of its process. Store a reference from system.actor(type, name)");
+      throw new UnnamedActorException(reference);
     }
     return id;
   }
 
   /// Starts a named actor that has to run even if it gets no message. In a cluster, its owner node
   /// starts it.
-  void wake(ActorId actor) {
-    ActorType<?> type = types.get(actor.type());
-    if (type != null) {
-      wake(type, actor.name());
-    }
-  }
-
-  private <M> void wake(ActorType<M> type, String name) {
-    ActorRef<M> actor = system.actor(type, name); // which starts it, except in a cluster
-    if (system.extension().isPresent()) {
-      SystemCalls.send(actor, new WakeUp());
-    }
-  }
-
-  /// {@return a reference that looks up the named actor at each use, and starts the actor if it
-  /// does not run}
-  ActorRef<?> refer(ActorId actor) {
-    return new ViaRef<>(system, actor.toString(), () -> Optional.of(resolve(actor)), actor);
-  }
-
-  /// {@return the present actor with this type and name}
-  @SuppressWarnings("unchecked") // the code that reads the stored value checks the protocol
-  ActorRef<Object> resolve(ActorId actor) {
+  ///
+  /// @param isDue whether the store's wake-up time for the actor has come
+  void wake(ActorId actor, boolean isDue) {
     ActorType<?> type = types.get(actor.type());
     if (type == null) {
-      throw new IllegalStateException(
-          "A stored reference leads to "
-              + actor
-              + ", and this system does not know its type yet; name it in SystemSettings.withTypes");
+      return;
     }
-    return (ActorRef<Object>) system.actor(type, actor.name());
+    ActorRef<?> reference =
+        system.actor(type, actor.name()); // which starts it, except in a cluster
+    if (system.extension().isPresent()) {
+      SystemCalls.send(reference, new WakeUp(isDue));
+    } else if (isDue) {
+      AbstractActorRef.of(reference).awaited().deliver(new SystemSignal.Due());
+    }
   }
 
   @SuppressWarnings("unchecked") // learn() has checked the protocol of the type

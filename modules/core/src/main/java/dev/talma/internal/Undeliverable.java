@@ -137,19 +137,27 @@ final class Undeliverable {
   static void discardOne(
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate, AskFailure failure) {
     report(target, envelope, fate); // first: the asker may read the counters when its ask fails
-    if (envelope instanceof AskEnvelope ask) {
-      ask.endHandling(failure);
-    } else if (envelope instanceof Delivered delivered) {
-      delivered.pending.release(failure);
+    switch (envelope) {
+      case IdempotentAsk ask -> ask.endHandling(ask.notTaken(target, failure));
+      case AskEnvelope ask -> ask.endHandling(failure);
+      case Delivered stored when fate == DeadLetter.Reason.NOT_UNDERSTOOD ->
+          stored.work.reject(
+              new IllegalArgumentException(
+                  target + " does not understand " + stored.messageType()));
+      case Delivered stored ->
+          stored.work.giveBack(target, "it has ended, or cannot take the message now");
+      default -> {}
     }
   }
 
   /// Makes a dead letter of a message. The ask of the message, if there is one, already has an
-  /// outcome.
+  /// outcome. A stored message is no dead letter, because it comes again.
   static void report(AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate) {
     if (envelope.isCounted()) {
       envelope.taken();
-      target.system.deadLetter(target, envelope, fate);
+      if (!(envelope instanceof Delivered || envelope instanceof DeliveryProbe.InMailbox)) {
+        target.system.deadLetter(target, envelope, fate);
+      }
     }
   }
 }

@@ -3,13 +3,11 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Request;
-import dev.talma.durable.ActorId;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// A reference that looks up its actor at each use.
 final class ViaRef<M> implements ActorRef<M> {
@@ -19,15 +17,8 @@ final class ViaRef<M> implements ActorRef<M> {
   private final String name;
   private final Supplier<? extends Optional<? extends ActorRef<M>>> lookup;
 
-  /// Present if the lookup always finds the named actor with this type and name.
-  final @Nullable ActorId named;
-
   ViaRef(
-      LocalSystem system,
-      String name,
-      Supplier<? extends Optional<? extends ActorRef<M>>> lookup,
-      @Nullable ActorId named) {
-    this.named = named;
+      LocalSystem system, String name, Supplier<? extends Optional<? extends ActorRef<M>>> lookup) {
     this.system = system;
     this.name = Objects.requireNonNull(name, "name");
     this.lookup = Objects.requireNonNull(lookup, "lookup");

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.spi.SystemMessage;
 
-/// Starts a named actor that has work to do, such as a due reminder, although no other actor has
-/// sent it a message. This message has no effect if the actor already runs.
-public record WakeUp() implements SystemMessage {}
+/// Starts a named actor that has to run, although no other actor has sent it a message.
+///
+/// @param isDue whether the store's wake-up time for the actor has come
+public record WakeUp(boolean isDue) implements SystemMessage {}

@@ -5,6 +5,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import java.util.List;
+import java.util.Optional;
 
 /// The methods of a cluster node that the core calls.
 public interface Extension {
@@ -19,13 +20,23 @@ public interface Extension {
   /// @param <M> the type of the actor's messages
   <M> ActorRef<M> actor(ActorType<M> type, String name);
 
-  /// {@return the reference to the name of a named actor of this system} The actor gets it as its
-  /// own reference. The method is called before the actor starts.
+  /// {@return the reference to a name: the result of [#actor]} A named actor gets it as its own
+  /// reference, before the actor starts.
   ///
-  /// @param ref the actor
   /// @param name the type and the name of the actor
-  default ActorRef<?> named(ActorRef<?> ref, ActorId name) {
-    return ref;
+  ActorRef<?> named(ActorId name);
+
+  /// {@return an object that stays the same as long as no named actor moves; empty while actors
+  /// move, or while a member cannot be reached}
+  default Optional<Object> settledPlacement() {
+    return Optional.of(this);
+  }
+
+  /// {@return whether an exception says that a message can never be sent to another node}
+  ///
+  /// @param refusal the exception of a send
+  default boolean isUnsendable(Throwable refusal) {
+    return false;
   }
 
   /// {@return whether the lease of this node is valid} Without a lease, other nodes may run the

@@ -48,6 +48,12 @@ public interface Metrics {
     /// @param took the time that the store needed
     void committed(int changes, boolean succeeded, Duration took);
 
+    /// Called when this system has [parked][dev.talma.durable.ParkedWork] a message or a reminder.
+    /// Does nothing by default.
+    ///
+    /// @param type the name of the type of the actor that has failed to handle the work
+    default void parked(String type) {}
+
     /// Called once, when the system has closed. Other methods can still be called afterwards.
     void end();
   }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 
@@ -39,6 +40,8 @@ final class SystemMeters implements Metrics.Recorder {
   private final Map<String, List<LongSupplier>> waiting = new ConcurrentHashMap<>();
 
   private final Map<Asked, Timer> asks = new ConcurrentHashMap<>();
+
+  private final Map<String, LongAdder> parked = new ConcurrentHashMap<>();
 
   private record Asked(String type, Metrics.AskOutcome outcome) {}
 
@@ -76,6 +79,10 @@ final class SystemMeters implements Metrics.Recorder {
     if (system.settings().store().isPresent()) { // so that the first failure is an increase
       Timer _ = commits(true);
       Timer _ = commits(false);
+      system
+          .settings()
+          .types()
+          .forEach(type -> parked.computeIfAbsent(tag(type.name()), this::parkedOf));
     }
     try {
       ClusterMeters.register(system, meters);
@@ -156,6 +163,23 @@ final class SystemMeters implements Metrics.Recorder {
           .summary("talma.store.changes", "Changes of durable actors in one commit")
           .record(changes);
     }
+  }
+
+  @Override
+  public void parked(String type) {
+    parked.computeIfAbsent(tag(type), this::parkedOf).increment();
+  }
+
+  private LongAdder parkedOf(String tag) {
+    LongAdder count = new LongAdder();
+    meters.counter(
+        "talma.work.parked",
+        "Stored messages and reminders that were parked",
+        count,
+        LongAdder::sum,
+        "type",
+        tag);
+    return count;
   }
 
   private Timer commits(boolean succeeded) {

@@ -10,6 +10,7 @@ import dev.talma.spi.BehaviourContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,14 +58,24 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     return switch (Objects.requireNonNull(machine.init(), () -> returnedNull("init"))) {
       case MachineInit.Ok<S, D>(S state, D data, List<Action> actions) -> {
         apply(actions, null, /* changesState= */ false);
+        S present = savedState().orElse(state);
+        if (!present.equals(state)) {
+          timeouts().cancel(TimeoutKey.STATE); // the machine has left its first state
+        }
         if (stateEnter) {
-          pending().addFirst(new Event.Enter<>(state));
+          pending().addFirst(new Event.Enter<>(present));
         }
         yield ok(new StateAndData<>(state, data));
       }
       case MachineInit.Ignore<S, D>() -> ignore();
       case MachineInit.Stop<S, D>(ExitReason reason) -> stopInit(reason);
     };
+  }
+
+  /// {@return the state that the machine had before its move, or has in its store}
+  @SuppressWarnings("unchecked") // a machine of the same type has saved it
+  private Optional<S> savedState() {
+    return ctx().saved(StateAndData.class).map(saved -> (S) saved.state());
   }
 
   @Override

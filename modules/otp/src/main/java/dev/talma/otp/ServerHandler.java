@@ -52,9 +52,10 @@ final class ServerHandler<M, S> implements Handler<M> {
     ctx.onSystemMessage(message -> SneakyThrow.call(() -> handleSystemMessage(message)));
     switch (runInit(ctx, pending)) {
       case InitResult.Ok<S>(S first, After after) -> {
-        // if the actor has moved here from another node, it continues with the state from that node
-        state = ofServer(ctx.saved(Object.class).orElse(first));
+        state = first;
         ctx.stateFrom(() -> Objects.requireNonNull(state));
+        // the actor continues with its stored state, or with the state from its former node
+        state = ofServer(ctx.saved(Object.class).orElse(first));
         report.started();
         if (after instanceof After.Continue todo) {
           pending.addFirst(todo); // handled after the reply to the caller of `start`
@@ -120,10 +121,10 @@ final class ServerHandler<M, S> implements Handler<M> {
         ctx().replySystem(request, true);
         isStarterWaiting = false;
       }
-      case ServerMessage.Cast<?>(Object cast) -> {
+      case dev.talma.spi.Cast cast -> {
         if (isNext(message)) {
           cancelTimeout();
-          M ofProtocol = ofProtocol(cast);
+          M ofProtocol = ofProtocol(cast.carried());
           trace(ServerEvent.Kind.CAST, ofProtocol);
           goOn("handleCast", server.handleCast(ofProtocol, state()));
         }

@@ -10,7 +10,7 @@ import java.util.Objects;
 sealed interface ServerMessage extends SystemMessage {
 
   /// A message for `handleCast`.
-  record Cast<M>(M message) implements ServerMessage {
+  record Cast<M>(M message) implements ServerMessage, dev.talma.spi.Cast {
     public Cast {
       Objects.requireNonNull(message, "message");
     }

@@ -3,6 +3,7 @@ package dev.talma.store;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange.Replaced;
+import dev.talma.durable.Remarks;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
@@ -21,7 +22,14 @@ final class Limits {
   private Limits() {}
 
   /// @throws IllegalArgumentException if the change cannot be stored
-  static void check(Change change) {
+  static void check(Change change, Remarks remarks) {
+    remarks
+        .notes()
+        .values()
+        .forEach(
+            note ->
+                note.request()
+                    .ifPresent(text -> checkText("A request to " + change.actor(), text)));
     ActorId actor = change.actor();
     if (change.state() instanceof Replaced(String text)) {
       checkText("The state of " + actor, text);

@@ -4,19 +4,20 @@ import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
-import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
-import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,12 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A store for tests. The store keeps its data in memory, as text. If a database could not store a
 /// value, this store refuses it, too.
@@ -42,39 +42,12 @@ import org.jspecify.annotations.Nullable;
 /// change][#rejectNext(ActorId)], or [take an actor away][#takeOver(ActorId)] from its owner.
 public final class MemoryStore implements Store {
 
-  /// The stored data of an actor.
-  private static final class Entry {
-    long epoch;
-    long revision;
-    @Nullable String state;
-    @Nullable Instant wake;
-    @Nullable Instant expires;
-    final SortedMap<String, StoredTimer> timers = new TreeMap<>();
-    final SortedMap<Long, StoredMessage> outbox = new TreeMap<>();
-    final Map<String, StoredReply> replies = new HashMap<>();
-
-    Loaded loaded() {
-      return new Loaded(
-          epoch,
-          revision,
-          Optional.ofNullable(state),
-          timers.values().stream().sorted(Comparator.comparing(StoredTimer::due)).toList(),
-          List.copyOf(outbox.values()));
-    }
-
-    void expire(Instant now) {
-      if (expires != null && !expires.isAfter(now)) {
-        state = null;
-        expires = null;
-      }
-    }
-  }
-
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition released = lock.newCondition();
-  private final Map<ActorId, Entry> entries = new HashMap<>();
+  private final Map<ActorId, MemoryRows> entries = new HashMap<>();
   private final Map<String, List<String>> schemas = new HashMap<>();
   private final Set<ActorId> rejected = new HashSet<>();
+  private final Map<String, StoredFailure> failures = new HashMap<>();
   private long epoch;
   private int commits;
   private int waiting;
@@ -172,25 +145,26 @@ public final class MemoryStore implements Store {
   }
 
   private boolean hasValues(String type) {
-    return entries.entrySet().stream()
-        .anyMatch(
-            each -> {
-              Entry entry = each.getValue();
-              boolean own =
-                  entry.state != null || !entry.timers.isEmpty() || !entry.replies.isEmpty();
-              return (own && each.getKey().type().equals(type))
-                  || entry.outbox.values().stream()
-                      .anyMatch(message -> message.target().type().equals(type));
-            });
+    return failures.values().stream().anyMatch(each -> each.receiver().type().equals(type))
+        || entries.entrySet().stream()
+            .anyMatch(
+                each -> {
+                  MemoryRows entry = each.getValue();
+                  boolean own =
+                      entry.state != null || !entry.timers.isEmpty() || !entry.replies.isEmpty();
+                  return (own && each.getKey().type().equals(type))
+                      || entry.outbox.values().stream()
+                          .anyMatch(message -> message.target().type().equals(type));
+                });
   }
 
   @Override
   public Optional<Loaded> read(ActorId actor) {
     return call(
         () -> {
-          Optional<Entry> known = Optional.ofNullable(entries.get(actor));
+          Optional<MemoryRows> known = Optional.ofNullable(entries.get(actor));
           known.ifPresent(entry -> entry.expire(Instant.now()));
-          return known.map(Entry::loaded);
+          return known.map(MemoryRows::loaded);
         });
   }
 
@@ -200,7 +174,7 @@ public final class MemoryStore implements Store {
         () -> {
           List<Loaded> loaded = new ArrayList<>();
           for (ActorId actor : actors) {
-            Entry entry = entry(actor);
+            MemoryRows entry = entry(actor);
             entry.epoch = ++epoch;
             entry.expire(now);
             loaded.add(entry.loaded());
@@ -209,15 +183,23 @@ public final class MemoryStore implements Store {
         });
   }
 
-  private Entry entry(ActorId actor) {
-    return entries.computeIfAbsent(actor, _ -> new Entry());
+  private MemoryRows entry(ActorId actor) {
+    return entries.computeIfAbsent(actor, _ -> new MemoryRows());
   }
 
   @Override
   public List<Outcome> commit(List<Change> changes) {
+    return commit(changes, Collections.nCopies(changes.size(), Remarks.none()));
+  }
+
+  @Override
+  public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
     return call(
         () -> {
-          List<Outcome> outcomes = changes.stream().map(this::commit).toList();
+          List<Outcome> outcomes =
+              IntStream.range(0, changes.size())
+                  .mapToObj(i -> commit(changes.get(i), remarks.get(i)))
+                  .toList();
           commits++;
           if (losesAnswer) {
             losesAnswer = false;
@@ -228,18 +210,18 @@ public final class MemoryStore implements Store {
         });
   }
 
-  private Outcome commit(Change change) {
+  private Outcome commit(Change change, Remarks remarks) {
     if (rejected.remove(change.actor())) {
       return new Outcome.Rejected(
           new IllegalArgumentException(
               "A test wants this change of " + change.actor() + " refused"));
     }
     try {
-      Limits.check(change);
+      Limits.check(change, remarks);
     } catch (IllegalArgumentException e) {
       return new Outcome.Rejected(e);
     }
-    Entry entry = entries.get(change.actor());
+    MemoryRows entry = entries.get(change.actor());
     if (entry == null || entry.epoch != change.epoch()) {
       return new Outcome.NotOwner();
     }
@@ -251,38 +233,10 @@ public final class MemoryStore implements Store {
             .anyMatch(reply -> entry.replies.containsKey(reply.request()))) {
       return new Outcome.NotOwner();
     }
-    entry.revision = change.revision();
-    entry.wake = change.wake().map(Texts::kept).orElse(null);
-    entry.expires = change.expires().map(Texts::kept).orElse(null);
-    switch (change.state()) {
-      case StateChange.Kept() -> {}
-      case StateChange.Replaced(String text) -> entry.state = text;
-      case StateChange.Deleted() -> entry.state = null;
-    }
-    entry.timers.keySet().removeAll(change.endedTimers());
-    for (StoredTimer timer : change.timers()) {
-      entry.timers.put(
-          timer.key(),
-          new StoredTimer(timer.key(), Texts.kept(timer.due()), timer.period(), timer.message()));
-    }
-    entry.outbox.keySet().removeAll(change.confirmed());
-    for (StoredMessage message : change.sent()) {
-      entry.outbox.put(
-          message.number(),
-          new StoredMessage(
-              message.number(), message.target(), Texts.kept(message.sent()), message.message()));
-    }
-    for (StoredReply reply : change.replies()) {
-      entry.replies.put(reply.request(), kept(reply));
-    }
-    for (StoredReply reply : change.lateReplies()) {
-      entry.replies.replace(reply.request(), kept(reply));
-    }
+    entry.apply(change, remarks);
+    remarks.endedFailures().forEach(failures::remove);
+    remarks.failures().forEach(each -> failures.put(each.id(), each));
     return new Outcome.Stored();
-  }
-
-  private static StoredReply kept(StoredReply reply) {
-    return new StoredReply(reply.request(), reply.reply(), Texts.kept(reply.at()), reply.message());
   }
 
   @Override
@@ -292,9 +246,36 @@ public final class MemoryStore implements Store {
             owned.stream()
                 .map(
                     each -> {
-                      Entry entry = entries.get(each.actor());
+                      MemoryRows entry = entries.get(each.actor());
                       return entry != null && entry.epoch == each.epoch();
                     })
+                .toList());
+  }
+
+  @Override
+  public List<Boolean> isCurrent(List<Owned> owned, List<Long> revisions) {
+    return call(
+        () ->
+            IntStream.range(0, owned.size())
+                .mapToObj(
+                    i -> {
+                      MemoryRows entry = entries.get(owned.get(i).actor());
+                      return entry != null
+                          && entry.epoch == owned.get(i).epoch()
+                          && entry.revision == revisions.get(i);
+                    })
+                .toList());
+  }
+
+  @Override
+  public List<Optional<RequestNote>> notes(List<RequestId> requests) {
+    return call(
+        () ->
+            requests.stream()
+                .map(
+                    request ->
+                        Optional.ofNullable(entries.get(request.actor()))
+                            .map(entry -> entry.notes.get(request.id())))
                 .toList());
   }
 
@@ -330,29 +311,81 @@ public final class MemoryStore implements Store {
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
     return call(
         () -> {
-          for (Entry entry : entries.values()) {
+          for (MemoryRows entry : entries.values()) {
             entry.expire(now);
             entry
                 .replies
                 .values()
                 .removeIf(
                     reply ->
-                        reply.at().isBefore(repliesBefore)
-                            || (reply.at().isBefore(messagesBefore) && isConfirmed(reply)));
+                        reply.message().isEmpty()
+                            ? reply.at().isBefore(repliesBefore)
+                            : reply.at().isBefore(messagesBefore)
+                                && isConfirmed(reply.message().get()));
+            entry.notes.keySet().retainAll(entry.replies.keySet());
           }
           return false;
         });
   }
 
-  /// Returns whether the sender has deleted the request of this reply from the store. After that,
-  /// the request cannot arrive again.
-  private boolean isConfirmed(StoredReply reply) {
-    if (reply.message().isEmpty()) {
-      return false;
-    }
-    MessageId message = reply.message().get();
-    Entry sender = entries.get(message.sender());
-    return sender == null || !sender.outbox.containsKey(message.number());
+  /// Returns whether the sender has deleted a message for good, so that it cannot arrive again.
+  private boolean isConfirmed(MessageId message) {
+    MemoryRows sender = entries.get(message.sender());
+    return (sender == null || !sender.outbox.containsKey(message.number()))
+        && failures.values().stream()
+            .noneMatch(
+                each -> each.owner().equals(message.sender()) && each.number() == message.number());
+  }
+
+  /// {@return 2}
+  @Override
+  public int format() {
+    return 2;
+  }
+
+  @Override
+  public List<StoredFailure> failures(List<ActorId> owners) {
+    Set<ActorId> wanted = Set.copyOf(owners);
+    return call(
+        () ->
+            failures.values().stream()
+                .filter(each -> !each.status().isParked() && wanted.contains(each.owner()))
+                .toList());
+  }
+
+  private Stream<StoredFailure> parked() {
+    return failures.values().stream().filter(each -> each.status().isParked());
+  }
+
+  @Override
+  public List<StoredFailure> parkedAfter(Instant time, String id, int limit) {
+    return call(
+        () ->
+            parked()
+                .filter(
+                    each ->
+                        each.time().isAfter(time)
+                            || (each.time().equals(time) && each.id().compareTo(id) > 0))
+                .sorted(Comparator.comparing(StoredFailure::time).thenComparing(StoredFailure::id))
+                .limit(limit)
+                .toList());
+  }
+
+  @Override
+  public Optional<StoredFailure> parked(String id) {
+    return call(
+        () -> Optional.ofNullable(failures.get(id)).filter(each -> each.status().isParked()));
+  }
+
+  @Override
+  public long countParked() {
+    return call(() -> parked().count());
+  }
+
+  @Override
+  public boolean discard(String id) {
+    return call(
+        () -> failures.values().removeIf(each -> each.id().equals(id) && each.status().isParked()));
   }
 
   /// {@return true: two systems can use the same store, as two nodes of a cluster would}

@@ -67,6 +67,11 @@ final class Postgres implements Database {
 
   @Override
   public String word(String word) {
+    return sqlOf(word);
+  }
+
+  /// See [#word].
+  static String sqlOf(String word) {
     return switch (word) {
       case "name" -> "text collate \"C\"";
       case "json" -> "json";
@@ -80,7 +85,10 @@ final class Postgres implements Database {
       case "order" -> "order by r.type collate \"C\", r.name collate \"C\"";
       case "epoch" -> "nextval('talma_epoch')";
       case "epochs" -> "create sequence if not exists talma_epoch";
-      case "exists" -> "select 1 where to_regclass('talma_version') is not null";
+      case "column" -> "column if not exists";
+      // a waiting change of a table would block all other nodes
+      case "impatient" -> "set local lock_timeout = '5s'";
+      case "exists" -> "select 1 where to_regclass(?) is not null";
       default -> throw new IllegalArgumentException(word);
     };
   }
@@ -162,7 +170,7 @@ final class Postgres implements Database {
       case "25" -> "Check that the data source leads to the primary server, which can write";
       case "42" ->
           "42501".equals(failure.getSQLState())
-              ? "Check the rights of the user, who has to create the tables at the first use"
+              ? "Check the rights of the user. If the user may not create or change tables, let their owner run the SQL of Stores.postgresSql()"
               : "A table of the store is missing or was altered: restore it as it was";
       case "53" -> "The server has too few resources: check its disk, memory and connections";
       case "55" -> "Another program locks a table or a row of the store: end its transaction";

@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -89,22 +90,23 @@ final class Session {
   private PreparedStatement prepared(String sql, @Nullable Rows rows) throws SQLException {
     PreparedStatement known = statements.get(sql);
     if (known == null) {
-      known = connection.prepareStatement(translated(database, sql, rows));
+      known =
+          connection.prepareStatement(
+              translated(
+                  word ->
+                      rows != null && word.equals("rows")
+                          ? database.table(rows)
+                          : database.word(word),
+                  sql));
       statements.put(sql, known);
     }
     return known;
   }
 
   /// Replaces the placeholders in a statement. The replacement may contain further placeholders.
-  static String translated(Database database, String sql, @Nullable Rows rows) {
+  static String translated(UnaryOperator<String> words, String sql) {
     return WORD.matcher(sql)
         .replaceAll(
-            word -> {
-              String text =
-                  rows != null && word.group(1).equals("rows")
-                      ? database.table(rows)
-                      : translated(database, database.word(word.group(1)), rows);
-              return Matcher.quoteReplacement(text);
-            });
+            word -> Matcher.quoteReplacement(translated(words, words.apply(word.group(1)))));
   }
 }

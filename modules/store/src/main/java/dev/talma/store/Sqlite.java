@@ -94,14 +94,15 @@ final class Sqlite implements Database {
     return switch (name) {
       case "name", "json", "instant" -> "text";
       case "hot", "order", "skip" -> "";
-      case "lock" -> "select 1"; // no lock is needed: only one transaction writes at a time
+      case "column" -> "column";
+      case "lock", "impatient" -> "select 1"; // only one transaction writes at a time
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
           """
           create table if not exists talma_epoch (epoch bigint not null);
           insert into talma_epoch select 0 where not exists (select 1 from talma_epoch)\
           """;
-      case "exists" -> "select 1 from sqlite_master where name = 'talma_version'";
+      case "exists" -> "select 1 from sqlite_master where name = ?";
       default -> throw new IllegalArgumentException(name);
     };
   }

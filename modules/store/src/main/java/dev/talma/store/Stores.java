@@ -10,9 +10,10 @@ import javax.sql.DataSource;
 /// People can read a store with SQL. All states are in the table `talma_state`, as JSON: `select
 /// name, body from talma_state where type = 'account'`. The table `talma_timer` contains the
 /// timers. The table `talma_message` contains the messages that their receivers have not yet
-/// confirmed. The table `talma_reply` contains the replies to recent requests. If a name contains a
-/// backslash, the tables contain two backslashes in its place. To change a state by hand, stop its
-/// actor first, because a running actor overwrites the state.
+/// confirmed. The table `talma_reply` contains the replies to recent requests. The table
+/// `talma_failure` contains failed and parked work. If a name contains a backslash, the tables
+/// contain two backslashes in its place. To change a state by hand, stop its actor first, because a
+/// running actor overwrites the state.
 public final class Stores {
   private Stores() {}
 
@@ -65,14 +66,21 @@ public final class Stores {
   /// Makes a store in a database of PostgreSQL 12 or newer, for one system or for the nodes of a
   /// cluster.
   ///
-  /// The store creates its tables when it is used for the first time. The names of the tables begin
-  /// with `talma_`. The tables are in the first schema of the connection's search path. The store
-  /// keeps up to four connections.
+  /// The store creates or migrates its tables when it is used for the first time. The names of the
+  /// tables begin with `talma_`. The tables are in the first schema of the connection's search
+  /// path. The store keeps up to four connections.
   ///
   /// @param source gives the connections, for example a `PGSimpleDataSource` from the driver of
   ///   PostgreSQL
   /// @return the store
   public static Store postgres(DataSource source) {
     return new JdbcStore(new Postgres(Objects.requireNonNull(source, "source")));
+  }
+
+  /// {@return the SQL that creates the tables in PostgreSQL, or brings them up to date} If the role
+  /// of the program may not create or change tables, let their owner run this script before each
+  /// upgrade of Talma. The script is one transaction, and can run more than once.
+  public static String postgresSql() {
+    return Tables.script(Postgres::sqlOf);
   }
 }

@@ -2,18 +2,23 @@ package dev.talma.store;
 
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// Creates the tables of a store.
+/// Creates and changes the tables of a store, by numbered migrations. All missing migrations run in
+/// one transaction, under a lock. So a kill leaves the former tables, and of two processes that
+/// start together, the second finds nothing to do.
+///
+/// `talma_migration` has the numbers of the applied migrations. `talma_version` has the number of
+/// the last migration that a process must know to use the tables. A migration that only adds leaves
+/// that number as it is, so nodes of the release before keep working.
 final class Tables {
-  /// The version of the tables that this class creates.
-  private static final int VERSION = 1;
-
-  /// The statements that create the tables. The first statement takes a lock, so that two processes
-  /// do not create the tables at the same time.
-  private static final String CREATE =
+  private static final String FIRST =
       """
-      $lock;
       create table if not exists talma_state (
         type $name not null,
         name $name not null,
@@ -70,37 +75,101 @@ final class Tables {
       );
       $epochs;
       create table if not exists talma_version (version bigint not null);
-      insert into talma_version select $version where not exists (select 1 from talma_version)\
+      insert into talma_version select 1 where not exists (select 1 from talma_version)\
+      """;
+
+  private static final String FAILURES =
+      """
+      create table if not exists talma_failure (
+        id $name not null primary key,
+        type $name not null,
+        name $name not null,
+        target_type $name not null,
+        target_name $name not null,
+        reminder $name,
+        number bigint not null,
+        origin $instant not null,
+        message $json not null,
+        status $name not null,
+        attempts bigint not null,
+        retries bigint not null,
+        at $instant not null,
+        error text not null
+      );
+      create index if not exists talma_failure_owner on talma_failure (type, name, number);
+      create index if not exists talma_failure_at on talma_failure (at, id);
+      alter table talma_reply add $column kind text;
+      alter table talma_reply add $column body $json;
+      alter table talma_reply add $column failure text\
+      """;
+
+  /// Never change a released migration: add one.
+  private static final List<String> MIGRATIONS = List.of(FIRST, FAILURES);
+
+  private static final String BEGIN =
+      """
+      $lock;
+      $impatient;
+      create table if not exists talma_migration (number bigint not null primary key)\
       """;
 
   private Tables() {}
 
-  /// {@return the statements that create the tables}
-  static String statements(Database database) {
-    return Session.translated(database, CREATE.replace("$version", "" + VERSION), null);
+  /// {@return a script that applies all migrations} For PostgreSQL, it also runs on tables that
+  /// have some or all of them.
+  static String script(UnaryOperator<String> words) {
+    return Session.translated(words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\ncommit;\n");
   }
 
-  /// Creates the tables if they do not exist.
+  private static String after(int applied) {
+    return IntStream.rangeClosed(applied + 1, MIGRATIONS.size())
+        .mapToObj(
+            number ->
+                "%s;\ninsert into talma_migration values (%s) on conflict do nothing"
+                    .formatted(MIGRATIONS.get(number - 1), number))
+        .collect(Collectors.joining(";\n"));
+  }
+
+  /// Applies the missing migrations.
   ///
-  /// @throws IllegalStateException if a later version of Talma has created the tables
+  /// @throws IllegalStateException if the tables need a later version of Talma
   static void prepare(Session session, Database database) throws SQLException {
-    AtomicInteger version = new AtomicInteger();
-    session.read("$exists", _ -> version.set(VERSION));
-    if (version.get() == 0) {
-      session.connection.setAutoCommit(false);
-      try (Statement statement = session.connection.createStatement()) {
-        for (String each : statements(database).split(";\n")) {
-          statement.execute(each);
-        }
-      }
-      session.connection.commit();
-      session.connection.setAutoCommit(true);
-    }
-    session.read("select version from talma_version", row -> version.set(row.getInt(1)));
-    if (version.get() > VERSION) {
+    int needed = highest(session, "talma_version", "version");
+    if (needed > MIGRATIONS.size()) {
       throw new IllegalStateException(
           "The store %s has tables of version %d, but this version of Talma knows only %d. Use a later version of Talma"
-              .formatted(database.name(), version.get(), VERSION));
+              .formatted(database.name(), needed, MIGRATIONS.size()));
+    }
+    if (highest(session, "talma_migration", "number") >= MIGRATIONS.size()) {
+      return;
+    }
+    session.connection.setAutoCommit(false);
+    execute(session, database, BEGIN);
+    int applied = highest(session, "talma_migration", "number"); // again, now with the lock
+    if (applied < MIGRATIONS.size()) {
+      execute(session, database, after(Math.max(applied, needed)));
+    }
+    session.connection.commit();
+    session.connection.setAutoCommit(true);
+  }
+
+  /// {@return the highest number in a column; 0 if the table does not exist}
+  private static int highest(Session session, String table, String column) throws SQLException {
+    AtomicBoolean exists = new AtomicBoolean();
+    session.read("$exists", _ -> exists.set(true), table);
+    AtomicInteger number = new AtomicInteger();
+    if (exists.get()) {
+      session.read("select max(" + column + ") from " + table, row -> number.set(row.getInt(1)));
+    }
+    return number.get();
+  }
+
+  private static void execute(Session session, Database database, String statements)
+      throws SQLException {
+    try (Statement statement = session.connection.createStatement()) {
+      for (String each : Session.translated(database::word, statements).split(";\n")) {
+        statement.execute(each);
+      }
     }
   }
 }

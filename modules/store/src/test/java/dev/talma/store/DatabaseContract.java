@@ -8,14 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.Store;
 import dev.talma.durable.Store.Outcome;
+import dev.talma.durable.StoreException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests for stores in a database, in addition to [StoreContract].
@@ -87,5 +92,59 @@ abstract class DatabaseContract extends StoreContract {
               load(ANN);
             });
     assertTrue(refusal.getMessage().contains("99"), refusal.getMessage());
+  }
+
+  /// Takes the tables back to those of the first migration, as format 1 has them.
+  private void undoMigrations() throws SQLException {
+    store.close();
+    execute("drop table talma_failure");
+    execute("drop table talma_migration");
+    for (String column : List.of("kind", "body", "failure")) {
+      execute("alter table talma_reply drop column " + column);
+    }
+  }
+
+  @Test
+  @Tag("DU-34")
+  void failedMigrationLeavesFormerTablesAndRunsAgain() throws SQLException {
+    commit(Draft.after(ANN, load(ANN), 1).state("5"));
+    undoMigrations();
+    execute("create table talma_failure (other bigint)"); // the second statement fails
+    assertThrows(
+        StoreException.class,
+        () -> {
+          store = open();
+          load(ANN);
+        });
+    assertThrows(SQLException.class, () -> query("select count(*) from talma_migration"));
+    execute("drop table talma_failure");
+    store = open();
+    assertEquals(Optional.of("5"), load(ANN).state());
+    assertEquals("2", query("select max(number) from talma_migration"));
+    assertEquals("1", query("select version from talma_version"), "for nodes of format 1");
+  }
+
+  /// {@return a store that can use the database together with other stores}
+  abstract Store openShared();
+
+  @Test
+  @Tag("DU-34")
+  void storesThatStartTogetherMigrateOnce() throws SQLException {
+    commit(Draft.after(ANN, load(ANN), 1).state("5"));
+    undoMigrations();
+    List<CompletableFuture<Long>> starts = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      starts.add(
+          CompletableFuture.supplyAsync(
+              () -> {
+                try (Store node = openShared()) {
+                  return node.countParked();
+                }
+              },
+              task -> Thread.ofPlatform().start(task)));
+    }
+    starts.forEach(start -> assertEquals(0, start.join()));
+    store = open();
+    assertEquals(Optional.of("5"), load(ANN).state());
   }
 }

@@ -18,6 +18,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 import org.sqlite.SQLiteDataSource;
@@ -171,6 +172,40 @@ class PostgresStoreTest extends DatabaseContract {
       IllegalStateException refusal =
           assertThrows(IllegalStateException.class, () -> wrong.load(List.of(ANN), NOW));
       assertTrue(refusal.getMessage().contains("leads to SQLite"), refusal.getMessage());
+    }
+  }
+
+  @Override
+  Store openShared() {
+    return open();
+  }
+
+  @Test
+  @Tag("DU-34")
+  void roleWithoutRightToCreateTablesWorksAfterPrintedSql() throws SQLException {
+    PGSimpleDataSource owner = TestPostgres.newSchema();
+    String schema = owner.getCurrentSchema();
+    PGSimpleDataSource clerk = new PGSimpleDataSource();
+    clerk.setUrl(owner.getUrl());
+    clerk.setUser("clerk_" + schema);
+    try (Connection connection = owner.getConnection();
+        Statement statement = connection.createStatement();
+        Store limited = Stores.postgres(clerk)) {
+      statement.execute(
+          "create role clerk_%1$s login; grant usage on schema %1$s to clerk_%1$s"
+              .formatted(schema));
+      String refusal = assertThrows(StoreException.class, limited::countParked).getMessage();
+      assertTrue(refusal.contains("Stores.postgresSql()"), refusal);
+      statement.execute(Stores.postgresSql());
+      statement.execute(Stores.postgresSql());
+      statement.execute(
+          """
+          grant select, insert, update, delete on all tables in schema %1$s to clerk_%1$s;
+          grant usage on all sequences in schema %1$s to clerk_%1$s\
+          """
+              .formatted(schema));
+      assertEquals(0, limited.load(List.of(ANN), NOW).getFirst().revision());
+      assertEquals(0, limited.countParked());
     }
   }
 }

@@ -155,4 +155,9 @@ class SqliteStoreTest extends DatabaseContract {
     Files.delete(text);
     Stores.sqlite(text).close();
   }
+
+  @Override
+  Store openShared() {
+    return Stores.sharedSqlite(file());
+  }
 }

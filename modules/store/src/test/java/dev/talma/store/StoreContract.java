@@ -594,7 +594,7 @@ abstract class StoreContract {
     clean(NOW, later, later);
     assertEquals(List.of(false, true), knownToBob("1", "2"));
     clean(later, later, later);
-    assertEquals(List.of(false, false), knownToBob("1", "2"));
+    assertEquals(List.of(false, true), knownToBob("1", "2"), "however old the message is");
   }
 
   private void clean(Instant repliesBefore, Instant messagesBefore, Instant now) {

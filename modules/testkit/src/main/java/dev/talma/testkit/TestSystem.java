@@ -7,6 +7,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.SystemSettings;
+import dev.talma.durable.ParkedWork;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.SystemEvent;
@@ -328,6 +329,11 @@ public final class TestSystem implements ActorSystem {
   @Override
   public Counters counters() {
     return system.counters();
+  }
+
+  @Override
+  public ParkedWork parkedWork() {
+    return system.parkedWork();
   }
 
   @Override

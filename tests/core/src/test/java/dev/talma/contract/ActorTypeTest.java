@@ -2,7 +2,6 @@ package dev.talma.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -141,18 +140,15 @@ class ActorTypeTest extends StyledContract {
 
   @Test
   @Tag("N-5")
-  void lookupAfterCrashStartsNewActor() {
+  void messageAfterCrashStartsNewActor() {
     ActorType<Cue> cart = type("cart");
     ActorRef<Cue> first = system.actor(cart, "7");
     first.send(Cue.crash("on purpose"));
     awaitEnd(first);
-    ActorRef<Cue> second = system.actor(cart, "7");
-    assertNotEquals(first, second);
-    assertEquals(first.path(), second.path());
-    settled(second);
-    first.send(Cue.note("for the first one"));
-    assertEquals(
-        1, deadLetters(Reason.NO_PROCESS).size(), "a reference never moves to another actor");
+    settled(first);
+    assertSame(first, system.actor(cart, "7"));
+    assertEquals(2, system.counters().started());
+    assertEquals(0, deadLetters(Reason.NO_PROCESS).size());
   }
 
   /// In this test, the actor ends after each request. Meanwhile, the test looks the actor up by its
@@ -188,6 +184,7 @@ class ActorTypeTest extends StyledContract {
     first.send(Cue.note("1"));
     first.send(Cue.note("2"));
     gate.open();
+    settled(first); // so the next actor runs before the wait for the first one begins
     awaitEnd(first);
     first.send(Cue.note("3"));
     settled(system.actor(cart, "7"));
@@ -238,7 +235,7 @@ class ActorTypeTest extends StyledContract {
         witness,
         ctx -> ctx.monitor(first, down -> Cue.act(_ -> second.complete(system.actor(cart, "7")))));
     first.kill();
-    assertNotEquals(first, value(second));
+    assertEquals(first, value(second));
     settled(value(second));
   }
 

@@ -1,7 +1,6 @@
 package dev.talma.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
@@ -70,7 +69,7 @@ class IdleTimeoutTest extends StyledContract {
     ActorRef<Cue> first = cart();
     assertEnds(first);
     ActorRef<Cue> second = cart();
-    assertNotEquals(first, second);
+    assertEquals(first, second);
     journal.expect("cart starts", "cart cleans up", "cart starts");
     assertEnds(second);
   }

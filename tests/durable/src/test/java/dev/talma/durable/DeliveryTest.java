@@ -89,6 +89,7 @@ class DeliveryTest {
     system.close();
     start();
     account("a").ask(new Balance());
+    time.advance(Duration.ofSeconds(1)); // the pause after a failed attempt
     awaitStored("b", 3);
     system.close();
     assertEquals(0, unconfirmed("a"));

@@ -3,9 +3,11 @@ package dev.talma.durable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Restart;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Close;
 import dev.talma.durable.Account.Deposit;
@@ -13,6 +15,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +82,35 @@ class StateEndTest {
 
   @Test
   @Tag("DU-18")
+  void restartedHandlerDoesNotFindItsDeletedState() {
+    Actor<Account> keepsItsBalance =
+        Actor.<Account, Integer>stateful(
+            () -> 0,
+            (balance, message, ctx) ->
+                switch (message) {
+                  case Deposit deposit -> balance + deposit.amount();
+                  case Close _ -> {
+                    ctx.deleteState();
+                    yield balance;
+                  }
+                  case Balance get -> {
+                    ctx.reply(get, balance);
+                    yield balance;
+                  }
+                  default -> throw new IllegalStateException("a crash");
+                });
+    ActorRef<Account> account =
+        account(
+            ActorType.of(
+                    "restarts", Account.class, () -> keepsItsBalance.supervised(Restart.always()))
+                .withState(Integer.class)
+                .durable());
+    Stream.of(new Deposit(5), new Close(), new Account.Name()).forEach(account::send);
+    assertEquals(0, account.ask(new Balance()));
+  }
+
+  @Test
+  @Tag("DU-18")
   void stateThatDoesNotChangeExpires() {
     ActorType<Account> expiring = type.withStateExpiry(MONTH);
     account(expiring).ask(new Deposit(5));
@@ -87,7 +119,10 @@ class StateEndTest {
     time.advance(MONTH.minusSeconds(1));
     restart();
     assertEquals(7, account(expiring).ask(new Balance()));
-    time.advance(Duration.ofSeconds(1));
+    time.advance(MONTH.minusSeconds(1));
+    restart();
+    assertEquals(7, account(expiring).ask(new Balance()), "the last reply has renewed the state");
+    time.advance(MONTH);
     restart();
     assertEquals(0, account(expiring).ask(new Balance()));
   }

@@ -71,6 +71,17 @@ class ArchitectureTest {
   }
 
   @Test
+  void durabilityKnowsTheRuntimeOnlyByItsOwnInterfaces() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.talma.internal.durable")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.talma.internal")
+        .check(MAIN);
+  }
+
+  @Test
   void noPublicTypeOfOtpHasTheNameOfOneInCore() {
     Set<String> both = publicTypes("dev.talma");
     both.retainAll(publicTypes("dev.talma.otp"));

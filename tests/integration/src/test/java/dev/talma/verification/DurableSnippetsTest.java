@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Backoff;
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Retries;
 import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.time.Duration;
@@ -59,5 +63,23 @@ class DurableSnippetsTest {
     system.actor(CART, "ada").ask(new Cart.Add("book"));
     time.advance(Duration.ofHours(1));
     assertTrue(system.actor(CART, "ada").ask(new Cart.IsReminded()));
+  }
+
+  static ActorType<Cart> patientCart() {
+    return CART.withRetries(
+        new Retries(10, Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(5))));
+  }
+
+  static void retryParkedWork(ActorSystem system) {
+    ParkedWork parked = system.parkedWork();
+    for (ParkedWork.Item item : parked.list(100)) {
+      if (!item.isPartlyDone()) {
+        parked.retry(item.id());
+      }
+    }
+  }
+
+  static void printMigrations() {
+    System.out.println(Stores.postgresSql());
   }
 }

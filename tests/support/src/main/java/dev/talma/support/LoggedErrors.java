@@ -15,9 +15,16 @@ public final class LoggedErrors implements AutoCloseable {
 
   /// Begins to record.
   public LoggedErrors() {
+    this(Level.ERROR);
+  }
+
+  /// Begins to record lines of a lower level, too.
+  ///
+  /// @param lowest the lowest level
+  public LoggedErrors(Level lowest) {
     appender.start();
     logger.setAdditive(false);
-    logger.setLevel(Level.ERROR);
+    logger.setLevel(lowest);
     logger.addAppender(appender);
   }
 

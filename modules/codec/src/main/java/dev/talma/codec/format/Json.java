@@ -2,6 +2,7 @@ package dev.talma.codec.format;
 
 import dev.talma.ActorType;
 import dev.talma.durable.References;
+import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class Json {
   public Json(ActorType<?> type, References references) {
     TypeWalk walk = new TypeWalk(UnaryOperator.identity(), false);
     this.actors = " of the actor type \"" + type.name() + "\"";
-    this.state = type.state().map(it -> type(walk, it, "the state" + actors));
+    this.state = type.stateType().map(it -> type(walk, it, "the state" + actors));
     this.messages = type(walk, type.protocol(), "the protocol" + actors);
     JsonConverters converters = new JsonConverters(references);
     this.states = state.map(it -> kind(converters, it, "state" + actors));
@@ -41,7 +42,7 @@ public final class Json {
     }
   }
 
-  private static JavaType type(TypeWalk walk, Class<?> type, String what) {
+  private static JavaType type(TypeWalk walk, Type type, String what) {
     try {
       return walk.type(type, what);
     } catch (IllegalArgumentException e) {

@@ -17,11 +17,14 @@ import dev.talma.cluster.Lease;
 import dev.talma.cluster.Member;
 import dev.talma.cluster.MemberEvent;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.NotSendableException;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.placement.Key;
+import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.ParkedWork;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.SystemEvent;
@@ -244,8 +247,24 @@ public final class ClusterNode implements Cluster, Extension {
   }
 
   @Override
-  public ActorRef<?> named(ActorRef<?> ref, ActorId name) {
+  public ActorRef<?> named(ActorId name) {
     return parts.actors.handle(new Target.Named(name.type(), name.name())).ref();
+  }
+
+  @Override
+  public Optional<Object> settledPlacement() {
+    Routing routing = parts.mover.routing();
+    boolean isSettled =
+        routing.isReady()
+            && parts.mover.leaving().isEmpty()
+            && routing.owners().map(Owners::view).filter(view -> view.moves().isEmpty()).isPresent()
+            && known().allMatch(member -> member.status() == Member.Status.UP);
+    return isSettled ? routing.owners().map(owners -> owners.view().number()) : Optional.empty();
+  }
+
+  @Override
+  public boolean isUnsendable(Throwable refusal) {
+    return refusal instanceof NotSendableException;
   }
 
   @Override
@@ -320,6 +339,11 @@ public final class ClusterNode implements Cluster, Extension {
   @Override
   public Counters counters() {
     return local.counters();
+  }
+
+  @Override
+  public ParkedWork parkedWork() {
+    return local.parkedWork();
   }
 
   @Override

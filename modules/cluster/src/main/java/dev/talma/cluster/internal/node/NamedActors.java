@@ -13,6 +13,7 @@ import dev.talma.codec.format.MalformedException;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
+import dev.talma.remote.WeakTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

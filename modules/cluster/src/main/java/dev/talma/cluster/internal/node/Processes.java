@@ -8,6 +8,7 @@ import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.Route;
+import dev.talma.remote.WeakTable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -17,7 +17,13 @@ final class Roots {
     for (ActorType<?> type : settings.types()) {
       String of = " of the actor type \"" + type.name() + "\"";
       roots.add(new Schema.Root(type.protocol(), "the protocol" + of));
-      type.state().ifPresent(state -> roots.add(new Schema.Root(state, "the state" + of)));
+      if (!type.isDurable() && !type.stateType().equals(type.state())) {
+        throw new IllegalArgumentException(
+            "The generic state"
+                + of
+                + " cannot move to another node. Call durable() on the type, or use a class without type parameters");
+      }
+      type.stateType().ifPresent(state -> roots.add(new Schema.Root(state, "the state" + of)));
     }
     for (Type each : systemMessages.types()) {
       roots.add(new Schema.Root(each, "the system message " + each.getTypeName()));

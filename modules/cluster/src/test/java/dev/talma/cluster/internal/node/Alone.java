@@ -3,6 +3,7 @@ package dev.talma.cluster.internal.node;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
 import dev.talma.remote.Extension;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Parcel;
@@ -29,6 +30,20 @@ record Alone(Gateway gateway, BooleanSupplier lease, BiConsumer<ActorRef<?>, Lis
   @Override
   public ActorSystem system() {
     return gateway.local();
+  }
+
+  @Override
+  public ActorRef<?> named(ActorId name) {
+    return gateway
+        .local()
+        .via(
+            name.toString(),
+            () -> gateway.local().find(Gateway.path(name.type(), name.name())).map(Alone::untyped));
+  }
+
+  @SuppressWarnings("unchecked") // the tests send only messages of the protocol
+  private static ActorRef<Object> untyped(ActorRef<?> ref) {
+    return (ActorRef<Object>) ref;
   }
 
   @Override

@@ -1,0 +1,15 @@
+package dev.talma.durable;
+
+/// Stands for the cause with which an actor has [failed][dev.talma.Context#fail] a request, when
+/// [askOnce][dev.talma.ActorRef#askOnce(String, dev.talma.Request)] repeats the request. The store
+/// keeps only the text of the first cause.
+public final class RepeatedFailure extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  /// Called by the runtime.
+  ///
+  /// @param first the class and the message of the first cause
+  public RepeatedFailure(String first) {
+    super(first);
+  }
+}

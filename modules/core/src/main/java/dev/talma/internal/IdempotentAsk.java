@@ -1,0 +1,63 @@
+package dev.talma.internal;
+
+import dev.talma.ActorRef;
+import dev.talma.ExitReason;
+import dev.talma.internal.durable.Work;
+import dev.talma.remote.AskFailure;
+import org.jspecify.annotations.Nullable;
+
+/// A [RepeatableRequest] in the mailbox of its receiver. The code of the receiver sees only the
+/// request.
+final class IdempotentAsk extends AskEnvelope {
+  final Work.Request work;
+  private final RepeatableRequest<?> request;
+
+  IdempotentAsk(RepeatableRequest<?> request, @Nullable ActorRef<?> sender, PendingAsk pending) {
+    super(request.message(), sender, pending);
+    this.request = request;
+    this.work =
+        new Work.Request(
+            new Work.AskId(request.id(), request.repeated()),
+            request.nested(),
+            request.request(),
+            pending);
+  }
+
+  @Override
+  Work work() {
+    return work;
+  }
+
+  /// {@return the failure for the asker if the receiver has not taken the request} The asker of a
+  /// nested ask has to know that the request has not caused the failure.
+  AskFailure notTaken(Object target, AskFailure failure) {
+    return switch (failure) {
+      case AskFailure.Stopped(Object stopped, ExitReason reason) when request.nested() ->
+          new AskFailure.NoProcess(stopped, reason);
+      case AskFailure.Failed(Throwable notStarted) when request.nested() ->
+          new AskFailure.NoProcess(target, ExitReason.crashed(notStarted));
+      default -> failure;
+    };
+  }
+
+  @Override
+  AskEnvelope forwardedAs(Object other, PendingAsk ask) {
+    return new IdempotentAsk(carrying(other), sender, ask);
+  }
+
+  private RepeatableRequest<?> carrying(Object carried) {
+    return new RepeatableRequest<>(request.id(), work.isRepeated(), carried, request.nested());
+  }
+
+  // --- as a parcel to an actor on another node
+
+  @Override
+  public Kind kind() {
+    return Kind.SYSTEM_MESSAGE;
+  }
+
+  @Override
+  public Object message() {
+    return carrying(message);
+  }
+}

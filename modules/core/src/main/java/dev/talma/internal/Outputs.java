@@ -1,0 +1,84 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.TalmaException;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Output;
+import dev.talma.observation.DeadLetter;
+import dev.talma.remote.AskFailure;
+
+/// The messages, replies and signals of a durable actor that the store does not keep.
+final class Outputs {
+  private Outputs() {}
+
+  /// Sends an output at the end of the actor's step, after its stored messages to the same target.
+  static void say(ActorCell<?> self, AbstractActorRef<?> target, Output output) {
+    ActorId to = target.id();
+    if (to == null) {
+      self.durability().say(output);
+    } else {
+      self.durability().say(to, output);
+    }
+  }
+
+  /// A message or a request.
+  record Sent(AbstractActorRef<?> target, Envelope envelope) implements Output {
+    @Override
+    public void release() {
+      try {
+        target.deliver(envelope);
+      } catch (TalmaException refused) { // the sender has continued, so it gets no exception
+        Undeliverable.discardOne(
+            target, envelope, DeadLetter.Reason.OVERFLOW, new AskFailure.Refused(refused));
+      }
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      if (envelope instanceof AskEnvelope ask) {
+        ask.pending.release(failure);
+      }
+    }
+
+    @Override
+    public void refuse(AskFailure failure) {
+      Undeliverable.discardOne(target, envelope, DeadLetter.Reason.STOPPED, failure);
+    }
+
+    @Override
+    public boolean isRepeatable() {
+      return envelope instanceof IdempotentAsk
+          && target.system.typedActors().durable(target) != null;
+    }
+  }
+
+  /// A stop signal.
+  record Stop(AbstractActorRef<?> target, ExitReason reason) implements Output {
+    @Override
+    public void release() {
+      try {
+        target.stopAtOnce(reason);
+      } catch (TalmaException notSent) {
+        Log.signalNotSent(target, notSent);
+      }
+    }
+
+    @Override
+    public boolean isRepeatable() {
+      return false;
+    }
+  }
+
+  /// The reply to a request, or the failure of the request.
+  record Reply(PendingAsk pending, Object value) implements Output {
+    @Override
+    public void release() {
+      pending.answer(value);
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      pending.answer(failure);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.talma.internal;
+
+import dev.talma.internal.durable.Work;
+import dev.talma.spi.Tracing.Trace;
+
+/// The message of a due reminder in the mailbox.
+final class ReminderTick extends Notice {
+  private final Work.Reminder work;
+
+  ReminderTick(Work.Reminder work) {
+    super(work.message(), null, Trace.NONE);
+    this.work = work;
+  }
+
+  @Override
+  Work work() {
+    return work;
+  }
+}

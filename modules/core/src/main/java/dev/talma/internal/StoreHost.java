@@ -1,0 +1,137 @@
+package dev.talma.internal;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.SystemSettings;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.References;
+import dev.talma.internal.durable.SystemHost;
+import dev.talma.spi.TimeSource;
+import org.jspecify.annotations.Nullable;
+
+/// An actor system as its [DurableSystem] sees it.
+record StoreHost(LocalSystem system) implements SystemHost, References {
+
+  @Override
+  public SystemSettings settings() {
+    return system.settings();
+  }
+
+  @Override
+  public TimeSource time() {
+    return system.time();
+  }
+
+  @Override
+  public References references() {
+    return this;
+  }
+
+  @Override
+  public ActorId identify(ActorRef<?> reference) {
+    return system.typedActors().identify(reference);
+  }
+
+  @Override
+  public ActorRef<?> refer(ActorId actor) {
+    return system.typedActors().refer(actor);
+  }
+
+  @Override
+  public @Nullable ActorType<?> type(String name) {
+    return system.typedActors().type(name);
+  }
+
+  @Override
+  public void whenKnown(String type, Runnable task) {
+    system.typedActors().whenKnown(type, task);
+  }
+
+  @Override
+  public void wake(ActorId actor) {
+    try {
+      if (!isClosing()) {
+        system.typedActors().wake(actor, true);
+      }
+    } catch (RuntimeException notStarted) { // the system closes, or the factory of the type fails
+      if (!isClosing()) {
+        Log.notWoken(actor, notStarted);
+      }
+    }
+  }
+
+  @Override
+  public boolean retry(ActorId owner, String id) {
+    if (type(owner.type()) == null) {
+      throw TypedActors.unknownType(owner);
+    }
+    return SystemCalls.ask(refer(owner), new RetryParked(id), settings().askTimeout());
+  }
+
+  @Override
+  public boolean isClosing() {
+    return system.isClosing();
+  }
+
+  @Override
+  public void inBackground(String name, Runnable task) {
+    new Background(name, system, task).beginAgain();
+  }
+
+  @Override
+  public Thread sharedThread(String name, Runnable task) {
+    return new SharedThread(name, task);
+  }
+
+  @Override
+  public void log(Runnable line) {
+    Log.say(line);
+  }
+
+  @Override
+  public void committed(int changes, boolean succeeded, long nanos) {
+    if (system.instruments != null) {
+      system.instruments.committed(changes, succeeded, nanos);
+    }
+  }
+
+  @Override
+  public void parked(String type) {
+    if (system.instruments != null) {
+      system.instruments.parked(type);
+    }
+  }
+
+  /// A task that gets its thread as soon as there is memory for it.
+  private static final class Background implements PostponedWork.Work {
+    private final String name;
+    private final LocalSystem system;
+    private final Runnable task;
+    private PostponedWork.@Nullable Work nextPostponed;
+
+    Background(String name, LocalSystem system, Runnable task) {
+      this.name = name;
+      this.system = system;
+      this.task = task;
+    }
+
+    @Override
+    public void beginAgain() {
+      try {
+        Threads.virtual(name, system.loader, task).start();
+      } catch (OutOfMemoryError noThread) {
+        PostponedWork.add(this);
+      }
+    }
+
+    @Override
+    public PostponedWork.@Nullable Work nextPostponed() {
+      return nextPostponed;
+    }
+
+    @Override
+    public void nextPostponed(PostponedWork.@Nullable Work following) {
+      nextPostponed = following;
+    }
+  }
+}

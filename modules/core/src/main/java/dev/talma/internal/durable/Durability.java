@@ -1,0 +1,530 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorStoppingException;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.durable.StoredTimer;
+import dev.talma.remote.AskFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The state, the reminders and the outputs of one durable actor.
+///
+/// The work of the actor is divided into *steps*. Usually, a step is the handling of one message. A
+/// blocking ask, a selective receive and `ctx.stored()` end the step early. During a step, the
+/// [outputs][Output] are only collected. At its end, [Commits] stores them with the new state, and
+/// then sends them. If a step crashes, its outputs are dropped, and the state does not change.
+///
+/// *Threading*: only the actor, unless a comment says otherwise.
+public final class Durability {
+  private final ActorHost actor;
+  private volatile Commits commits;
+
+  /// Null until the actor has read the loaded data.
+  private @Nullable Parts parts;
+
+  private Step step = new Step();
+
+  /// The work that the present step has handled completely.
+  private final List<Work> finished = new ArrayList<>();
+
+  /// Whether the run has not begun to take messages.
+  private boolean isStarting;
+
+  /// Whether the actor has handled a message.
+  private boolean hasHandled;
+
+  /// The objects that live from one load of the state to the next.
+  private record Parts(
+      StoredState state, Reminders reminders, Arrivals arrivals, Requests requests) {}
+
+  /// Begins to load the stored data. Called before the actor starts.
+  public Durability(ActorHost actor, ActorType<?> type, String name, DurableSystem system) {
+    this.actor = actor;
+    this.commits = new Commits(actor, type, new ActorId(type.name(), name), system);
+  }
+
+  public ActorId id() {
+    return commits.id;
+  }
+
+  private Parts parts() {
+    return Objects.requireNonNull(parts);
+  }
+
+  // --- waiting for the store; any thread may call these methods
+
+  /// Whether a condition is true, or the actor must not wait for it any more.
+  public boolean has(Need need) {
+    return commits.has(need);
+  }
+
+  /// Calls a function when [#has] is true; perhaps at once.
+  public void await(Need need, Runnable callback) {
+    commits.await(need, callback);
+  }
+
+  /// Called after a kill, which ends all waits.
+  public void signal() {
+    commits.signal();
+  }
+
+  /// Whether the store still has to load, save or find something for this actor.
+  public boolean isBehind() {
+    return commits.isBehind();
+  }
+
+  /// Whether data still have to be stored, or outputs are being sent.
+  public boolean isBusy() {
+    return commits.isBusy() || commits.outbox.isSending();
+  }
+
+  /// Lets a shared store confirm that the actor still owns its state, before [Need#SETTLED] is
+  /// true. An earlier batch is not enough: the store may have accepted it before another actor
+  /// loaded the state.
+  public void checkOwner() {
+    if (commits.system.writer.isShared()) {
+      commits.addAside(new Step());
+    }
+  }
+
+  /// Throws an exception if the store has refused a change. If another actor owns the state now,
+  /// ends the run. {@return whether the actor still owns its state}
+  public boolean requireStored() {
+    commits.requireStored();
+    return !commits.isOver();
+  }
+
+  // --- runs
+
+  /// Called when a run begins. Reads the loaded data, unless an earlier run has read them.
+  public void beginRun() {
+    commits.requireStored();
+    isStarting = true;
+    if (parts != null) {
+      return;
+    }
+    StoreWriter.Data data = commits.loaded();
+    Object state = data.stored().state().map(data.translator()::readState).orElse(null);
+    if (state != null) {
+      commits.system.unsaved.saves(commits.type);
+    }
+    var reminders = new Reminders(commits);
+    Step aside = new Step();
+    reminders.load(data, aside);
+    var handled = new HandledIds(commits);
+    Commits present = commits;
+    parts =
+        new Parts(
+            new StoredState(commits.type, state),
+            reminders,
+            new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
+            new Requests(commits, handled));
+    commits.begin(reminders.wake());
+    commits.outbox.begin(commits, data.stored().outbox(), data.failures());
+    if (aside.hasChange()) {
+      commits.addAside(aside);
+    }
+  }
+
+  /// Called when a behaviour has made its initial state.
+  public void beginsWith(Object state) {
+    parts().state.beginsWith(state);
+    commits.system.unsaved.saves(commits.type);
+  }
+
+  /// Called when the actor begins to take messages, and before it takes each further one.
+  public void started() {
+    isStarting = false;
+  }
+
+  /// Whether a handler can go on with its present state after a crash.
+  public boolean canResume() {
+    Object present = actor.presentState();
+    return present != null && !commits.isOver() && parts().state.agreesWith(present);
+  }
+
+  /// Called before the actor restarts. The next run continues after the last complete step. If the
+  /// store has refused a step, the next run begins with the stored data.
+  public void prepareRestart() {
+    if (commits.hasFailed()) {
+      endParts();
+      parts = null;
+      Commits former = commits;
+      former.tellDropped(ExitReason.shutdown());
+      commits = new Commits(actor, former.type, former.id, former.system);
+    } else if (parts != null) {
+      parts.state.endRun();
+      parts.requests.endRun();
+    }
+  }
+
+  private void endParts() {
+    if (parts != null) {
+      parts.reminders.end();
+      parts.requests.endRun();
+    }
+  }
+
+  /// Called when the actor has ended. If a reminder is due before the next search of the store,
+  /// this method sets a timer that starts the next actor.
+  public void end(boolean wasIdle) {
+    endParts();
+    commits.outbox.release(commits);
+    if (hasHandled) {
+      commits.system.unsaved.handled(commits.id, commits.type, true);
+    }
+    if (parts != null && !isStarting) {
+      parts
+          .reminders
+          .wake()
+          .time()
+          .ifPresent(due -> commits.system.wakeIfSoon(commits.id, due, wasIdle));
+    }
+  }
+
+  /// Whether the actor has neither unconfirmed messages nor a reminder that is due soon.
+  public boolean isAtRest() {
+    return !commits.outbox.hasStored() && !isDueWithin(DueActors.PERIOD);
+  }
+
+  private boolean isDueWithin(Duration time) {
+    Instant soon = commits.system.host.time().now().plus(time);
+    return parts().reminders.wake().time().filter(soon::isAfter).isPresent();
+  }
+
+  /// Called when the store's wake-up time for this actor has come. If the actor knows of no work,
+  /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
+  public void woken() {
+    if (!commits.outbox.hasStored() && !isDueWithin(DueActors.AFTER_CRASH) && !commits.isBusy()) {
+      Step aside = new Step();
+      aside.isForced = true;
+      commits.addAside(aside);
+    }
+  }
+
+  // --- the calls of the program
+
+  public Optional<Object> state() {
+    commits.system.unsaved.reads(commits.type);
+    return parts().state.get();
+  }
+
+  public void save(Object value) {
+    commits.system.unsaved.saves(commits.type);
+    parts().state.save(value);
+  }
+
+  public void deleteState() {
+    parts().state.delete();
+  }
+
+  /// Sets a reminder, or replaces the reminder with the same key.
+  public void remind(String key, long delayNanos, @Nullable Duration period, Object message) {
+    String text = commits.loaded().translator().writeMessage(message);
+    Reminders reminders = parts().reminders;
+    var timer = new StoredTimer(key, reminders.due(delayNanos), Optional.ofNullable(period), text);
+    reminders.set(new ReminderEntry(timer, message), isStarting);
+  }
+
+  public void cancelReminder(String key) {
+    parts().reminders.cancel(key);
+  }
+
+  public Optional<Context.Reminder<Object>> reminder(String key) {
+    return parts().reminders.find(key).map(Durability::shown);
+  }
+
+  public List<Context.Reminder<Object>> reminders() {
+    return parts().reminders.all().stream().map(Durability::shown).toList();
+  }
+
+  private static Context.Reminder<Object> shown(ReminderEntry entry) {
+    StoredTimer timer = entry.timer();
+    return new Context.Reminder<>(timer.key(), timer.due(), timer.period(), entry.message());
+  }
+
+  /// Stores a message to a named actor with the present step.
+  ///
+  /// @return false if the message belongs to this process, and so is not stored: it contains a
+  ///   reference to an actor without a name, or the receiver's protocol has no text
+  /// @throws IllegalArgumentException if a value in the message cannot be stored
+  public boolean send(
+      ActorId to, ActorType<?> receiver, Object message, boolean isCast, Courier courier) {
+    Optional<String> text = MessageTexts.write(commits, to, receiver, message);
+    if (text.isPresent()) {
+      Instant now = commits.system.host.time().now();
+      store(
+          new OutboxEntry.Stored(
+              new StoredMessage(MessageNumbers.next(isCast), to, now, text.get()),
+              courier,
+              message),
+          step);
+    }
+    return text.isPresent();
+  }
+
+  private void store(OutboxEntry.Stored entry, Step with) {
+    Commits from = commits;
+    with.sent.add(entry.stored);
+    with.outputs.add(() -> from.outbox.add(from, entry));
+  }
+
+  /// Adds an output to the present step.
+  public void say(Output output) {
+    step.outputs.add(output);
+  }
+
+  /// As [#say(Output)], for an output that must not overtake the stored messages to a named actor.
+  public void say(ActorId to, Output output) {
+    step.outputs.add(new InOrder(commits.outbox, to, output));
+  }
+
+  /// Lets an output wait behind the stored messages to a named actor. {@return false if there are
+  /// none; the caller then sends the output}
+  public boolean sendBehind(ActorId to, Output output) {
+    return commits.outbox.addBehind(to, output);
+  }
+
+  private record InOrder(Outbox outbox, ActorId to, Output output) implements Output {
+    @Override
+    public void release() {
+      if (!outbox.addBehind(to, output)) {
+        output.release();
+      }
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      output.discard(failure);
+    }
+
+    @Override
+    public boolean isRepeatable() {
+      return output.isRepeatable();
+    }
+  }
+
+  /// Stores the reply to a request with the present step.
+  public void reply(Work.Request request, Object value) {
+    parts().requests.reply(request, value);
+  }
+
+  /// Called when the actor defers the reply to a request, or forwards the request.
+  public void postpone(Work.Request request, boolean isForwarded) {
+    parts().requests.postpone(request, isForwarded);
+  }
+
+  // --- work
+
+  /// {@return whether the actor may handle work now} If not, this method has dealt with the work.
+  /// May wait for the store.
+  public boolean admit(Work work) {
+    try {
+      return switch (work) {
+        case Work.Message message -> parts().arrivals.admit(message);
+        case Work.Request request -> parts().requests.admit(request);
+        case Work.Reminder reminder -> parts().reminders.isWanted(reminder);
+      };
+    } catch (ActorStoppingException | CompletionException noAnswer) {
+      String why = "its store has not said whether it is new";
+      if (work instanceof Work.Message message) {
+        message.giveBack(actor, why);
+      } else if (work instanceof Work.Request request) {
+        request.asker.fail(new AskFailure.NotSent(actor, why));
+      }
+      return false;
+    }
+  }
+
+  /// See [Arrivals#hasTaken]. May wait for the store.
+  public boolean hasTaken(MessageId message) {
+    try {
+      return parts().arrivals.hasTaken(message);
+    } catch (ActorStoppingException | CompletionException noAnswer) {
+      return false;
+    }
+  }
+
+  /// Called when the actor has handled a message completely.
+  ///
+  /// @param work null if the message cannot come again
+  public void handled(@Nullable Work work) {
+    hasHandled = true;
+    if (work != null) {
+      finished.add(work);
+    }
+  }
+
+  /// Lets parked work of this actor come again. {@return false if it is not parked}
+  ///
+  /// @throws UnreadableStateException if the present classes cannot read the reminder
+  public boolean retry(String id) {
+    actor.await(Need.SETTLED);
+    Optional<StoredFailure> parked = commits.answerTo(commits.system.writer.parked(commits.id, id));
+    if (parked.isEmpty()) {
+      return false;
+    }
+    StoredFailure again = Failures.retried(parked.get(), commits.system.host.time().now());
+    Step aside = new Step();
+    aside.put(again);
+    if (again.reminder().isPresent()) {
+      parts().reminders.release(again, commits.loaded().translator().readMessage(again.message()));
+      aside.wake = parts().reminders.wake();
+    } else {
+      var message =
+          new StoredMessage(again.number(), again.receiver(), again.origin(), again.message());
+      var entry = new OutboxEntry.Stored(message, actor.courier(again.receiver()), null);
+      entry.failure = again;
+      store(entry, aside);
+    }
+    commits.addAside(aside);
+    return true;
+  }
+
+  // --- the end of a step
+
+  /// Ends a step: the actor has handled a message, or waits in the middle of one.
+  public void endStep() {
+    store(actor.presentState(), actor.inHand(), !actor.isHandling());
+  }
+
+  /// Ends a step that has only a reply of the runtime. Such a reply shows nothing of the state, so
+  /// an actor that has deleted its state does not store a new one for it.
+  public void endStepOfRuntime() {
+    Step reply = step;
+    step = new Step();
+    commits.addAside(reply);
+  }
+
+  private void store(@Nullable Object present, List<Work> inHand, boolean isComplete) {
+    Parts all = parts();
+    Step ending = step;
+    boolean changesState = all.state.endStep(ending, present, isComplete);
+    boolean changes = changesState || !ending.sent.isEmpty() || all.reminders.hasChanged();
+    if (hasHandled && present == null) {
+      commits.system.unsaved.handled(commits.id, commits.type, false);
+    }
+    List<Work> own =
+        inHand.isEmpty() ? finished : Stream.concat(finished.stream(), inHand.stream()).toList();
+    all.requests.endStep(
+        ending,
+        own,
+        changes,
+        !own.isEmpty() && !ending.outputs.stream().allMatch(Output::isRepeatable));
+    for (Work work : own) {
+      record(work, finished.contains(work), changes, all);
+    }
+    finished.clear();
+    all.reminders.endStep(ending); // before the replies: a test may then move its clock at once
+    all.state.secure(ending, commits.system.host.time());
+    if (ending.hasChange() || !ending.outputs.isEmpty()) {
+      step = new Step();
+      ending.count = 1;
+      ending.wake = all.reminders.wake();
+      commits.add(ending);
+    }
+    commits.requireStored();
+  }
+
+  private void record(Work work, boolean isFinished, boolean changes, Parts all) {
+    if (work.isFinished || (!isFinished && (!changes || work.isBegun))) {
+      return;
+    }
+    work.isFinished = isFinished;
+    if (work instanceof Work.Message message) {
+      Instant now = commits.system.host.time().now();
+      if (isFinished) {
+        all.arrivals.complete(message, step, now);
+      } else {
+        all.arrivals.begin(message, step, now);
+      }
+    } else if (work instanceof Work.Reminder reminder) {
+      if (isFinished) {
+        all.reminders.complete(reminder, step);
+      } else {
+        all.reminders.begin(reminder, step);
+      }
+    }
+  }
+
+  /// Called when the code of the actor has returned: it has handled its last messages completely.
+  public void conclude() {
+    if (parts == null) {
+      return;
+    }
+    try {
+      hasHandled |= actor.isHandling();
+      finished.addAll(actor.inHand());
+      store(actor.presentState(), List.of(), true);
+    } catch (RuntimeException refused) { // the run has ended, so this is only logged
+      commits.system.log.notStored(commits.id, refused);
+      abort(refused, false);
+    }
+  }
+
+  /// Called when the code of the actor has thrown an exception, or was killed. Discards the step,
+  /// and decides the fate of its work.
+  ///
+  /// @param isInterrupted whether a shutdown, a move or a kill has ended the code
+  public void abort(Throwable thrown, boolean isInterrupted) {
+    Parts all = parts;
+    if (all == null) {
+      return;
+    }
+    List<Work> own = Stream.concat(finished.stream(), actor.inHand().stream()).toList();
+    finished.clear();
+    commits.drop(step.outputs);
+    step = new Step();
+    all.state.discardStep();
+    all.reminders.discardStep();
+    all.requests.discardStep();
+    boolean isBlameless = isInterrupted || commits.isOver();
+    Step aside = new Step();
+    for (Work work : own) {
+      if (work.isFinished) {
+        continue;
+      }
+      work.isFinished = true;
+      if (work instanceof Work.Message message) {
+        all.arrivals.failed(message, thrown, isBlameless);
+      } else if (work instanceof Work.Reminder reminder) {
+        all.reminders.failed(reminder, thrown, isBlameless, aside);
+      }
+    }
+    all.reminders.endStep(aside);
+    if (aside.hasChange()) {
+      aside.wake = all.reminders.wake();
+      commits.addAside(aside);
+    }
+  }
+
+  /// Called when the clean-up after a crash has run. Sends its messages, but stores no new state.
+  public void endCleanUp() {
+    parts().state.discardStep();
+    try {
+      store(null, List.of(), true);
+    } catch (RuntimeException refused) { // the store had refused a change before
+      abort(refused, true);
+    }
+  }
+
+  /// Fails the asks whose replies were dropped.
+  ///
+  /// @param reason why the run has ended
+  public void tellDropped(ExitReason reason) {
+    commits.tellDropped(reason);
+  }
+}

@@ -1,0 +1,110 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredFailure;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The log lines of this package.
+final class DurableLog {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  private final SystemHost host;
+  private final Set<String> untranslatable = ConcurrentHashMap.newKeySet();
+
+  DurableLog(SystemHost host) {
+    this.host = host;
+  }
+
+  void storeFails(Store store, Throwable cause) {
+    host.log(
+        () ->
+            LOG.error(
+                "The store {} does not work. Durable actors keep their messages and replies until"
+                    + " it works again: {}",
+                store,
+                cause.toString(),
+                cause));
+  }
+
+  void storeIsBack(Store store, Duration outage) {
+    host.log(() -> LOG.info("The store {} works again, after {} ms", store, outage.toMillis()));
+  }
+
+  void storeTaskFailed(Store store, Throwable cause) {
+    host.log(() -> LOG.error("A call to the store {} failed", store, cause));
+  }
+
+  void storeNotClosed(Store store, Throwable cause) {
+    host.log(() -> LOG.error("The store {} could not be closed", store, cause));
+  }
+
+  /// Logs each type once.
+  void notTranslated(ActorType<?> type, Throwable cause) {
+    if (untranslatable.add(type.name())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Messages to actors of the type {} cannot be stored. Durable actors send them without"
+                      + " storing them, so a crash can lose them",
+                  type.name(),
+                  cause));
+    }
+  }
+
+  void replyNotStored(ActorId actor, Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "A reply of {} cannot be stored. If the request comes again, its asker gets no reply",
+                actor,
+                cause));
+  }
+
+  void typeUnknown(ActorId sender, ActorId target) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} has a stored message to {}, whose type this system does not know yet. The message"
+                    + " is sent once it does. Name the type in SystemSettings.withTypes",
+                sender,
+                target));
+  }
+
+  void notStored(ActorId actor, Throwable cause) {
+    host.log(() -> LOG.error("The last changes of {} are not stored", actor, cause));
+  }
+
+  void neverSaved(ActorId actor) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} is durable and has handled messages, but no actor of its type has called"
+                    + " ctx.save. Local variables and fields are not stored: begin with ctx.saved,"
+                    + " and call ctx.save after each change. If the type needs no state, declare"
+                    + " withConstantInitialState()",
+                actor));
+  }
+
+  /// @param advice how the work can come again
+  void parked(StoredFailure work, String advice) {
+    String what =
+        work.reminder()
+            .map(key -> "The reminder \"" + key + "\"")
+            .orElse("A message from " + work.owner());
+    host.log(
+        () ->
+            LOG.error(
+                "{} is parked with the id {}, because {} has not finished it: {}. {}",
+                what,
+                work.id(),
+                work.receiver(),
+                work.error(),
+                advice));
+  }
+}

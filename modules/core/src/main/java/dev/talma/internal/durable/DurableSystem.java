@@ -1,0 +1,193 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorType;
+import dev.talma.Cancellable;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Retries;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredTimer;
+import dev.talma.remote.AskFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/// The store of one actor system, and all that its durable actors share.
+///
+/// *Threading*: any thread.
+public final class DurableSystem {
+  /// The shortest time before an ended actor is started for a reminder. An actor that ends at once
+  /// would otherwise be started without a pause.
+  private static final Duration BEFORE_START = Duration.ofMillis(100);
+
+  final SystemHost host;
+  final DurableLog log;
+  final StoreWriter writer;
+  final UnsavedTypes unsaved;
+  private final Store store;
+  private final DueActors dueActors;
+  private final Map<ActorId, Outbox> outboxes = new ConcurrentHashMap<>();
+
+  /// Calls nothing but [SystemHost#time()] and [SystemHost#settings()] yet.
+  public DurableSystem(Store store, SystemHost host) {
+    this.host = host;
+    this.store = store;
+    this.log = new DurableLog(host);
+    this.unsaved = new UnsavedTypes(log);
+    this.writer = new StoreWriter(hasFormat2() ? store : new FirstFormatStore(store), host, log);
+    this.dueActors = new DueActors(writer, host);
+  }
+
+  private boolean hasFormat2() {
+    return store.format() >= 2;
+  }
+
+  /// Refuses a type with settings that the store cannot keep.
+  public void requireSupported(ActorType<?> type) {
+    if (type.retries().isPresent()) {
+      requireFormat2("The type \"" + type.name() + "\" has withRetries, which");
+    }
+    if (type.comparesRequests()) {
+      requireFormat2("The type \"" + type.name() + "\" has withRequestComparison, which");
+    }
+  }
+
+  private void requireFormat2(String feature) {
+    if (!hasFormat2()) {
+      throw new IllegalStateException(
+          "%s needs a store of format 2, and the store %s has format 1. Implement the methods that Store.format() names"
+              .formatted(feature, store));
+    }
+  }
+
+  /// Starts the actors of a durable type that have to run, at once and then regularly.
+  public void startDueActors(ActorType<?> type) {
+    dueActors.add(type);
+  }
+
+  /// See [dev.talma.ActorSystem#parkedWork()].
+  public ParkedWork parkedWork() {
+    requireFormat2("Parked work");
+    return new ParkedInStore(store, host);
+  }
+
+  /// {@return a value that stays the same as long as the store works and answers within a second;
+  /// empty while it does not}
+  public OptionalLong health() {
+    return writer.health();
+  }
+
+  /// Closes the store when all changes are stored. Called after all actors have ended.
+  public void close() {
+    dueActors.close();
+    writer.close();
+  }
+
+  /// {@return whether the store was closed before the timeout}
+  public boolean awaitClosed(long nanos) throws InterruptedException {
+    return writer.awaitClosed(nanos);
+  }
+
+  public boolean isClosed() {
+    return writer.isClosed();
+  }
+
+  /// Waits until the store is closed. Logs an error if that takes longer than the timeout.
+  public void awaitClosedOrGiveUp(long nanos) {
+    boolean interrupted = false;
+    long deadline = System.nanoTime() + nanos;
+    while (true) {
+      try {
+        if (!awaitClosed(deadline - System.nanoTime())) {
+          log.storeNotClosed(store, new StoreException("A call to the store does not return"));
+        }
+        break;
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  // --- for the actors
+
+  Outbox claimOutbox(ActorId actor, Commits holder) {
+    return outboxes.compute(
+        actor,
+        (_, former) -> {
+          Outbox outbox = former == null ? new Outbox(this, actor) : former;
+          outbox.claim(holder);
+          return outbox;
+        });
+  }
+
+  void forgetIfUnused(ActorId actor, Outbox outbox) {
+    if (outbox.isUnused()) {
+      outboxes.computeIfPresent(actor, (_, there) -> there.isUnused() ? null : there);
+    }
+  }
+
+  /// Starts an ended actor at a time, if the searches of the store would find it too late.
+  void wakeIfSoon(ActorId actor, Instant due, boolean wasIdle) {
+    Duration delay = Duration.between(host.time().now(), due);
+    Runnable wake = () -> host.inBackground("talma-reminders", () -> host.wake(actor));
+    if (wasIdle && !delay.isPositive()) {
+      wake.run();
+    } else if (delay.compareTo(DueActors.PERIOD) <= 0 && !host.isClosing()) {
+      Cancellable _ =
+          host.time().schedule(delay.compareTo(BEFORE_START) < 0 ? BEFORE_START : delay, wake);
+    }
+  }
+
+  /// Whether the receiver of a message may have forgotten that it has handled the message. A store
+  /// of format 1 deletes all ids after the retention.
+  boolean mayBeForgotten(StoredMessage message) {
+    return (!hasFormat2() || message.number() < MessageNumbers.FIRST)
+        && message.sent().isBefore(host.time().now().minus(host.settings().requestRetention()));
+  }
+
+  /// @param receiver the type that handles the work; null if it is unknown
+  static Fate fate(
+      Fate.Cause cause, int attempts, int interruptions, @Nullable ActorType<?> receiver) {
+    Retries retries =
+        Optional.ofNullable(receiver).flatMap(ActorType::retries).orElseGet(Retries::standard);
+    return Fate.of(cause, attempts, interruptions, retries, ThreadLocalRandom.current());
+  }
+
+  /// Counts a failed attempt of work whose step the store has refused.
+  ///
+  /// @param blame the step that is stored instead
+  void blame(ActorId actor, ActorType<?> type, Work work, Throwable refusal, Step blame) {
+    if (work instanceof Work.Message message) {
+      blame.outputs.add(message.decide(new AskFailure.Failed(refusal)));
+    } else if (work instanceof Work.Reminder reminder) {
+      ReminderEntry entry = reminder.entry;
+      Optional<StoredTimer> next =
+          Reminders.afterFailure(this, actor, type, entry, Fate.Cause.PROGRAM, refusal, blame)
+              .map(ReminderEntry::timer);
+      if (!entry.isReleased()) {
+        blame.timers.put(entry.timer().key(), next);
+      }
+    }
+  }
+
+  /// Called when the store has parked work.
+  void reportParked(StoredFailure work) {
+    log.parked(
+        work,
+        hasFormat2()
+            ? "Retry or discard it with ActorSystem.parkedWork()"
+            : "The store has format 1, so the work is only set aside until the system ends");
+    host.parked(work.receiver().type());
+  }
+}

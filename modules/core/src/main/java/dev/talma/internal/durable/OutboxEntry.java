@@ -1,0 +1,63 @@
+package dev.talma.internal.durable;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import org.jspecify.annotations.Nullable;
+
+/// An output for a named actor that keeps its place among the stored messages to this actor.
+///
+/// *Threading*: the lock of the [Outbox] guards the fields that change.
+abstract sealed class OutboxEntry {
+  final ActorId to;
+
+  /// The place in the [Channel].
+  long place;
+
+  private OutboxEntry(ActorId to) {
+    this.to = to;
+  }
+
+  /// A message that the store keeps until its receiver has handled it.
+  static final class Stored extends OutboxEntry {
+    final StoredMessage stored;
+    final Courier courier;
+
+    /// The message as its sender has given it; null if it has to be read from its text.
+    final @Nullable Object message;
+
+    /// Null if the message has never failed.
+    @Nullable StoredFailure failure;
+
+    /// Whether the receiver may have got the message.
+    boolean isRepeated;
+
+    /// Whether the change that parks the message is being stored.
+    boolean isParking;
+
+    Stored(StoredMessage stored, Courier courier, @Nullable Object message) {
+      super(stored.target());
+      this.stored = stored;
+      this.courier = courier;
+      this.message = message;
+      this.isRepeated = message == null;
+    }
+  }
+
+  /// A request, a signal, or a message that cannot be stored. It is sent once, when the receiver
+  /// has taken all earlier messages.
+  static final class Unstored extends OutboxEntry {
+    final Output output;
+
+    /// Whether the receiver is being asked whether it has taken the earlier messages.
+    boolean isProbing;
+
+    /// Whether the receiver has taken them.
+    boolean isCleared;
+
+    Unstored(ActorId to, Output output) {
+      super(to);
+      this.output = output;
+    }
+  }
+}

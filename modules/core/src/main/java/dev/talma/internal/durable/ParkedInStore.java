@@ -1,0 +1,68 @@
+package dev.talma.internal.durable;
+
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredFailure;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/// The parked work in a store of format 2. A retry goes through the owner of the work, because it
+/// changes the owner's stored messages or reminders.
+record ParkedInStore(Store store, SystemHost host) implements ParkedWork {
+
+  @Override
+  public long count() {
+    return store.countParked();
+  }
+
+  @Override
+  public List<Item> list(int limit) {
+    return page(Instant.MIN, "", limit);
+  }
+
+  @Override
+  public List<Item> listAfter(Item last, int limit) {
+    return page(last.since(), last.id(), limit);
+  }
+
+  private List<Item> page(Instant time, String id, int limit) {
+    if (limit < 1) {
+      throw new IllegalArgumentException(
+          "The limit of a list of parked work is at least 1, not " + limit);
+    }
+    return store.parkedAfter(time, id, limit).stream().map(ParkedInStore::shown).toList();
+  }
+
+  private static Item shown(StoredFailure work) {
+    return new Item(
+        work.id(),
+        work.receiver(),
+        work.reminder().isPresent() ? Optional.empty() : Optional.of(work.owner()),
+        work.reminder(),
+        work.message(),
+        work.error(),
+        work.attempts(),
+        work.status() == StoredFailure.Status.PARTLY_DONE,
+        work.time());
+  }
+
+  @Override
+  public boolean retry(String id) {
+    return store
+        .parked(Objects.requireNonNull(id, "id"))
+        .map(work -> host.retry(work.owner(), id))
+        .orElse(false);
+  }
+
+  @Override
+  public boolean discard(String id) {
+    return store.discard(Objects.requireNonNull(id, "id"));
+  }
+
+  @Override
+  public String toString() {
+    return "parked work in " + store;
+  }
+}

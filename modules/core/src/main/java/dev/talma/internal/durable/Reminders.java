@@ -1,0 +1,324 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorType;
+import dev.talma.Cancellable;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredTimer;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The reminders of a durable actor. One change stores the effects of a reminder's message, and
+/// deletes the reminder. So the message takes effect once.
+///
+/// *Threading*: only the actor.
+final class Reminders {
+  private final Commits commits;
+  private final TimeSource time;
+
+  /// All entries, by their slots, with the changes of the present step.
+  private final Map<String, ReminderEntry> entries = new HashMap<>();
+
+  private final NavigableSet<ReminderEntry> byTime =
+      new TreeSet<>(Comparator.comparing(ReminderEntry::time).thenComparing(ReminderEntry::slot));
+
+  /// For each slot that the present step has changed, its entry before the step.
+  private final Map<String, Optional<ReminderEntry>> before = new LinkedHashMap<>();
+
+  /// For each slot, the message that is wanted, and the alarm that delivers it.
+  private final Map<String, Alarm> alarms = new HashMap<>();
+
+  /// The reminders that have stored a part of their effects, and are not finished.
+  private final Map<Work.Reminder, StoredFailure> begun = new HashMap<>();
+
+  /// When the last reminder without a delay was set.
+  private Instant lastTime = Instant.MIN;
+
+  /// How many earlier reminders without a delay were set in that microsecond.
+  private int sameTime;
+
+  private record Alarm(Work.Reminder work, Cancellable timer) {}
+
+  Reminders(Commits commits) {
+    this.commits = commits;
+    this.time = commits.system.host.time();
+  }
+
+  /// Reads the loaded reminders, and sets their alarms. Due reminders come before all messages.
+  ///
+  /// @param aside gets the reminders that the former actor has left partly done
+  void load(StoreWriter.Data data, Step aside) {
+    Instant now = time.now();
+    Map<String, StoredFailure> failing = new HashMap<>();
+    List<ReminderEntry> loaded = new ArrayList<>();
+    for (StoredFailure failure : data.failures()) {
+      if (failure.status() == StoredFailure.Status.BEGUN) {
+        parkPartlyDone(failure, failure.error(), aside);
+      } else if (failure.status() == StoredFailure.Status.RELEASED) {
+        loaded.add(
+            ReminderEntry.released(failure, data.translator().readMessage(failure.message())));
+      } else if (failure.reminder().isPresent()) {
+        failing.put(failure.id(), failure);
+      }
+    }
+    for (StoredTimer timer : data.stored().timers()) {
+      var entry = new ReminderEntry(timer, data.translator().readMessage(timer.message()));
+      StoredFailure failure =
+          failing.isEmpty() ? null : failing.remove(Failures.of(commits.id, entry).id());
+      loaded.add(failure == null ? entry : entry.with(failure, 1));
+    }
+    failing.values().forEach(aside::end); // their timers are gone
+    loaded.forEach(entry -> replace(entry.slot(), entry));
+    for (ReminderEntry entry : byTime.reversed()) {
+      arm(entry, !entry.time().isAfter(now));
+    }
+  }
+
+  // --- the calls of the program
+
+  /// {@return when a new reminder is due} Two reminders without a delay are never due at the same
+  /// time, because that time is a part of the ids of their asks. If the clock stands still, as in a
+  /// test, the second reminder is due a microsecond before the first.
+  Instant due(long delayNanos) {
+    Instant now = time.now();
+    if (delayNanos > 0) {
+      return now.plusNanos(delayNanos);
+    }
+    Instant micros = now.truncatedTo(ChronoUnit.MICROS);
+    sameTime = micros.equals(lastTime) ? sameTime + 1 : 0;
+    lastTime = micros;
+    return micros.minus(sameTime, ChronoUnit.MICROS);
+  }
+
+  /// @param atStart whether the actor has not begun to take messages
+  void set(ReminderEntry wanted, boolean atStart) {
+    String slot = wanted.slot();
+    ReminderEntry stored =
+        before.getOrDefault(slot, Optional.ofNullable(entries.get(slot))).orElse(null);
+    boolean isKept = atStart && stored != null && entries.containsKey(slot);
+    change(slot, isKept && stored != null ? stored.setAtStart(wanted, time.now()) : wanted);
+  }
+
+  void cancel(String key) {
+    change(ReminderEntry.slotOf(key), null);
+  }
+
+  Optional<ReminderEntry> find(String key) {
+    return Optional.ofNullable(entries.get(ReminderEntry.slotOf(key)));
+  }
+
+  List<ReminderEntry> all() {
+    return byTime.stream().filter(entry -> !entry.isReleased()).toList();
+  }
+
+  private void change(String slot, @Nullable ReminderEntry entry) {
+    before.putIfAbsent(slot, Optional.ofNullable(entries.get(slot)));
+    replace(slot, entry);
+  }
+
+  private void replace(String slot, @Nullable ReminderEntry entry) {
+    ReminderEntry former = entry == null ? entries.remove(slot) : entries.put(slot, entry);
+    if (former != null) {
+      byTime.remove(former);
+    }
+    if (entry != null) {
+      byTime.add(entry);
+    }
+  }
+
+  // --- due reminders
+
+  /// Whether the reminder was neither replaced nor cancelled, and belongs to this object.
+  boolean isWanted(Work.Reminder work) {
+    Alarm alarm = alarms.get(work.entry.slot());
+    return alarm != null && alarm.work == work && present(work) != null;
+  }
+
+  /// {@return the entry of a due reminder; null if the reminder was replaced or cancelled} The
+  /// entry may have got a successor.
+  private @Nullable ReminderEntry present(Work.Reminder work) {
+    ReminderEntry entry = entries.get(work.entry.slot());
+    return entry != null && entry.timer() == work.entry.timer() ? entry : null;
+  }
+
+  /// Adds a completely handled reminder to a step.
+  void complete(Work.Reminder work, Step step) {
+    StoredFailure marker = begun.remove(work);
+    if (marker == null) {
+      pass(work);
+      step.works.add(work);
+    } else {
+      step.end(marker);
+    }
+  }
+
+  /// Marks a reminder as partly done, because a step stores a first part of its effects.
+  void begin(Work.Reminder work, Step step) {
+    StoredFailure marker = Failures.begun(failureOf(commits.id, work.entry), time.now());
+    begun.put(work, marker);
+    work.isBegun = true;
+    pass(work);
+    step.put(marker);
+    step.works.add(work);
+  }
+
+  private void pass(Work.Reminder work) {
+    ReminderEntry entry = present(work);
+    if (entry != null) {
+      change(entry.slot(), entry.next(time.now()).orElse(null));
+    }
+  }
+
+  /// Called when the handler has not finished a reminder, and its step was discarded.
+  void failed(Work.Reminder work, Throwable thrown, boolean isInterrupted, Step step) {
+    StoredFailure marker = begun.remove(work);
+    ReminderEntry entry = present(work);
+    if (marker != null) {
+      parkPartlyDone(marker, Failures.INTERRUPTED + ": " + Failures.text(thrown), step);
+    } else if (entry != null) {
+      Fate.Cause cause =
+          isInterrupted || work.isDisturbed() ? Fate.Cause.RUNTIME : Fate.Cause.PROGRAM;
+      change(
+          entry.slot(),
+          afterFailure(commits.system, commits.id, commits.type, entry, cause, thrown, step)
+              .orElse(null));
+    }
+  }
+
+  /// Adds a failed attempt to a step. {@return the entry that takes the place of the failed one}
+  static Optional<ReminderEntry> afterFailure(
+      DurableSystem system,
+      ActorId actor,
+      ActorType<?> type,
+      ReminderEntry entry,
+      Fate.Cause cause,
+      Throwable thrown,
+      Step step) {
+    Instant now = system.host.time().now();
+    StoredFailure earlier = failureOf(actor, entry);
+    int inARow = entry.interruptions() + 1; // never at once, because each attempt is a crash
+    Fate fate = DurableSystem.fate(cause, earlier.attempts(), inARow, type);
+    StoredFailure failure = Failures.after(earlier, fate, now, Failures.text(thrown));
+    step.put(failure);
+    if (fate instanceof Fate.Again) {
+      return Optional.of(entry.with(failure, inARow));
+    }
+    step.outputs.add(() -> system.reportParked(failure));
+    return entry.next(now);
+  }
+
+  private static StoredFailure failureOf(ActorId actor, ReminderEntry entry) {
+    return entry.failure().orElseGet(() -> Failures.of(actor, entry));
+  }
+
+  private void parkPartlyDone(StoredFailure marker, String error, Step step) {
+    Fate fate = DurableSystem.fate(Fate.Cause.PARTLY_DONE, marker.attempts(), 0, commits.type);
+    StoredFailure parked = Failures.after(marker, fate, time.now(), error);
+    step.put(parked);
+    step.outputs.add(() -> commits.system.reportParked(parked));
+  }
+
+  /// Lets a parked reminder come again.
+  void release(StoredFailure failure, Object message) {
+    ReminderEntry entry = ReminderEntry.released(failure, message);
+    replace(entry.slot(), entry);
+    arm(entry, false);
+  }
+
+  // --- steps
+
+  /// Whether the present step has changed a stored timer.
+  boolean hasChanged() {
+    for (var each : before.entrySet()) {
+      if (timerOf(each.getValue().orElse(null)) != timerOf(entries.get(each.getKey()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static @Nullable StoredTimer timerOf(@Nullable ReminderEntry entry) {
+    return entry == null ? null : entry.timer();
+  }
+
+  /// Adds the changes to a step that ends, and sets their alarms.
+  void endStep(Step step) {
+    before.forEach((slot, former) -> endStep(slot, former.orElse(null), entries.get(slot), step));
+    before.clear();
+  }
+
+  private void endStep(
+      String slot, @Nullable ReminderEntry former, @Nullable ReminderEntry entry, Step step) {
+    if (timerOf(former) != timerOf(entry)) {
+      ReminderEntry either = Objects.requireNonNull(entry == null ? former : entry);
+      if (!either.isReleased()) {
+        step.timers.put(either.timer().key(), Optional.ofNullable(timerOf(entry)));
+      }
+      if (former != null) { // unless this step parks the reminder, or marks it as begun
+        former
+            .failure()
+            .ifPresent(failure -> step.failures.putIfAbsent(failure.id(), Optional.empty()));
+      }
+    } else if (former == null || entry == null || former.failure().equals(entry.failure())) {
+      return;
+    }
+    Alarm alarm = alarms.remove(slot);
+    if (alarm != null) {
+      alarm.timer.cancel();
+    }
+    if (entry != null) {
+      arm(entry, false);
+    }
+  }
+
+  /// Called when a step has crashed. Undoes its changes.
+  void discardStep() {
+    before.forEach((slot, former) -> replace(slot, former.orElse(null)));
+    before.clear();
+  }
+
+  private void arm(ReminderEntry entry, boolean isFirst) {
+    var work = new Work.Reminder(entry);
+    ActorHost actor = commits.actor;
+    Duration delay = Duration.between(time.now(), entry.time());
+    Cancellable timer = () -> {};
+    if (isFirst) {
+      actor.deliverFirst(work);
+    } else if (delay.isPositive()) {
+      timer = time.schedule(delay, () -> actor.deliver(work));
+    } else {
+      actor.deliver(work);
+    }
+    alarms.put(entry.slot(), new Alarm(work, timer));
+  }
+
+  /// {@return when the actor has to run for its reminders, also after a crash of the process}
+  Step.Wake wake() {
+    Optional<Instant> first =
+        byTime.isEmpty() ? Optional.empty() : Optional.of(byTime.first().time());
+    if (begun.isEmpty()) {
+      return new Step.Wake(first);
+    }
+    Instant soon = time.now().plus(DueActors.AFTER_CRASH);
+    return new Step.Wake(first.filter(soon::isAfter).or(() -> Optional.of(soon)));
+  }
+
+  /// Called when the actor ends or loads again. The reminders stay in the store.
+  void end() {
+    alarms.values().forEach(alarm -> alarm.timer.cancel());
+    alarms.clear();
+  }
+}

@@ -1,0 +1,243 @@
+package dev.talma.internal.durable;
+
+import dev.talma.durable.RepeatedFailure;
+import dev.talma.durable.RequestNote;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.Translator;
+import dev.talma.remote.AskFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Gives each id of a request one outcome.
+///
+/// A request is stored with its reply, in the step that replies. If an earlier step stores effects
+/// that may belong to the request, that step stores the id without a reply. A request that ends
+/// without a reply and without effects leaves no trace, so its asker can repeat it.
+///
+/// *Threading*: only the actor.
+final class Requests {
+  private static final int PURGE_AT = 16;
+
+  private final Commits commits;
+  private final HandledIds handled;
+
+  /// The requests whose reply the actor has deferred or left to another actor, by id.
+  private final Map<String, Work.Request> pending = new HashMap<>();
+
+  /// The deferred requests that the store does not know yet.
+  private final Set<Work.Request> unrecorded = new LinkedHashSet<>();
+
+  private int purgeAt = PURGE_AT;
+
+  /// The first reply to each request in the present step.
+  private final Map<Work.Request, Object> replies = new LinkedHashMap<>();
+
+  /// The requests that the present step has deferred or forwarded.
+  private final List<Work.Request> postponed = new ArrayList<>();
+
+  Requests(Commits commits, HandledIds handled) {
+    this.commits = commits;
+    this.handled = handled;
+  }
+
+  /// {@return whether the actor may handle a request now} If not, its asker gets an answer.
+  boolean admit(Work.Request request) {
+    if (isBeingHandled(request)) {
+      request.asker.fail(new AskFailure.HandledBefore(commits.actor)); // the asker tries again
+      return false;
+    }
+    Optional<StoreWriter.Found> found = handled.request(request);
+    if (found.isPresent()) {
+      commits.addAside(Step.of(new Work.Answer(request.asker, outcome(request, found.get()))));
+      return false;
+    }
+    request.wasAdmitted = true;
+    request.isBegun = false;
+    request.begin();
+    return true;
+  }
+
+  /// A forwarded request without effects is handled again, because its first target may be lost.
+  private boolean isBeingHandled(Work.Request request) {
+    Work.Request first = pending.get(request.id());
+    if (first != null && !first.isForwarded) {
+      return true;
+    }
+    for (Work work : commits.actor.inHand()) {
+      if (work instanceof Work.Request other
+          && !other.isClosed
+          && other.id().equals(request.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Object outcome(Work.Request again, StoreWriter.Found first) {
+    Translator reads = commits.loaded().translator();
+    try {
+      if (first.note().isPresent()) {
+        RequestNote note = first.note().get();
+        if (!reads.namesOf(again.request).contains(note.kind())) {
+          return refusal(again, "it was a " + note.kind(), null);
+        }
+        if (commits.type.comparesRequests()
+            && note.request().filter(text -> !isSame(again.request, text, reads)).isPresent()) {
+          return refusal(again, "it had other values", null);
+        }
+        if (note.failure().isPresent()) {
+          return new AskFailure.Failed(new RepeatedFailure(note.failure().get()));
+        }
+      }
+      String reply = first.reply().reply();
+      return reply.isEmpty()
+          ? new AskFailure.HandledBefore(commits.actor)
+          : reads.readReply(again.request, reply);
+    } catch (RuntimeException unreadable) {
+      return refusal(again, "its stored reply has another type", unreadable);
+    }
+  }
+
+  /// Equal sets can have different texts, and arrays with the same text are not equal.
+  private static boolean isSame(Object request, String stored, Translator translator) {
+    return translator.writeMessage(request).equals(stored)
+        || translator.readMessage(stored).equals(request);
+  }
+
+  private AskFailure refusal(Work.Request again, String why, @Nullable Throwable cause) {
+    String text =
+        "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id"
+            .formatted(commits.actor, again.id(), why, again.request.getClass().getName());
+    return new AskFailure.Failed(new IllegalArgumentException(text, cause));
+  }
+
+  // --- the present step
+
+  /// Called when the actor replies to a request, or fails it. Ignores the request of another actor,
+  /// or of an earlier run.
+  void reply(Work.Request request, Object value) {
+    boolean isOwn =
+        commits.actor.inHand().contains(request)
+            || postponed.contains(request)
+            || pending.get(request.id()) == request;
+    if (isOwn && !request.isClosed) {
+      replies.putIfAbsent(request, value);
+    }
+  }
+
+  void postpone(Work.Request request, boolean isForwarded) {
+    request.isForwarded = isForwarded;
+    postponed.add(request);
+  }
+
+  /// Adds the ids and replies to a step that ends.
+  ///
+  /// @param own the work that the step has handled, completely or in part
+  /// @param changes whether the step changes the state or the reminders, or stores messages
+  /// @param tells whether the step has other outputs that must not be repeated
+  void endStep(Step step, List<Work> own, boolean changes, boolean tells) {
+    for (Work.Request request : postponed) {
+      pending.put(request.id(), request);
+      if (!request.isForwarded && !request.isBegun) {
+        unrecorded.add(request);
+      }
+    }
+    postponed.clear();
+    replies.forEach(
+        (request, value) ->
+            close(request, value, changes || (tells && own.contains(request)), step));
+    replies.clear();
+    if (changes || tells) {
+      for (Work work : own) {
+        if (work instanceof Work.Request request) {
+          begin(request, step);
+        }
+      }
+    }
+    if (changes && !unrecorded.isEmpty()) {
+      List.copyOf(unrecorded).forEach(request -> begin(request, step));
+    }
+    if (pending.size() >= purgeAt) { // another node need not answer a request that has timed out
+      pending.values().removeIf(request -> request.isForwarded && !request.asker.isOpen());
+      purgeAt = Math.max(PURGE_AT, 2 * pending.size());
+    }
+  }
+
+  private void begin(Work.Request request, Step step) {
+    if (!request.isBegun && !request.isClosed) {
+      record(request, "", Optional.empty(), step);
+    }
+  }
+
+  /// The failure of a nested ask without effects is not stored, because the retry of its asker
+  /// could never succeed.
+  private void close(Work.Request request, Object value, boolean hasEffects, Step step) {
+    boolean mustRecord = hasEffects || request.isBegun;
+    Optional<String> reply = value instanceof AskFailure ? Optional.empty() : write(request, value);
+    if (reply.isPresent()) {
+      record(request, reply.get(), Optional.empty(), step);
+    } else if (value instanceof AskFailure.Failed(Throwable cause)
+        && (mustRecord || !request.isNested)) {
+      record(request, "", Optional.of(Failures.text(cause)), step);
+    } else if (mustRecord) {
+      begin(request, step);
+    }
+    forget(request);
+  }
+
+  private Optional<String> write(Work.Request request, Object reply) {
+    try {
+      return Optional.of(commits.loaded().translator().writeReply(request.request, reply));
+    } catch (RuntimeException unwritable) {
+      commits.system.log.replyNotStored(commits.id, unwritable);
+      return Optional.empty();
+    }
+  }
+
+  private void record(Work.Request request, String reply, Optional<String> failure, Step step) {
+    Translator writes = commits.loaded().translator();
+    var note =
+        new RequestNote(writes.namesOf(request.request).getFirst(), text(request, writes), failure);
+    var stored = new StoredReply(request.key(), reply, commits.system.host.time().now());
+    step.add(new Step.Receipt(stored, Optional.of(note), !request.isBegun));
+    request.isBegun = true;
+    unrecorded.remove(request);
+    handled.add(request.key(), "");
+  }
+
+  private Optional<String> text(Work.Request request, Translator writes) {
+    try {
+      return commits.type.comparesRequests()
+          ? Optional.of(writes.writeMessage(request.request))
+          : Optional.empty();
+    } catch (IllegalArgumentException unwritable) { // only its class can be compared
+      return Optional.empty();
+    }
+  }
+
+  private void forget(Work.Request request) {
+    request.isClosed = true;
+    pending.remove(request.id(), request);
+    unrecorded.remove(request);
+  }
+
+  /// Called when a step has crashed. The asks that it has replied to fail.
+  void discardStep() {
+    replies.keySet().forEach(this::forget);
+    replies.clear();
+    postponed.forEach(this::forget);
+    postponed.clear();
+  }
+
+  /// Called when a run has ended. Its deferred asks have failed.
+  void endRun() {
+    List.copyOf(pending.values()).forEach(this::forget);
+  }
+}

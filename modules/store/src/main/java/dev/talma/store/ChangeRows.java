@@ -1,0 +1,225 @@
+package dev.talma.store;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
+import dev.talma.durable.Change.StateChange;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.RequestNote;
+import dev.talma.durable.Store.Outcome;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.durable.StoredTimer;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Writes changes into the tables.
+final class ChangeRows {
+  private static final String CHANGE =
+      """
+      update talma_state set
+        revision = r.revision, wake = r.wake, expires = r.expires, changed = r.changed,
+        body = case when r.kept then talma_state.body else r.body end
+      from (select * from $rows as r where true $order) as r
+      where talma_state.type = r.type and talma_state.name = r.name
+        and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
+      returning talma_state.type, talma_state.name\
+      """;
+  private static final String REPEATED =
+      """
+      select s.type, s.name from $rows as r join talma_state as s
+      on s.type = r.type and s.name = r.name and s.epoch = r.epoch and s.revision = r.revision\
+      """;
+  private static final String ADD_TIMERS =
+      """
+      insert into talma_timer (type, name, key, due, period, message)
+      select r.type, r.name, r.key, r.due, r.period, r.message from $rows as r where true
+      on conflict (type, name, key) do update set
+        due = excluded.due, period = excluded.period, message = excluded.message\
+      """;
+  private static final String END_TIMERS =
+      """
+      delete from talma_timer
+      where (type, name, key) in (select r.type, r.name, r.key from $rows as r)\
+      """;
+  private static final String ADD_MESSAGES =
+      """
+      insert into talma_message (type, name, number, target_type, target_name, sent, message)
+      select r.type, r.name, r.number, r.target_type, r.target_name, r.sent, r.message
+      from $rows as r\
+      """;
+  private static final String CONFIRM_MESSAGES =
+      """
+      delete from talma_message
+      where (type, name, number) in (select r.type, r.name, r.number from $rows as r)\
+      """;
+  private static final String ADD_REPLIES =
+      """
+      insert into talma_reply
+        (type, name, request, at, reply, sender_type, sender_name, message, kind, body, failure)
+      select r.type, r.name, r.request, r.at, r.reply, r.sender_type, r.sender_name, r.message,
+        r.kind, r.body, r.failure
+      from $rows as r\
+      """;
+  private static final String REPLACE_REPLIES =
+      """
+      update talma_reply set at = r.at, reply = r.reply, failure = r.failure from $rows as r
+      where talma_reply.type = r.type and talma_reply.name = r.name
+        and talma_reply.request = r.request\
+      """;
+
+  private ChangeRows() {}
+
+  /// A change with its remarks.
+  record Entry(Change change, Remarks remarks) {}
+
+  /// {@return whether a change writes to other tables than the table of the states}
+  static boolean hasParts(Entry entry) {
+    Change change = entry.change;
+    return !(entry.remarks.failures().isEmpty()
+        && entry.remarks.endedFailures().isEmpty()
+        && change.timers().isEmpty()
+        && change.endedTimers().isEmpty()
+        && change.sent().isEmpty()
+        && change.confirmed().isEmpty()
+        && change.replies().isEmpty()
+        && change.lateReplies().isEmpty());
+  }
+
+  /// Writes a group of changes. {@return the outcome for each actor}
+  static Map<ActorId, Outcome> write(Session session, List<Entry> entries) throws SQLException {
+    List<Change> group = entries.stream().map(Entry::change).toList();
+    Rows rows =
+        new Rows(
+            "type text",
+            "name text",
+            "epoch bigint",
+            "revision bigint",
+            "wake timestamptz",
+            "expires timestamptz",
+            "changed timestamptz",
+            "kept boolean",
+            "body json");
+    Instant now = Instant.now();
+    for (Change change : group) {
+      rows.add(
+          change.actor().type(),
+          Texts.write(change.actor().name()),
+          change.epoch(),
+          change.revision(),
+          change.wake().orElse(null),
+          change.expires().orElse(null),
+          now,
+          change.state() instanceof StateChange.Kept,
+          change.state() instanceof StateChange.Replaced(String text) ? text : null);
+    }
+    Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
+    session.read(CHANGE, rows, row -> outcomes.put(JdbcStore.actor(row), new Outcome.Stored()));
+    writeParts(
+        session,
+        entries.stream().filter(entry -> outcomes.containsKey(entry.change.actor())).toList());
+    if (outcomes.size() < group.size()) {
+      session.read(REPEATED, rows, row -> outcomes.put(JdbcStore.actor(row), new Outcome.Stored()));
+      for (Change change : group) {
+        outcomes.putIfAbsent(change.actor(), new Outcome.NotOwner());
+      }
+    }
+    return outcomes;
+  }
+
+  /// Writes the timers, messages, replies and failures of the changed actors.
+  private static void writeParts(Session session, List<Entry> entries) throws SQLException {
+    Rows timers =
+        new Rows(
+            "type text", "name text", "key text", "due timestamptz", "period text", "message json");
+    Rows endedTimers = new Rows("type text", "name text", "key text");
+    Rows messages =
+        new Rows(
+            "type text",
+            "name text",
+            "number bigint",
+            "target_type text",
+            "target_name text",
+            "sent timestamptz",
+            "message json");
+    Rows confirmed = new Rows("type text", "name text", "number bigint");
+    Rows replies = replies();
+    Rows lateReplies = replies();
+    for (Entry entry : entries) {
+      Change change = entry.change;
+      String type = change.actor().type();
+      String name = Texts.write(change.actor().name());
+      for (StoredTimer timer : change.timers()) {
+        timers.add(
+            type,
+            name,
+            Texts.write(timer.key()),
+            timer.due(),
+            timer.period().map(Duration::toString).orElse(null),
+            timer.message());
+      }
+      for (String key : change.endedTimers()) {
+        endedTimers.add(type, name, Texts.write(key));
+      }
+      for (StoredMessage message : change.sent()) {
+        messages.add(
+            type,
+            name,
+            message.number(),
+            message.target().type(),
+            Texts.write(message.target().name()),
+            message.sent(),
+            message.message());
+      }
+      for (Long number : change.confirmed()) {
+        confirmed.add(type, name, number);
+      }
+      change.replies().forEach(reply -> add(replies, entry, reply));
+      change.lateReplies().forEach(reply -> add(lateReplies, entry, reply));
+    }
+    session.write(END_TIMERS, endedTimers);
+    session.write(ADD_TIMERS, timers);
+    session.write(CONFIRM_MESSAGES, confirmed);
+    session.write(ADD_MESSAGES, messages);
+    session.write(ADD_REPLIES, replies);
+    session.write(REPLACE_REPLIES, lateReplies);
+    FailureRows.write(session, entries.stream().map(Entry::remarks).toList());
+  }
+
+  private static Rows replies() {
+    return new Rows(
+        "type text",
+        "name text",
+        "request text",
+        "at timestamptz",
+        "reply json",
+        "sender_type text",
+        "sender_name text",
+        "message bigint",
+        "kind text",
+        "body json",
+        "failure text");
+  }
+
+  private static void add(Rows replies, Entry entry, StoredReply reply) {
+    ActorId actor = entry.change.actor();
+    Optional<RequestNote> note = Optional.ofNullable(entry.remarks.notes().get(reply.request()));
+    replies.add(
+        actor.type(),
+        Texts.write(actor.name()),
+        Texts.writeRequest(reply.request()),
+        reply.at(),
+        reply.reply().isEmpty() ? null : reply.reply(),
+        reply.message().map(message -> message.sender().type()).orElse(null),
+        reply.message().map(message -> Texts.write(message.sender().name())).orElse(null),
+        reply.message().map(MessageId::number).orElse(null),
+        note.map(RequestNote::kind).orElse(null),
+        note.flatMap(RequestNote::request).orElse(null),
+        note.flatMap(RequestNote::failure).map(Texts::write).orElse(null));
+  }
+}

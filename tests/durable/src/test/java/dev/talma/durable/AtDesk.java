@@ -1,0 +1,22 @@
+package dev.talma.durable;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.Parameter;
+
+/// The base of tests that run in both styles of actors, alone and in a cluster.
+abstract class AtDesk {
+  @Parameter Desk.Setup setup;
+
+  Desk desk;
+
+  @BeforeEach
+  void open() {
+    desk = new Desk(setup);
+  }
+
+  @AfterEach
+  void close() {
+    desk.close();
+  }
+}
