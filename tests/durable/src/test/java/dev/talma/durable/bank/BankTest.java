@@ -1,0 +1,246 @@
+package dev.talma.durable.bank;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.NotAnsweredException;
+import dev.talma.Request;
+import dev.talma.TalmaException;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Store;
+import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// The seed determines the transfers and the faults. The threads of the runtime determine where a
+/// fault hits, so a failing seed may need several runs.
+///
+/// `-Dtalma.rounds` sets the number of seeds, in fours. `-Dtalma.store` is `memory`, `sqlite` or
+/// `postgres`; without it, the seeds take turns.
+@Tag("long")
+class BankTest {
+  private static final int CALLERS = 8;
+  private static final int FAULTS = 5;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Pattern ID = Pattern.compile("\"id\":(\\d+)");
+
+  private final Branches branches = new Branches();
+  private final Map<Integer, Transfer> transfers = new ConcurrentHashMap<>();
+  private final Map<Integer, Integer> confirmed = new ConcurrentHashMap<>();
+  private volatile boolean isOpen = true;
+
+  @TempDir Path folder;
+
+  static LongStream seeds() {
+    long first = Long.getLong("talma.seed", 1);
+    return LongStream.range(first, first + 4L * Integer.getInteger("talma.rounds", 1));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Tag("DU-33")
+  @Timeout(300)
+  void moneyAddsUpAfterRandomFaults(long seed) throws Exception {
+    boolean isCluster = seed % 2 == 0;
+    boolean hasHardCases = seed / 2 % 2 == 0;
+    Supplier<Store> stores = stores(seed);
+    try (Site site = new Site(stores, branches, isCluster);
+        Store reader = stores.get()) {
+      trade(site, new SplittableRandom(seed), hasHardCases);
+      Set<Integer> parked = awaitRest(site);
+      for (int id : parked) {
+        assertTrue(
+            transfers.get(id).mayBeParked(),
+            () ->
+                transfers.get(id)
+                    + " is parked: "
+                    + parkedWork(site).stream().filter(item -> transferOf(item) == id).toList());
+      }
+      branches.mend();
+      Await.untilPasses(
+          PATIENCE,
+          () -> {
+            for (ParkedWork.Item item : parkedWork(site)) {
+              assertTrue(transfers.get(transferOf(item)).mayBeParked(), item::toString);
+              parked.add(transferOf(item));
+              calmly(() -> site.any(0).parkedWork().retry(item.id()));
+            }
+            assertEquals(List.of(), leftovers(reader));
+          });
+      audit(site).check(parked);
+      assertEquals(List.of(), parkedWork(site));
+      assertTrue(
+          confirmed.size() > 50, () -> "only " + confirmed.size() + " transfers were confirmed");
+    } catch (AssertionError failure) {
+      throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
+    }
+  }
+
+  private Supplier<Store> stores(long seed) throws SQLException {
+    String byTurns = List.of("memory", "sqlite", "postgres").get((int) (seed % 3));
+    return switch (System.getProperty("talma.store", byTurns)) {
+      case "sqlite" -> () -> Stores.sharedSqlite(folder.resolve("bank.db"));
+      case "postgres" -> {
+        var source = TestPostgres.newSchema();
+        yield () -> Stores.postgres(source);
+      }
+      default -> {
+        Store memory = new MemoryStore();
+        yield () -> memory;
+      }
+    };
+  }
+
+  private void trade(Site site, SplittableRandom random, boolean hasHardCases) throws Exception {
+    List<Future<?>> callers = new ArrayList<>();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int i = 0; i < CALLERS; i++) {
+        int first = i;
+        RandomGenerator own = random.split();
+        callers.add(threads.submit(() -> call(site, first, own, hasHardCases)));
+      }
+      try {
+        for (int i = 1; i <= FAULTS; i++) {
+          int goal = confirmed.size() + 40 + random.nextInt(80);
+          Await.until("transfers go on", PATIENCE, () -> confirmed.size() >= goal);
+          site.suffer(
+              Site.Fault.values()[random.nextInt(Site.Fault.values().length)], random.nextInt());
+        }
+      } finally {
+        isOpen = false;
+      }
+    }
+    for (Future<?> caller : callers) {
+      caller.get();
+    }
+  }
+
+  private void call(Site site, int first, RandomGenerator random, boolean hasHardCases) {
+    for (int id = first; isOpen; id += CALLERS) {
+      Transfer transfer = Transfer.random(id, random, hasHardCases);
+      boolean repeats = random.nextInt(5) == 0;
+      transfers.put(id, transfer);
+      Optional<Integer> reply = pay(site, transfer);
+      reply.ifPresent(number -> confirmed.put(transfer.id(), number));
+      if (repeats && reply.isPresent()) {
+        assertEquals(reply, pay(site, transfer), () -> "the second reply to " + transfer);
+      }
+    }
+  }
+
+  /// {@return the reply; empty if the outcome is not known} That is possible only for a deferred
+  /// reply whose actor has ended after another change.
+  private Optional<Integer> pay(Site site, Transfer transfer) {
+    boolean isForwarded = transfer.way() == Transfer.Way.FORWARD;
+    Request<Teller, Integer> request =
+        isForwarded ? new Teller.PassOn(transfer) : new Teller.Pay(transfer);
+    int account = isForwarded ? (transfer.from() + 1) % Transfer.ACCOUNTS : transfer.from();
+    TalmaException last = null;
+    for (int attempt = 0; attempt < 500; attempt++) {
+      try {
+        return Optional.of(
+            branches
+                .account(site.any(transfer.id() + attempt), account)
+                .askOnce("transfer " + transfer.id(), request, Duration.ofSeconds(2)));
+      } catch (TalmaException failure) {
+        if (failure instanceof NotAnsweredException && transfer.way() == Transfer.Way.DEFER) {
+          return Optional.empty();
+        }
+        site.clock.pass(Duration.ofMillis(200));
+      }
+    }
+    throw new AssertionError(transfer + " has got no reply", last);
+  }
+
+  /// Waits until each transfer is booked on both sides, or is parked. {@return the parked ones}
+  private Set<Integer> awaitRest(Site site) {
+    Set<Integer> parked = new TreeSet<>();
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          Set<Integer> open = audit(site).open();
+          parkedWork(site).forEach(item -> parked.add(transferOf(item)));
+          open.removeAll(parked);
+          assertEquals(List.of(), open.stream().map(transfers::get).toList(), "lost or stuck");
+        });
+    return parked;
+  }
+
+  private static List<ParkedWork.Item> parkedWork(Site site) {
+    return site.any(0).parkedWork().list(10_000);
+  }
+
+  private static int transferOf(ParkedWork.Item item) {
+    Matcher id = ID.matcher(item.message());
+    assertTrue(id.find(), item::toString);
+    return Integer.parseInt(id.group(1));
+  }
+
+  /// {@return the actors with stored messages or reminders, the parked work, and the escrows that
+  /// still have a state}
+  private List<Object> leftovers(Store reader) {
+    List<Object> left = new ArrayList<>();
+    for (ActorType<?> type : branches.types()) {
+      left.addAll(reader.due(type.name(), Instant.now().plus(Duration.ofDays(1)), 10));
+    }
+    left.addAll(reader.parkedAfter(Instant.MIN, "", 10));
+    transfers.values().stream()
+        .filter(transfer -> left.isEmpty() && transfer.way() == Transfer.Way.ESCROW)
+        .map(branches::escrow)
+        .filter(escrow -> reader.read(escrow).flatMap(Loaded::state).isPresent())
+        .forEach(escrow -> left.add("the state of " + escrow));
+    return left;
+  }
+
+  private Audit audit(Site site) {
+    List<Teller.Book> books = new ArrayList<>();
+    for (int i = 0; i < 2 * Transfer.ACCOUNTS; i++) {
+      ActorRef<Teller> actor =
+          i < Transfer.ACCOUNTS
+              ? branches.account(site.any(i), i)
+              : branches.vault(site.any(i), i - Transfer.ACCOUNTS);
+      Await.untilPasses(PATIENCE, () -> calmly(() -> books.add(actor.ask(new Teller.Read()))));
+    }
+    return new Audit(transfers, confirmed, books);
+  }
+
+  /// An injected exception can still crash the asked actor. The caller then tries again.
+  private static void calmly(BooleanSupplier ask) {
+    try {
+      boolean _ = ask.getAsBoolean();
+    } catch (AskException failure) {
+      Assertions.fail(failure);
+    }
+  }
+}

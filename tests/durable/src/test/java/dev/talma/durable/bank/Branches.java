@@ -1,0 +1,213 @@
+package dev.talma.durable.bank;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.ReplyTo;
+import dev.talma.Request;
+import dev.talma.Restart;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.bank.Teller.Book;
+import dev.talma.otp.CallResult;
+import dev.talma.otp.CastResult;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.InitResult;
+import dev.talma.spi.BehaviourContext;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// The actors of the bank, as loops, handlers and servers. Only vaults are asked, so no two actors
+/// wait for each other.
+final class Branches {
+  /// How often each transfer has reached its exception.
+  private final Map<Integer, Integer> attempts = new ConcurrentHashMap<>();
+
+  private volatile boolean isMended;
+
+  private final List<ActorType<Teller>> types =
+      List.of(
+          type("loop", this::loop),
+          type("handler", this::handler),
+          type("server", () -> GenServer.actor(Server::new)));
+
+  private ActorType<Teller> type(String name, Supplier<Actor<Teller>> code) {
+    return ActorType.of(
+            name,
+            Teller.class,
+            actor ->
+                actor.hashCode() % 2 == 0 ? code.get() : code.get().supervised(Restart.always()))
+        .withState(Book.class)
+        .withIdleTimeout(Duration.ofMillis(300))
+        .durable();
+  }
+
+  ActorType<?>[] types() {
+    return types.toArray(ActorType<?>[]::new);
+  }
+
+  ActorRef<Teller> account(ActorSystem system, int number) {
+    return system.actor(types.get(number % 3), "account " + number);
+  }
+
+  ActorRef<Teller> vault(ActorSystem system, int number) {
+    return system.actor(types.get(number % 3), "vault " + number);
+  }
+
+  ActorId escrow(Transfer transfer) {
+    return new ActorId(types.get(transfer.id() % 3).name(), "escrow " + transfer.id());
+  }
+
+  /// Ends the lasting exceptions.
+  void mend() {
+    isMended = true;
+  }
+
+  private Actor<Teller> loop() {
+    return (mailbox, ctx) -> {
+      Book book = ctx.saved(Book.class).orElse(Book.EMPTY);
+      for (Teller message : mailbox) {
+        Book next = handle(book, message, ctx);
+        if (next != book) {
+          ctx.save(book = next);
+        }
+      }
+    };
+  }
+
+  private Actor<Teller> handler() {
+    return Actor.<Teller, Book>stateful(() -> Book.EMPTY, this::handle);
+  }
+
+  private final class Server extends GenServer<Teller, Book> {
+    @Override
+    protected InitResult<Book> init() {
+      return ok(Book.EMPTY);
+    }
+
+    @Override
+    protected CallResult<Book> handleCall(Request<Teller, ?> request, Book book) {
+      return noReply(handle(book, (Teller) request, ctx()));
+    }
+
+    @Override
+    protected CastResult<Book> handleCast(Teller message, Book book) {
+      return noReply(handle(book, (Teller.Credit) message, ctx()));
+    }
+
+    @Override
+    protected CastResult<Book> handleInfo(Teller message, Book book) {
+      assertFalse(message instanceof Teller.Credit, "a cast has lost its kind");
+      return noReply(handle(book, message, ctx()));
+    }
+  }
+
+  private Book handle(Book book, Teller message, Context<Teller> ctx) {
+    return switch (message) {
+      case Teller.Pay pay -> pay(book, pay, ctx);
+      case Teller.PassOn(Transfer transfer) -> {
+        ctx.forward(new Teller.Pay(transfer), account(ctx.system(), transfer.from()));
+        yield book;
+      }
+      case Teller.PayNow(Transfer transfer) -> {
+        deferred(ctx).remove(transfer.id()).reply(book.paid().size());
+        credit(transfer, book, ctx);
+        yield book.pay(transfer);
+      }
+      case Teller.Credit(Transfer transfer, String sender, int number) -> {
+        mayThrow(transfer);
+        yield book.get(transfer).arrived(transfer, sender, number);
+      }
+      case Teller.Relay(Transfer transfer, String sender, int number) -> {
+        if (transfer.way() == Transfer.Way.NOTE_AND_RELAY) {
+          account(ctx.system(), transfer.from()).send(new Teller.Note());
+        }
+        deposit(transfer, ctx);
+        yield book.arrived(transfer, sender, number);
+      }
+      case Teller.Note() -> book;
+      case Teller.Hold(Transfer transfer) -> {
+        ctx.remind("release", Duration.ofMillis(transfer.id() % 5 * 400), new Teller.Due(transfer));
+        yield new Book(transfer.amount(), List.of(), List.of(), List.of());
+      }
+      case Teller.Due(Transfer transfer) when transfer.way() == Transfer.Way.ESCROW -> {
+        credit(transfer, book, ctx);
+        ctx.deleteState();
+        ctx.stopNow();
+        yield book;
+      }
+      case Teller.Due(Transfer transfer) -> {
+        deposit(transfer, ctx);
+        yield book;
+      }
+      case Teller.Deposit deposit -> {
+        ctx.reply(deposit);
+        yield book.get(deposit.transfer());
+      }
+      case Teller.Read read -> {
+        ctx.reply(read, book);
+        yield book;
+      }
+    };
+  }
+
+  private Book pay(Book book, Teller.Pay pay, Context<Teller> ctx) {
+    Transfer transfer = pay.transfer();
+    switch (transfer.way()) {
+      case SEND, FORWARD -> credit(transfer, book, ctx);
+      case ASK -> deposit(transfer, ctx);
+      case RELAY, NOTE_AND_RELAY ->
+          account(ctx.system(), transfer.to())
+              .send(new Teller.Relay(transfer, ctx.self().name(), book.paid().size()));
+      case REMIND ->
+          ctx.remind(
+              "pay " + transfer.id(),
+              Duration.ofMillis(transfer.id() % 5 * 400),
+              new Teller.Due(transfer));
+      case ESCROW ->
+          ctx.system()
+              .actor(types.get(transfer.id() % 3), escrow(transfer).name())
+              .send(new Teller.Hold(transfer));
+      case DEFER -> {
+        deferred(ctx).put(transfer.id(), ctx.deferReply(pay));
+        var _ = ctx.schedule(new Teller.PayNow(transfer), Duration.ofMillis(20));
+        return book;
+      }
+    }
+    ctx.reply(pay, book.paid().size());
+    return book.pay(transfer);
+  }
+
+  private void credit(Transfer transfer, Book book, Context<Teller> ctx) {
+    var credit = new Teller.Credit(transfer, ctx.self().name(), book.paid().size());
+    ActorRef<Teller> to = account(ctx.system(), transfer.to());
+    if (to.path().startsWith("/server:")) {
+      GenServer.cast(to, credit);
+    } else {
+      to.send(credit);
+    }
+  }
+
+  /// The exception comes after the ask, so the next attempt repeats the ask.
+  private void deposit(Transfer transfer, Context<Teller> ctx) {
+    vault(ctx.system(), transfer.to()).ask(new Teller.Deposit(transfer));
+    mayThrow(transfer);
+  }
+
+  private void mayThrow(Transfer transfer) {
+    if (!isMended && attempts.merge(transfer.id(), 1, Integer::sum) <= transfer.exceptions()) {
+      throw new IllegalStateException("an injected exception in transfer " + transfer.id());
+    }
+  }
+
+  private static Map<Integer, ReplyTo<Integer>> deferred(Context<Teller> ctx) {
+    return BehaviourContext.of(ctx).ofRun(Branches.class, HashMap::new);
+  }
+}

@@ -1,0 +1,39 @@
+package dev.talma.durable.bank;
+
+import dev.talma.Cancellable;
+import dev.talma.Done;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+
+/// A clock that runs five times as fast as that of the machine. So a test with real threads and
+/// sockets can keep the default timeouts, retries and searches.
+final class FastClock implements TimeSource {
+  private static final int SPEED = 5;
+
+  private final long origin = System.nanoTime();
+  private final Instant start = Instant.now();
+
+  @Override
+  public long nanoTime() {
+    return (System.nanoTime() - origin) * SPEED;
+  }
+
+  @Override
+  public Instant now() {
+    return start.plusNanos(nanoTime());
+  }
+
+  @Override
+  public Cancellable schedule(Duration delay, Runnable task) {
+    return TimeSource.system().schedule(delay.dividedBy(SPEED).plusNanos(1), task);
+  }
+
+  /// Lets a fault last. The test waits for no result here.
+  void pass(Duration time) {
+    CompletableFuture<Done> over = new CompletableFuture<>();
+    Cancellable _ = schedule(time, () -> over.complete(Done.DONE));
+    over.join();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.talma.durable.bank;
+
+import dev.talma.ActorSystem;
+import dev.talma.SystemSettings;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The systems that run the bank, alone or as a cluster, and the faults that hit them.
+final class Site implements AutoCloseable {
+  final FastClock clock = new FastClock();
+  private final Supplier<Store> stores;
+  private final Branches branches;
+  private final @Nullable DevelopmentCluster cluster;
+
+  /// The one system without a cluster, and the switch that cuts it off from its store for good.
+  private volatile ActorSystem alone;
+
+  private AtomicBoolean isCut = new AtomicBoolean();
+  private volatile boolean isDown;
+  private final AtomicInteger answersToLose = new AtomicInteger();
+
+  /// @param stores opens the same data for each system
+  Site(Supplier<Store> stores, Branches branches, boolean isCluster) {
+    this.stores = stores;
+    this.branches = branches;
+    cluster =
+        isCluster
+            ? DevelopmentCluster.start(
+                3, node -> node.withTypes(branches.types()).withSystem(this::settings))
+            : null;
+    alone = isCluster ? null : startAlone();
+  }
+
+  private ActorSystem startAlone() {
+    isCut = new AtomicBoolean();
+    return ActorSystem.create("bank", settings -> settings(settings).withTypes(branches.types()));
+  }
+
+  private SystemSettings settings(SystemSettings settings) {
+    return settings.withStore(faulty(stores.get(), isCut)).withTimeSource(clock);
+  }
+
+  private Store faulty(Store store, AtomicBoolean cut) {
+    return (Store)
+        Proxy.newProxyInstance(
+            Store.class.getClassLoader(),
+            new Class<?>[] {Store.class},
+            (_, method, arguments) -> {
+              if (arguments != null && (isDown || cut.get())) {
+                throw new StoreException("an injected outage");
+              }
+              Object result;
+              try {
+                result = method.invoke(store, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+              if (method.getName().equals("commit")
+                  && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+                throw new StoreException("an injected loss of an answer");
+              }
+              return result;
+            });
+  }
+
+  /// {@return one of the systems; it may be about to end}
+  ActorSystem any(int choice) {
+    if (cluster == null) {
+      return alone;
+    }
+    List<Cluster> nodes = cluster.nodes();
+    return nodes.get(Math.floorMod(choice, nodes.size()));
+  }
+
+  enum Fault {
+    /// One system closes in good order, and another one starts.
+    CLOSE,
+    /// One system ends without a last word to its store or to other nodes, and another one starts.
+    CRASH,
+    /// The store is down for longer than the timeout of an ask.
+    OUTAGE,
+    LOST_ANSWERS
+  }
+
+  void suffer(Fault fault, int choice) {
+    switch (fault) {
+      case OUTAGE -> {
+        isDown = true;
+        clock.pass(Duration.ofSeconds(7));
+        isDown = false;
+      }
+      case LOST_ANSWERS -> answersToLose.set(5);
+      case CLOSE, CRASH -> replace(fault == Fault.CRASH, choice);
+    }
+  }
+
+  private void replace(boolean crashes, int choice) {
+    if (cluster == null) {
+      isCut.set(crashes);
+      if (crashes) {
+        Thread.currentThread().interrupt(); // so that the close kills all actors at once
+      }
+      alone.close();
+      boolean _ = Thread.interrupted();
+      alone = startAlone();
+      return;
+    }
+    if (crashes) {
+      cluster.crash((Cluster) any(choice));
+      cluster.awaitMembers();
+    } else {
+      cluster.leave((Cluster) any(choice));
+    }
+    Cluster _ = cluster.add();
+  }
+
+  @Override
+  public void close() {
+    if (cluster == null) {
+      alone.close();
+    } else {
+      cluster.close();
+    }
+  }
+}

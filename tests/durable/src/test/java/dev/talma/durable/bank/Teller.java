@@ -1,0 +1,59 @@
+package dev.talma.durable.bank;
+
+import dev.talma.Done;
+import dev.talma.Request;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The messages of all actors of the bank.
+sealed interface Teller {
+  /// The reply is the payer's number for the transfer, so a second handling would show.
+  record Pay(Transfer transfer) implements Teller, Request<Teller, Integer> {}
+
+  record PassOn(Transfer transfer) implements Teller, Request<Teller, Integer> {}
+
+  record PayNow(Transfer transfer) implements Teller {}
+
+  /// @param number grows with each payment of the sender
+  record Credit(Transfer transfer, String sender, int number) implements Teller {}
+
+  record Relay(Transfer transfer, String sender, int number) implements Teller {}
+
+  record Note() implements Teller {}
+
+  record Hold(Transfer transfer) implements Teller {}
+
+  record Due(Transfer transfer) implements Teller {}
+
+  record Deposit(Transfer transfer) implements Teller, Request<Teller, Done> {}
+
+  record Read() implements Teller, Request<Teller, Book> {}
+
+  /// The state of an actor.
+  ///
+  /// @param paid the ids of the transfers that the actor has paid, in their order
+  /// @param got the ids of the transfers whose money it has got
+  /// @param arrivals the stored messages that it has handled, in their order
+  record Book(long balance, List<Integer> paid, List<Integer> got, List<Arrival> arrivals) {
+    static final Book EMPTY = new Book(0, List.of(), List.of(), List.of());
+
+    Book pay(Transfer transfer) {
+      return new Book(balance - transfer.amount(), and(paid, transfer.id()), got, arrivals);
+    }
+
+    Book get(Transfer transfer) {
+      return new Book(balance + transfer.amount(), paid, and(got, transfer.id()), arrivals);
+    }
+
+    Book arrived(Transfer transfer, String sender, int number) {
+      return new Book(
+          balance, paid, got, and(arrivals, new Arrival(transfer.id(), sender, number)));
+    }
+
+    private static <T> List<T> and(List<T> list, T last) {
+      return Stream.concat(list.stream(), Stream.of(last)).toList();
+    }
+  }
+
+  record Arrival(int transfer, String sender, int number) {}
+}
