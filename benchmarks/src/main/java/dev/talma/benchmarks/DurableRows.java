@@ -7,6 +7,7 @@ import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 import static dev.talma.benchmarks.Side.SINGLE;
 
 import dev.talma.benchmarks.durable.DurableProbe;
+import dev.talma.benchmarks.durable.StoredWorkProbe;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -27,7 +28,32 @@ final class DurableRows {
             "PostgreSQL",
             List.of(PEKKO, PEKKO_EVENTS, EVENTS),
             HALF_OF_GROUPS,
-            new Target.AtLeastRatio(PEKKO, 5)));
+            new Target.AtLeastRatio(PEKKO, 5)),
+        work("sqlite", "SQLite"),
+        work("postgres", "PostgreSQL"));
+  }
+
+  private static Row work(String database, String title) {
+    var name = "durable-work-" + database;
+    var job = new Job.Probe(StoredWorkProbe.class.getName(), List.of(database), NATIVE);
+    String asChanges = "  time, in plain changes";
+    return new Row(
+        name,
+        "stored messages, askOnce, and a single caller on " + title,
+        Row.Group.DURABLE,
+        Row.Processes.SEVERAL,
+        List.of(
+            line(name, job, "messages", title + ", stored messages between actors", "1/s"),
+            line(name, job, "messages-cost", asChanges, "x").target(EVENTS, new Target.AtMost(4)),
+            line(name, job, "once", title + ", askOnce", "1/s"),
+            line(name, job, "once-cost", asChanges, "x").target(EVENTS, new Target.AtMost(4)),
+            line(name, job, "alone", title + ", a single caller: time until the reply", "ms"),
+            line(name, job, "alone-cost", "  time, in single commits of JDBC", "x")
+                .target(EVENTS, new Target.AtMost(2))));
+  }
+
+  private static Line line(String row, Job job, String metric, String title, String unit) {
+    return Line.of(row + "-" + metric, title, unit).with(EVENTS, job, metric);
   }
 
   /// @param actors the compared systems that have actors; the other systems write to the database

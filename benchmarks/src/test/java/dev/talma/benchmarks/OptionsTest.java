@@ -47,7 +47,10 @@ final class OptionsTest {
 
   @Test
   void durable_selects_exactly_the_durable_rows() {
-    assertEquals(List.of("durable-sqlite", "durable-postgres"), rows("durable"));
+    assertEquals(
+        List.of(
+            "durable-sqlite", "durable-postgres", "durable-work-sqlite", "durable-work-postgres"),
+        rows("durable"));
   }
 
   @Test

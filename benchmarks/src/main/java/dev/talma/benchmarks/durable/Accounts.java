@@ -9,6 +9,11 @@ interface Accounts extends AutoCloseable {
   /// when the method returns.
   long change(int account);
 
+  /// Waits until the changes of an account have had all their effects. The time counts.
+  ///
+  /// @param changes the last result of [#change]
+  default void finish(int account, long changes) {}
+
   @Override
-  void close();
+  default void close() {}
 }

@@ -23,10 +23,15 @@ final class Callers {
 
   /// Runs the callers for the given time.
   static Result run(Accounts accounts, Duration time) throws InterruptedException {
+    return run(accounts, Accounts.COUNT, time);
+  }
+
+  /// Runs only the callers of the first accounts.
+  static Result run(Accounts accounts, int count, Duration time) throws InterruptedException {
     var callers = new ArrayList<Future<long[]>>();
     long begin = System.nanoTime();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < Accounts.COUNT; i++) {
+      for (int i = 0; i < count; i++) {
         int account = i;
         callers.add(threads.submit(() -> call(accounts, account, begin + time.toNanos())));
       }
@@ -53,6 +58,9 @@ final class Callers {
       long then = now;
       now = System.nanoTime();
       times.add(now - then);
+    }
+    if (last != 0) {
+      accounts.finish(account, last);
     }
     return times.build().toArray();
   }

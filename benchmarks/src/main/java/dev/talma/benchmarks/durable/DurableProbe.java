@@ -14,8 +14,8 @@ import java.util.List;
 /// `sample SIDE-median MS` and `sample SIDE-slow MS`, too: the median and the 99th percentile of
 /// the time until the reply. [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class DurableProbe {
-  private static final Duration ROUND = Duration.ofMillis(800);
-  private static final int WARMUPS = 4;
+  static final Duration ROUND = Duration.ofMillis(800);
+  static final int WARMUPS = 4;
 
   private DurableProbe() {}
 
@@ -65,7 +65,7 @@ public final class DurableProbe {
     }
   }
 
-  private static void print(int round, String metric, double value) {
+  static void print(int round, String metric, double value) {
     if (round >= 0) {
       System.out.println("sample " + metric + " " + value);
     }

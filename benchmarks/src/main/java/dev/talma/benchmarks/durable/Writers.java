@@ -48,6 +48,15 @@ final class Writers implements AutoCloseable {
     return writers;
   }
 
+  /// {@return one writer that changes one account in each commit}
+  ///
+  /// @param store loads the account
+  static Writers ofOneConnection(Database database, Store store) throws SQLException {
+    var writers = new Writers();
+    writers.add(database, load(store, "alone-").subList(0, 1), 1);
+    return writers;
+  }
+
   private static List<Row> load(Store store, String prefix) {
     var actors =
         IntStream.range(0, Accounts.COUNT).mapToObj(i -> new ActorId("jdbc", prefix + i)).toList();
