@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /// code the JVM has compiled.
 class AllocationTest {
   private static final int ACTORS = 1_000;
-  private static final int ROUNDS = 40;
+  private static final int MOST_ROUNDS = 1_000;
 
   /// The limits are a few bytes above the memory that the code needs today: 49, 56 and 177 to 181
   /// bytes. A new object needs at least 16 bytes, so it exceeds the limit.
@@ -101,20 +101,21 @@ class AllocationTest {
       try (ActorSystem system = ActorSystem.create("allocation")) {
         List<ActorRef<Message>> refs =
             Stream.generate(() -> system.spawn(actor)).limit(ACTORS).toList();
-        System.out.println(operation + " " + leastBytes(refs, operation.ask));
+        System.out.println(operation + " " + leastBytes(refs, operation));
       }
     }
   }
 
   /// {@return the bytes for each message, in the round with the fewest bytes} In other rounds,
-  /// classes are loaded, or other threads of the JVM allocate memory.
-  private static double leastBytes(List<ActorRef<Message>> refs, boolean ask)
+  /// classes are loaded, code is not compiled yet, or other threads of the JVM allocate memory. The
+  /// rounds end when one is within the limit.
+  private static double leastBytes(List<ActorRef<Message>> refs, Operation operation)
       throws InterruptedException {
     var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long least = Long.MAX_VALUE;
-    for (int i = 0; i < ROUNDS; i++) {
+    for (int i = 0; i < MOST_ROUNDS && least > (long) operation.limit * refs.size(); i++) {
       long before = threads.getTotalThreadAllocatedBytes();
-      if (ask) {
+      if (operation.ask) {
         refs.forEach(_ -> refs.getFirst().ask(new Message.Get()));
       } else {
         var handled = new CountDownLatch(refs.size());
