@@ -2,6 +2,7 @@ package dev.talma.codec;
 
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.codec.format.History;
 import dev.talma.codec.format.Json;
 import dev.talma.codec.format.MalformedException;
 import dev.talma.codec.format.UnwritableException;
@@ -12,6 +13,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Converts the states, messages and replies of one actor type to readable JSON, and back. These
 /// are the rules for the JSON:
@@ -25,16 +27,26 @@ import java.util.Optional;
 ///
 /// Records may change after they were stored. If a record gets a new field, the field needs a
 /// default value, or the record needs a constructor without that field. Removed fields are ignored.
-/// If a class or a component is renamed, give it the old name with [KnownAs].
+/// If a class or a component is renamed, give it the old name with [KnownAs]. A store calls
+/// [#withHistory(List)], so that ambiguous changes are refused and newer fields are kept.
 ///
 /// *Threading*: every thread may call every method.
 public final class JsonTranslator implements Translator {
   private final String type;
   private final Json json;
 
-  private JsonTranslator(ActorType<?> type, References references) {
-    this.type = type.name();
-    this.json = new Json(type, references);
+  private final @Nullable History history;
+
+  /// Why the present classes must not run on the data of a store.
+  ///
+  /// @param schema the index of the stored schema that causes the refusal
+  /// @param reason names the class and the field, and says what to do
+  public record Refusal(int schema, String reason) {}
+
+  private JsonTranslator(String type, Json json, @Nullable History history) {
+    this.type = type;
+    this.json = json;
+    this.history = history;
   }
 
   /// {@return the translator for an actor type}
@@ -44,7 +56,7 @@ public final class JsonTranslator implements Translator {
   /// @throws IllegalArgumentException if a class in the state or in the messages cannot be stored.
   ///   The message names the class and the field
   public static JsonTranslator of(ActorType<?> type, References references) {
-    return new JsonTranslator(type, references);
+    return new JsonTranslator(type.name(), new Json(type, references), null);
   }
 
   /// {@return a description of the state, the messages and the replies, with the names and types of
@@ -61,6 +73,8 @@ public final class JsonTranslator implements Translator {
   /// mismatch, so a protocol can drop old messages. If a message of a removed class is still
   /// stored, [#readMessage(String)] throws an [UnreadableStateException].
   ///
+  /// One schema does not show whether a change is ambiguous: for that, see [#refusal()].
+  ///
   /// @param storedSchema a former result of [#schema()]
   /// @throws UnreadableStateException if `storedSchema` is not a schema
   public Optional<String> mismatch(String storedSchema) {
@@ -69,6 +83,57 @@ public final class JsonTranslator implements Translator {
     } catch (MalformedException e) {
       throw unreadable(e);
     }
+  }
+
+  /// {@return a translator that knows the schemas of a store} Its [#refusal()] says whether the
+  /// present classes may run. Its [#loadState(String)] keeps the fields of newer classes.
+  ///
+  /// @param storedSchemas the results of [#schema()] that the store has accepted, oldest first
+  /// @throws UnreadableStateException if one of them is not a schema
+  public JsonTranslator withHistory(List<String> storedSchemas) {
+    try {
+      return new JsonTranslator(type, json, json.history(storedSchemas));
+    } catch (MalformedException e) {
+      throw unreadable(e);
+    }
+  }
+
+  /// {@return why the present classes must not run on data with the schemas of
+  /// [#withHistory(List)]; empty if they may run} The classes are refused if they cannot read older
+  /// data, or if a new change is ambiguous. Classes whose schema the store has accepted are not
+  /// refused because of later schemas, so a rollback starts.
+  public Optional<Refusal> refusal() {
+    return Optional.ofNullable(history)
+        .flatMap(History::problem)
+        .map(problem -> new Refusal(problem.schema(), problem.sentence()));
+  }
+
+  /// Keeps the unknown fields of the state only after [#withHistory(List)], because only the
+  /// history tells the fields of newer classes from removed fields.
+  @Override
+  public LoadedState loadState(String text) {
+    if (history == null) {
+      return Translator.super.loadState(text);
+    }
+    try {
+      LoadedState loaded = states().load(text, history);
+      return new LoadedState(loaded.state(), withPublicExceptions(loaded.writer()));
+    } catch (MalformedException e) {
+      throw unreadable(e);
+    } catch (UnwritableException e) {
+      throw unwritable(e);
+    }
+  }
+
+  private static StateWriter withPublicExceptions(StateWriter writer) {
+    return state -> {
+      try {
+        WrittenState written = writer.write(state);
+        return new WrittenState(written.text(), withPublicExceptions(written.next()));
+      } catch (UnwritableException e) {
+        throw unwritable(e);
+      }
+    };
   }
 
   @Override
@@ -146,8 +211,12 @@ public final class JsonTranslator implements Translator {
     try {
       return kind.write(value);
     } catch (UnwritableException e) {
-      throw new IllegalArgumentException(e.getMessage(), e.getCause());
+      throw unwritable(e);
     }
+  }
+
+  private static IllegalArgumentException unwritable(UnwritableException e) {
+    return new IllegalArgumentException(e.getMessage(), e.getCause());
   }
 
   private static Object read(Json.Kind kind, String text) {

@@ -1,5 +1,6 @@
 /// Converts messages and states to bytes for other nodes, and to JSON for stores. The cluster and
-/// the stores call this package; programs only use the annotation [dev.talma.codec.KnownAs].
+/// the stores call this package; programs use the annotations, [dev.talma.codec.Converters] and
+/// [dev.talma.codec.SchemaFile].
 @NullMarked
 package dev.talma.codec;
 

@@ -20,6 +20,41 @@ public interface Translator {
   /// @param text a result of [#writeState(Object)], maybe from an older version of the classes
   Object readState(String text);
 
+  /// The state of one actor, as it was read from the store.
+  ///
+  /// @param state the state
+  /// @param writer writes the next state of this actor
+  record LoadedState(Object state, StateWriter writer) {}
+
+  /// Writes the state that follows one stored state of an actor. A writer is immutable, so it can
+  /// write another state if the store has refused the first.
+  @FunctionalInterface
+  interface StateWriter {
+    /// {@return the state as text}
+    ///
+    /// @param state the next state
+    WrittenState write(Object state);
+  }
+
+  /// A state as text.
+  ///
+  /// @param text the text to store
+  /// @param next writes the next state, after the store has accepted `text`
+  record WrittenState(String text, StateWriter next) {}
+
+  /// {@return the writer for an actor without a stored state} It calls [#writeState(Object)].
+  default StateWriter stateWriter() {
+    return state -> new WrittenState(writeState(state), stateWriter());
+  }
+
+  /// {@return a state, and the writer for the next state of its actor} The writer can keep the
+  /// parts of `text` that the present classes lack. By default, it is [#stateWriter()].
+  ///
+  /// @param text as for [#readState(String)]
+  default LoadedState loadState(String text) {
+    return new LoadedState(readState(text), stateWriter());
+  }
+
   /// {@return the text of a message to an actor of the type}
   ///
   /// @param message the message

@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Fields are compared by name. If only the writer has a field, the reader ignores it. If only the
 /// reader has a field, the reader uses a constructor without that field, or sets the field to its
-/// default value: empty, zero or false.
+/// default value: empty, zero or false. If each node has a field that the other node lacks, the
+/// field may have been renamed, so one of the records must declare its removal.
 final class Compatibility {
   private final Table writer;
   private final Table reader;
@@ -145,6 +146,7 @@ final class Compatibility {
       case Sequence(WireType element) -> parts(element);
       case Mapping(WireType key, WireType value) -> Stream.concat(parts(key), parts(value));
       case Maybe(WireType value) -> parts(value);
+      case WireType.Converted(_, WireType substitute) -> parts(substitute);
       case Named(int number) -> Stream.of(number);
       case Plain _, Reference _ -> Stream.empty();
     };
@@ -187,8 +189,10 @@ final class Compatibility {
         }
       }
     }
-    if (constructor(ours, theirs).isPresent()) {
-      return null;
+    Optional<List<Integer>> constructor = constructor(ours, theirs);
+    if (constructor.isPresent()) {
+      // Both nodes must get the same result, and a node with an older protocol lacks these rules.
+      return hasNulls() ? ambiguity(ours, theirs, constructor.get()) : null;
     }
     return ours.name()
         + " on "
@@ -199,6 +203,73 @@ final class Compatibility {
         + writerName
         + " does not have. Give the record a constructor that takes the other fields in their"
         + " order, or make the new field an Optional";
+  }
+
+  private @Nullable String ambiguity(
+      Shape.OfRecord ours, Shape.OfRecord theirs, List<Integer> constructor) {
+    List<String> ignored = onlyIn(ours, theirs);
+    List<String> absent = onlyIn(theirs, ours);
+    if (!ignored.isEmpty()
+        && !absent.isEmpty()
+        && !isDeclared(ours, theirs)
+        && !isDeclared(theirs, ours)) {
+      return ("%s has the field %s only on %s, and the field %s only on %s. In the newer class,"
+              + " write @KnownAs before a renamed field, or name the removed field in @Removed")
+          .formatted(
+              ours.name(),
+              String.join(", ", ignored),
+              writerName,
+              String.join(", ", absent),
+              readerName);
+    }
+    return theirs.guessed().contains(constructor)
+        ? ours.name() + " on " + readerName + " " + guess(theirs, constructor)
+        : null;
+  }
+
+  /// {@return whether `newer` declares the removal of all fields that only `older` has}
+  private static boolean isDeclared(Shape.OfRecord older, Shape.OfRecord newer) {
+    return new HashSet<>(newer.removed()).containsAll(onlyIn(older, newer));
+  }
+
+  private static List<String> onlyIn(Shape.OfRecord record, Shape.OfRecord other) {
+    Set<String> shared = names(other);
+    return record.fields().stream()
+        .map(Shape.Field::name)
+        .filter(it -> !shared.contains(it))
+        .toList();
+  }
+
+  /// {@return the end of a sentence about a record whose constructor is only guessed}
+  static String guess(Shape.OfRecord record, List<Integer> constructor) {
+    String fields =
+        constructor.stream()
+            .map(place -> record.fields().get(place).name())
+            .collect(Collectors.joining(", "));
+    return ("has a constructor that may take the fields %s of older data, or other values of the"
+            + " same types. Write @FromFields before it, with the names of its components, or"
+            + " @FromFields({}) if it is not meant for older data")
+        .formatted(fields);
+  }
+
+  /// {@return whether the version of the protocol allows null in a field}
+  boolean hasNulls() {
+    return writer.version >= Schema.VERSION_WITH_NULLS;
+  }
+
+  /// {@return why the reader cannot read null in a field of a record; null if it can}
+  @Nullable String nullProblem(int shape, String field) {
+    String why;
+    if (!hasNulls()) {
+      why = " runs an older release of Talma, which reads no null. Upgrade that node";
+    } else if (partner(shape) instanceof Shape.OfRecord theirs
+        && theirs.fields().stream().anyMatch(it -> it.name().equals(field) && !it.nullable())) {
+      why = " declares the field with a primitive type. Change that type";
+    } else {
+      return null;
+    }
+    return "There is a null in field %s of %s, and %s%s, or give the field a value"
+        .formatted(field, writer.shape(shape).name(), readerName, why);
   }
 
   private String differ(String what, WireType ours, WireType theirs) {
@@ -259,6 +330,12 @@ final class Compatibility {
   /// {@return whether the reader can read values of the writer's type as values of its own type}
   boolean readable(WireType ours, WireType theirs) {
     return switch (ours) {
+      case WireType.Converted(String name, WireType substitute) ->
+          theirs instanceof WireType.Converted(String otherName, WireType other)
+              ? name.equals(otherName) && readable(substitute, other)
+              : readable(substitute, theirs);
+      case WireType _ when theirs instanceof WireType.Converted(_, WireType other) ->
+          readable(ours, other);
       case Plain(Scalar kind) -> theirs instanceof Plain(Scalar other) && kind.widensTo(other);
       case Sequence(WireType element) ->
           theirs instanceof Sequence(WireType other) && readable(element, other);

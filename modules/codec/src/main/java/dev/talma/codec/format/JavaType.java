@@ -170,6 +170,17 @@ sealed interface JavaType {
     }
   }
 
+  /// A class whose values are sent and stored as values of another type.
+  ///
+  /// @param conversion converts the values
+  /// @param substitute the type that is sent and stored
+  record ConvertedType(Conversion conversion, JavaType substitute) implements JavaType {
+    @Override
+    public WireType wire() {
+      return new WireType.Converted(conversion.name(), substitute.wire());
+    }
+  }
+
   /// A record, an enum or a sealed type.
   ///
   /// @param shape the record, enum or sealed type

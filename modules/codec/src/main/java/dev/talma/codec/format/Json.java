@@ -2,11 +2,14 @@ package dev.talma.codec.format;
 
 import dev.talma.ActorType;
 import dev.talma.durable.References;
+import dev.talma.durable.Translator.LoadedState;
 import java.lang.reflect.Type;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /// Converts the states, messages and replies of one actor type to JSON, and back.
 ///
@@ -14,6 +17,7 @@ import java.util.function.UnaryOperator;
 public final class Json {
   private final String actors;
   private final Optional<JavaType> state;
+  private final List<LocalRecord> recordsOfState;
   private final JavaType messages;
   private final Optional<Kind> states;
   private final Kind requests;
@@ -29,6 +33,11 @@ public final class Json {
     TypeWalk walk = new TypeWalk(UnaryOperator.identity(), false);
     this.actors = " of the actor type \"" + type.name() + "\"";
     this.state = type.stateType().map(it -> type(walk, it, "the state" + actors));
+    this.recordsOfState =
+        walk.shapes().values().stream()
+            .filter(LocalRecord.class::isInstance)
+            .map(LocalRecord.class::cast)
+            .toList();
     this.messages = type(walk, type.protocol(), "the protocol" + actors);
     JsonConverters converters = new JsonConverters(references);
     this.states = state.map(it -> kind(converters, it, "state" + actors));
@@ -84,11 +93,28 @@ public final class Json {
   /// @throws MalformedException if `storedSchema` is no result of [#schema()]
   public Optional<String> mismatch(String storedSchema) {
     try {
-      return JsonFit.problem(JsonText.parse(storedSchema), state, messages);
+      return JsonFit.problem(JsonText.parse(storedSchema), state, messages, (_, _) -> {});
     } catch (MalformedException e) {
-      throw new MalformedException(
-          "The stored schema" + actors + " cannot be read: " + e.getMessage(), e);
+      throw unreadableSchema(e);
     }
+  }
+
+  /// {@return the comparison of the present classes with the schemas of a store}
+  ///
+  /// @param storedSchemas former results of [#schema()], oldest first
+  /// @throws MalformedException if one of them is no result of [#schema()]
+  public History history(List<String> storedSchemas) {
+    try {
+      return new History(
+          storedSchemas.stream().map(JsonText::parse).toList(), state, messages, recordsOfState);
+    } catch (MalformedException e) {
+      throw unreadableSchema(e);
+    }
+  }
+
+  private MalformedException unreadableSchema(MalformedException e) {
+    return new MalformedException(
+        "The stored schema" + actors + " cannot be read: " + e.getMessage(), e);
   }
 
   /// Converts the values of one type to JSON, and back.
@@ -106,11 +132,18 @@ public final class Json {
     /// {@return a value as JSON}
     ///
     /// @param value the value
-    /// @throws UnwritableException if the value contains a null, or another value that cannot be
-    ///   stored
+    /// @throws UnwritableException if the value contains a value that cannot be stored
     public String write(Object value) {
+      return write(value, null);
+    }
+
+    UnwritableException refusal(String why) {
+      return new UnwritableException(what + " cannot be stored. " + why);
+    }
+
+    String write(Object value, @Nullable Sites sites) {
       try {
-        return JsonText.write(out -> converter.write(value, new JsonConverter.To(out)));
+        return JsonText.write(out -> converter.write(value, new JsonConverter.To(out, sites)));
       } catch (UnwritableException e) {
         throw new UnwritableException(what + " cannot be stored. " + e.getMessage(), e);
       } catch (RuntimeException | StackOverflowError e) {
@@ -125,8 +158,24 @@ public final class Json {
     /// @throws MalformedException if the text is not valid JSON, or does not fit the classes of
     ///   this program
     public Object read(String text) {
+      return read(text, null);
+    }
+
+    /// {@return the value that a JSON text describes, and a writer that keeps its unknown fields}
+    /// The writer throws an [UnwritableException].
+    ///
+    /// @param text as for [#read(String)]
+    /// @param history says which fields are removed, and so are not kept
+    /// @throws MalformedException as for [#read(String)]
+    public LoadedState load(String text, History history) {
+      UnknownFields.Found found = new UnknownFields.Found(history);
+      Object value = read(text, found);
+      return new LoadedState(value, UnknownFields.after(this, value, found));
+    }
+
+    private Object read(String text, UnknownFields.@Nullable Found unknown) {
       try {
-        return converter.read(JsonText.parse(text), new JsonConverter.From());
+        return converter.read(JsonText.parse(text), new JsonConverter.From(unknown));
       } catch (JsonMisfit e) {
         String place = e.place().isEmpty() ? "" : "in " + type + e.place() + ", ";
         throw new MalformedException(what + " cannot be read: " + place + e.getMessage(), e);

@@ -1,5 +1,6 @@
 package dev.talma.codec.format;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
 /// Writes and reads the values of one type as JSON.
@@ -18,10 +19,15 @@ interface JsonConverter {
   /// Contains the JSON output, and the present depth of nested values.
   final class To {
     final JsonGenerator out;
+
+    /// Gets each record that is written; null if the value has no unknown fields.
+    final @Nullable Sites sites;
+
     private int depth;
 
-    To(JsonGenerator out) {
+    To(JsonGenerator out, @Nullable Sites sites) {
       this.out = out;
+      this.sites = sites;
     }
 
     void enter(String what) {
@@ -37,7 +43,14 @@ interface JsonConverter {
 
   /// Contains the present depth of nested values while JSON is read.
   final class From {
+    /// Gets the fields that the present classes lack; null if such fields are ignored.
+    final UnknownFields.@Nullable Found unknown;
+
     private int depth;
+
+    From(UnknownFields.@Nullable Found unknown) {
+      this.unknown = unknown;
+    }
 
     void enter() {
       if (++depth > Writing.DEPTH) {

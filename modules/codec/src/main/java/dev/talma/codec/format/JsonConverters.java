@@ -3,6 +3,7 @@ package dev.talma.codec.format;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionType;
+import dev.talma.codec.format.JavaType.ConvertedType;
 import dev.talma.codec.format.JavaType.MapType;
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
@@ -57,6 +58,8 @@ final class JsonConverters {
               of(value, "a value of " + where),
               text(key),
               where);
+      case ConvertedType(Conversion conversion, JavaType substitute) ->
+          mapped(of(substitute, where), conversion::toSubstitute, it -> restore(conversion, it));
       case OptionalType optional ->
           new JsonOptional(
               optional, of(optional.value(), where), optional.value() instanceof OptionalType);
@@ -64,6 +67,30 @@ final class JsonConverters {
       case ShapeType(LocalEnum constants) -> ofText(text(type), "a constant of " + constants.name);
       case ShapeType(LocalShape shape) -> of(shape);
     };
+  }
+
+  /// {@return a converter that writes each value as another value}
+  static JsonConverter mapped(
+      JsonConverter other, Function<Object, Object> there, Function<Object, Object> back) {
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        other.write(there.apply(value), to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        return back.apply(other.read(node, from));
+      }
+    };
+  }
+
+  private static Object restore(Conversion conversion, Object substitute) {
+    try {
+      return conversion.fromSubstitute(substitute);
+    } catch (MalformedException e) {
+      throw new JsonMisfit(JsonFit.lower(String.valueOf(e.getMessage())), e);
+    }
   }
 
   private JsonConverter of(LocalShape shape) {
@@ -114,6 +141,15 @@ final class JsonConverters {
       case ShapeType(LocalEnum constants) ->
           new TextConverter(
               false, value -> nameOf(constants, value), text -> constant(constants, text));
+      case ConvertedType(Conversion conversion, JavaType substitute) -> {
+        TextConverter inner = text(substitute);
+        yield inner == null
+            ? null
+            : new TextConverter(
+                inner.isFree,
+                value -> inner.text.apply(conversion.toSubstitute(value)),
+                text -> restore(conversion, inner.value.apply(text)));
+      }
       default -> null;
     };
   }
@@ -257,7 +293,7 @@ final class JsonConverters {
     to.leave();
   }
 
-  /// Writes an element or a field of a value. The element or field must not be null.
+  /// Writes an element, or a field that has a value. An element must not be null.
   static void write(
       JsonConverter converter, @Nullable Object value, String where, JsonConverter.To to) {
     if (value == null) {

@@ -5,7 +5,6 @@ import dev.talma.codec.RemoteCause;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -129,28 +128,15 @@ final class JsonFailures {
   ///
   /// @param records the converter for the record [Cause]
   static JsonConverter causes(JsonConverter records) {
-    return mapped(records, it -> Cause.of((Throwable) it), it -> ((Cause) it).exception());
+    return JsonConverters.mapped(
+        records, it -> Cause.of((Throwable) it), it -> ((Cause) it).exception());
   }
 
   /// {@return the converter for exit reasons}
   ///
   /// @param records the converter for the record [Reason]
   static JsonConverter reasons(JsonConverter records) {
-    return mapped(records, it -> Reason.of((ExitReason) it), it -> ((Reason) it).reason());
-  }
-
-  private static JsonConverter mapped(
-      JsonConverter records, Function<Object, Object> there, Function<Object, Object> back) {
-    return new JsonConverter() {
-      @Override
-      public void write(Object value, To to) {
-        records.write(there.apply(value), to);
-      }
-
-      @Override
-      public Object read(JsonNode node, From from) {
-        return back.apply(records.read(node, from));
-      }
-    };
+    return JsonConverters.mapped(
+        records, it -> Reason.of((ExitReason) it), it -> ((Reason) it).reason());
   }
 }

@@ -2,6 +2,7 @@ package dev.talma.codec.format;
 
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionType;
+import dev.talma.codec.format.JavaType.ConvertedType;
 import dev.talma.codec.format.JavaType.MapType;
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
@@ -16,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /// Compares an older schema with the present classes, and finds stored data that these classes
@@ -31,12 +33,15 @@ final class JsonFit {
 
   private final Map<String, JsonNode> stored;
   private final boolean isState;
+  private final BiConsumer<LocalRecord, Set<String>> records;
   private final Set<Pair> seen = new HashSet<>();
 
   /// A type of the older schema, and the present type with which it is compared.
   private record Pair(String stored, LocalShape present) {}
 
-  private JsonFit(Map<String, JsonNode> stored, boolean isState) {
+  private JsonFit(
+      Map<String, JsonNode> stored, boolean isState, BiConsumer<LocalRecord, Set<String>> records) {
+    this.records = records;
     this.stored = stored;
     this.isState = isState;
   }
@@ -47,18 +52,23 @@ final class JsonFit {
   /// @param schema the older schema, which [JsonSchema] has created
   /// @param state the present type of the state; empty if there is none
   /// @param messages the present type of the messages
+  /// @param records gets each present record, with the names of the stored fields that it reads
   /// @throws MalformedException if the older schema is invalid
-  static Optional<String> problem(JsonNode schema, Optional<JavaType> state, JavaType messages) {
+  static Optional<String> problem(
+      JsonNode schema,
+      Optional<JavaType> state,
+      JavaType messages,
+      BiConsumer<LocalRecord, Set<String>> records) {
     Map<String, JsonNode> all = fields(schema);
     Map<String, JsonNode> types = fields(get(all, JsonSchema.TYPES));
     JsonNode storedState = all.get(JsonSchema.STATE);
     Optional<String> problem =
         storedState == null || state.isEmpty()
             ? Optional.empty()
-            : new JsonFit(types, true).find(storedState, state.get(), STATE);
+            : new JsonFit(types, true, records).find(storedState, state.get(), STATE);
     return problem.or(
         () ->
-            new JsonFit(types, false)
+            new JsonFit(types, false, records)
                 .find(get(all, JsonSchema.MESSAGES), messages, "The type of the messages"));
   }
 
@@ -94,6 +104,15 @@ final class JsonFit {
                   .isPresent()
               ? Optional.empty()
               : differ(was, is, what);
+      case ConvertedType(Conversion conversion, JavaType substitute) ->
+          part(was, JsonSchema.CONVERTED)
+              .map(JsonFit::items)
+              .map(
+                  both ->
+                      both.getFirst().equals(new Text(conversion.name()))
+                          ? find(both.getLast(), substitute, what)
+                          : differ(was, is, what))
+              .orElseGet(() -> find(was, substitute, what));
       case ShapeType(LocalShape shape) ->
           was instanceof Text(String name) && isShape(was)
               ? shape(name, fields(get(stored, name)), shape, what)
@@ -133,6 +152,7 @@ final class JsonFit {
   }
 
   private Optional<String> record(String name, Map<String, JsonNode> was, LocalRecord record) {
+    records.accept(record, was.keySet());
     for (LocalRecord.Component each : record.components()) {
       JsonNode old = was.get(each.name());
       if (old != null) {
@@ -222,6 +242,9 @@ final class JsonFit {
         return words(each, inner instanceof Text(String it) ? simple(it) : words(inner));
       }
     }
+    if (type.containsKey(JsonSchema.CONVERTED)) {
+      return words(items(get(type, JsonSchema.CONVERTED)).getFirst());
+    }
     List<JsonNode> both = items(get(type, JsonSchema.MAP));
     return "Map of " + words(both.getFirst()) + " to " + words(both.getLast());
   }
@@ -246,11 +269,12 @@ final class JsonFit {
       case OptionalType(_, JavaType value) -> words(JsonSchema.OPTIONAL, words(value));
       case RefType(Class<?> protocol) ->
           words(JsonSchema.ACTOR, TypeNames.simple(TypeNames.name(protocol)));
+      case ConvertedType(Conversion conversion, _) -> conversion.name();
       case ShapeType(LocalShape shape) -> TypeNames.simple(shape.name);
     };
   }
 
-  private static String lower(String what) {
+  static String lower(String what) {
     return what.substring(0, 1).toLowerCase(Locale.ROOT) + what.substring(1);
   }
 
@@ -270,7 +294,7 @@ final class JsonFit {
         : Optional.empty();
   }
 
-  private static JsonNode get(Map<String, JsonNode> fields, String name) {
+  static JsonNode get(Map<String, JsonNode> fields, String name) {
     JsonNode value = fields.get(name);
     if (value == null) {
       throw new MalformedException("it lacks the field \"" + name + "\"");
@@ -278,7 +302,7 @@ final class JsonFit {
     return value;
   }
 
-  private static Map<String, JsonNode> fields(JsonNode node) {
+  static Map<String, JsonNode> fields(JsonNode node) {
     if (node instanceof Fields(Map<String, JsonNode> fields)) {
       return fields;
     }

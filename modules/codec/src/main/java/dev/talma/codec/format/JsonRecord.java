@@ -1,11 +1,13 @@
 package dev.talma.codec.format;
 
+import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JsonNode.Fields;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,14 +15,20 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Converts records to JSON objects with a field for each component. Unknown fields are ignored.
-/// [Compatibility] describes how a record is created if fields are missing.
+/// Converts records to JSON objects with a field for each component. [UnknownFields] keeps the
+/// fields that the record lacks. [Compatibility] describes how a record is created if fields are
+/// missing.
 final class JsonRecord implements JsonConverter {
   /// The name of the JSON field that contains the class name, if the declared type of the record is
   /// a sealed type.
   static final String TYPE = "type";
 
+  /// The end of the name of an Optional field that is null. Without it, JSON's null means an empty
+  /// Optional.
+  private static final String IS_NULL = " (null)";
+
   private final LocalRecord record;
+  private final Set<String> names = new HashSet<>();
   private final Shape.OfRecord shape;
   private final List<Part> parts = new ArrayList<>();
   private final Map<LocalRecord.Creator, MethodHandle> handles = new HashMap<>();
@@ -33,7 +41,18 @@ final class JsonRecord implements JsonConverter {
       String nameInUnion,
       String where,
       MethodHandle accessor,
-      JsonConverter converter) {}
+      JsonConverter converter,
+      boolean isNullable,
+      boolean isOptional) {
+
+    String key(boolean inUnion) {
+      return inUnion ? nameInUnion : name;
+    }
+
+    boolean isNullOptional(Map<String, JsonNode> fields) {
+      return isOptional && fields.containsKey(name + IS_NULL);
+    }
+  }
 
   JsonRecord(LocalRecord record) {
     this.record = record;
@@ -43,13 +62,16 @@ final class JsonRecord implements JsonConverter {
   void link(JsonConverters converters) {
     for (LocalRecord.Component each : record.components()) {
       String where = "field " + each.name() + " of " + record.name;
+      names.add(each.name());
       parts.add(
           new Part(
               each.name(),
-              isLikeType(each.name()) ? each.name() + "_" : each.name(),
+              inUnion(each.name()),
               where,
               each.accessor().asType(MethodType.genericMethodType(1)),
-              converters.of(each.type(), where)));
+              converters.of(each.type(), where),
+              each.isNullable(),
+              each.type() instanceof OptionalType));
     }
     record.constructors().forEach(constructor -> handles.put(constructor, ofArray(constructor)));
   }
@@ -60,6 +82,10 @@ final class JsonRecord implements JsonConverter {
 
   /// The field [#TYPE] contains the class name. So a component with the name `type` gets the field
   /// `type_`, a component `type_` gets the field `type__`, and so on.
+  private static String inUnion(String name) {
+    return isLikeType(name) ? name + "_" : name;
+  }
+
   private static boolean isLikeType(String name) {
     return name.startsWith(TYPE) && name.substring(TYPE.length()).chars().allMatch(c -> c == '_');
   }
@@ -76,13 +102,29 @@ final class JsonRecord implements JsonConverter {
   void write(Object value, @Nullable String type, To to) {
     to.enter(record.name);
     to.out.writeStartObject();
+    Map<String, JsonNode> unknown =
+        to.sites == null ? Map.of() : to.sites.enter(record, value, to.out.streamWriteContext());
     if (type != null) {
       to.out.writeName(TYPE);
       to.out.writeString(type);
     }
     for (Part each : parts) {
-      to.out.writeName(type == null ? each.name : each.nameInUnion);
-      JsonConverters.write(each.converter, get(each.accessor, value), each.where, to);
+      String key = each.key(type != null);
+      Object field = get(each.accessor, value);
+      if (field == null) {
+        to.out.writeNullProperty(each.isOptional ? each.name + IS_NULL : key);
+      } else {
+        to.out.writeName(key);
+        JsonConverters.write(each.converter, field, each.where, to);
+      }
+    }
+    if (to.sites != null) {
+      unknown.forEach(
+          (name, field) -> {
+            to.out.writeName(type == null ? name : inUnion(name));
+            JsonText.write(field, to.out);
+          });
+      to.sites.leave();
     }
     to.out.writeEndObject();
     to.leave();
@@ -111,25 +153,58 @@ final class JsonRecord implements JsonConverter {
   /// @param inUnion whether one of the fields is [#TYPE]
   Object read(Map<String, JsonNode> fields, boolean inUnion, From from) {
     LocalRecord.Creator constructor = constructor(fields, inUnion);
-    Object[] arguments = new Object[constructor.places().size()];
+    if (constructor.isGuess()
+        && from.unknown != null
+        && !from.unknown.history.accepts(record, constructor.places())) {
+      throw new JsonMisfit(record.name + " " + Compatibility.guess(shape, constructor.places()));
+    }
+    @Nullable Object[] arguments = new @Nullable Object[constructor.places().size()];
     from.enter();
     for (int i = 0; i < arguments.length; i++) {
       int place = constructor.places().get(i);
       Part part = parts.get(place);
-      JsonNode field = fields.get(inUnion ? part.nameInUnion : part.name);
-      arguments[i] =
-          field == null
-              ? record.components().get(place).type().defaultValue()
-              : JsonConverters.read(part.converter, field, "." + part.name, from);
+      JsonNode field = fields.get(part.key(inUnion));
+      if (field == null) {
+        arguments[i] =
+            part.isNullOptional(fields)
+                ? null
+                : record.components().get(place).type().defaultValue();
+      } else if (field != JsonNode.Null.NULL || part.isOptional || !part.isNullable) {
+        arguments[i] = JsonConverters.read(part.converter, field, "." + part.name, from);
+      }
     }
     from.leave();
-    return construct(constructor, arguments);
+    Object value = construct(constructor, arguments);
+    if (from.unknown != null) {
+      from.unknown.add(
+          record, value, unknown(fields, inUnion, from.unknown.history.removed(record)));
+    }
+    return value;
+  }
+
+  /// {@return the fields that are neither components nor removed, named as outside of a union}
+  private Map<String, JsonNode> unknown(
+      Map<String, JsonNode> fields, boolean inUnion, Set<String> removed) {
+    Map<String, JsonNode> unknown = new LinkedHashMap<>();
+    fields.forEach(
+        (key, field) -> {
+          if (inUnion && key.equals(TYPE)) {
+            return;
+          }
+          String name = inUnion && isLikeType(key) ? key.substring(0, key.length() - 1) : key;
+          String component =
+              name.endsWith(IS_NULL) ? name.substring(0, name.length() - IS_NULL.length()) : name;
+          if (!names.contains(component) && !removed.contains(component)) {
+            unknown.put(name, field);
+          }
+        });
+    return unknown;
   }
 
   private LocalRecord.Creator constructor(Map<String, JsonNode> fields, boolean inUnion) {
     Set<String> present = new HashSet<>();
     for (Part each : parts) {
-      if (fields.containsKey(inUnion ? each.nameInUnion : each.name)) {
+      if (fields.containsKey(each.key(inUnion)) || each.isNullOptional(fields)) {
         present.add(each.name);
       }
     }
@@ -149,7 +224,7 @@ final class JsonRecord implements JsonConverter {
                         + " Optional")));
   }
 
-  private Object construct(LocalRecord.Creator constructor, Object[] arguments) {
+  private Object construct(LocalRecord.Creator constructor, @Nullable Object[] arguments) {
     try {
       return Objects.requireNonNull(handles.get(constructor)).invokeExact(arguments);
     } catch (Throwable e) {

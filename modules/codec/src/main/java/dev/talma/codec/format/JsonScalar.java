@@ -89,6 +89,16 @@ record JsonScalar(Scalar kind) implements JsonConverter {
     }
   }
 
+  /// Newer classes may have stored a double, which a float must not round.
+  private static Float exactFloat(String text) {
+    Float value = Float.valueOf(text);
+    Double exact = Double.valueOf(text);
+    if (!exact.equals(Double.valueOf(value.toString())) && !exact.equals(value.doubleValue())) {
+      throw new ArithmeticException("a float has too few digits");
+    }
+    return value;
+  }
+
   private Object parsed(String text) {
     return switch (kind) {
       case BOOLEAN -> {
@@ -107,7 +117,7 @@ record JsonScalar(Scalar kind) implements JsonConverter {
       case SHORT -> Short.valueOf(text);
       case INT -> Integer.valueOf(text);
       case LONG -> Long.valueOf(text);
-      case FLOAT -> Float.valueOf(text);
+      case FLOAT -> exactFloat(text);
       case DOUBLE -> Double.valueOf(text);
       case STRING -> text;
       case BIG_INTEGER -> new BigInteger(text);

@@ -2,6 +2,7 @@ package dev.talma.codec.format;
 
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionType;
+import dev.talma.codec.format.JavaType.ConvertedType;
 import dev.talma.codec.format.JavaType.MapType;
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
@@ -34,6 +35,9 @@ import java.util.Set;
 ///   }
 /// }
 /// ```
+///
+/// A store recognizes classes that it has accepted by this description. So the description of
+/// unchanged classes must stay the same in all releases.
 final class JsonSchema {
   static final String STATE = "state";
   static final String MESSAGES = "messages";
@@ -47,6 +51,7 @@ final class JsonSchema {
   static final String OPTIONAL = "optional";
   static final String BYTES = "bytes";
   static final String ACTOR = "actor";
+  static final String CONVERTED = "converted";
 
   private final Map<LocalShape, String> names = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>(Set.of(BYTES));
@@ -85,6 +90,8 @@ final class JsonSchema {
       case OptionalType(_, JavaType value) -> field(OPTIONAL, type(value));
       case RefType(Class<?> protocol) ->
           field(ACTOR, new Text(TypeNames.simple(TypeNames.name(protocol))));
+      case ConvertedType(Conversion conversion, JavaType substitute) ->
+          field(CONVERTED, new Items(List.of(new Text(conversion.name()), type(substitute))));
       case ShapeType(LocalShape shape) -> new Text(name(shape));
     };
   }

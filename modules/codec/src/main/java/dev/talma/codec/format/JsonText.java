@@ -84,7 +84,7 @@ final class JsonText {
     }
   }
 
-  private static void write(JsonNode node, JsonGenerator out) {
+  static void write(JsonNode node, JsonGenerator out) {
     switch (node) {
       case Fields(Map<String, JsonNode> fields) -> {
         out.writeStartObject();

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalRecord extends LocalShape {
   private List<Component> components = List.of();
   private List<Creator> constructors = List.of();
+  private List<String> removed = List.of();
   private Optional<JavaType> reply = Optional.empty();
   private Optional<ValueWriter> replyWriter = Optional.empty();
   // The creation of the writers takes milliseconds, and a program may never write some of its
@@ -27,14 +28,19 @@ final class LocalRecord extends LocalShape {
   /// @param name its name
   /// @param type its type
   /// @param accessor returns the component of a given record
-  record Component(String name, JavaType type, MethodHandle accessor) {}
+  record Component(String name, JavaType type, MethodHandle accessor) {
+    boolean isNullable() {
+      return !accessor.type().returnType().isPrimitive();
+    }
+  }
 
   /// A constructor that takes all components, or only some of them.
   ///
   /// @param places the indexes of the components that the constructor takes, in the order of the
   ///   parameters
   /// @param handle calls the constructor
-  record Creator(List<Integer> places, MethodHandle handle) {
+  /// @param isGuess whether only the types of the parameters suggest these places
+  record Creator(List<Integer> places, MethodHandle handle, boolean isGuess) {
     /// {@return a handle that calls the constructor with the elements of an array}
     MethodHandle ofArray() {
       int count = places.size();
@@ -42,7 +48,12 @@ final class LocalRecord extends LocalShape {
     }
   }
 
-  void link(List<Component> fields, List<Creator> creators, Optional<JavaType> replyType) {
+  void link(
+      List<Component> fields,
+      List<Creator> creators,
+      List<String> removedFields,
+      Optional<JavaType> replyType) {
+    removed = List.copyOf(removedFields);
     components = List.copyOf(fields);
     constructors = List.copyOf(creators);
     reply = replyType;
@@ -55,6 +66,11 @@ final class LocalRecord extends LocalShape {
 
   List<Creator> constructors() {
     return constructors;
+  }
+
+  /// {@return the fields that the annotation [dev.talma.codec.Removed] names}
+  List<String> removed() {
+    return removed;
   }
 
   Optional<JavaType> reply() {
@@ -79,7 +95,7 @@ final class LocalRecord extends LocalShape {
   public void write(Object value, Writing to) {
     MethodHandle[] handles = writers;
     if (handles == null) {
-      handles = RecordHandles.writers(name, components);
+      handles = RecordHandles.writers(this);
       writers = handles;
     }
     to.enter(name);
@@ -102,8 +118,12 @@ final class LocalRecord extends LocalShape {
   Shape.OfRecord shape() {
     return new Shape.OfRecord(
         name,
-        components.stream().map(each -> new Shape.Field(each.name, each.type.wire())).toList(),
+        components.stream()
+            .map(each -> new Shape.Field(each.name, each.type.wire(), each.isNullable()))
+            .toList(),
         constructors.stream().map(Creator::places).toList(),
+        constructors.stream().filter(Creator::isGuess).map(Creator::places).toList(),
+        removed,
         reply.map(JavaType::wire));
   }
 }

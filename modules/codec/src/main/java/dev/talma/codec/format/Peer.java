@@ -28,7 +28,7 @@ public final class Peer {
   Peer(Schema schema, Table theirs, String name) {
     this.schema = schema;
     this.theirs = theirs;
-    Table ours = schema.shapes();
+    Table ours = schema.shapes(theirs.version);
     this.outgoing = new Compatibility(ours, theirs, "this node", name);
     this.incoming = new Compatibility(theirs, ours, name, "this node");
     this.readers = new Readers(schema.byName(), theirs, incoming, name);
@@ -60,7 +60,7 @@ public final class Peer {
       return "The reply to "
           + request.name()
           + " is of type "
-          + ours.text(schema.shapes())
+          + ours.text(schema.shapes(theirs.version))
           + " on this node and "
           + their.get().text(theirs)
           + " on "
@@ -157,7 +157,7 @@ public final class Peer {
     int start = out.size();
     boolean done = false;
     try {
-      Writing to = new Writing(out, refs, problems, constants);
+      Writing to = new Writing(out, refs, problems, constants, outgoing);
       if (numbered) {
         to.check(shape);
         out.varint(shape.number);

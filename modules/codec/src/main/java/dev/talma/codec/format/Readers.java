@@ -3,6 +3,7 @@ package dev.talma.codec.format;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionType;
+import dev.talma.codec.format.JavaType.ConvertedType;
 import dev.talma.codec.format.JavaType.MapType;
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
@@ -101,7 +102,8 @@ final class Readers {
     LocalShape local = ours.get(shape.name());
     return switch (shape) {
       case Shape.OfRecord it when local instanceof LocalRecord record -> {
-        Shape.OfRecord known = record.shape();
+        Shape.OfRecord known =
+            (Shape.OfRecord) Objects.requireNonNull(compatibility.partner(number));
         yield new RecordReader(
             record, it, Compatibility.constructor(it, known).orElseThrow(), peer);
       }
@@ -170,6 +172,12 @@ final class Readers {
   /// @param java the type on this node
   ValueReader of(WireType type, JavaType java) {
     return switch (java) {
+      case ConvertedType(Conversion conversion, JavaType substitute) -> {
+        ValueReader reader =
+            of(type instanceof WireType.Converted it ? it.substitute() : type, substitute);
+        yield from -> conversion.fromSubstitute(reader.read(from));
+      }
+      case JavaType _ when type instanceof WireType.Converted(_, WireType their) -> of(their, java);
       case PlainType(Scalar kind, _) when type instanceof Plain(Scalar their) -> plain(their, kind);
       case CollectionType(JavaType.CollectionKind kind, JavaType element)
           when type instanceof Sequence(WireType their) -> {
@@ -254,7 +262,7 @@ final class Readers {
   static boolean present(Input in) {
     int flag = in.u8();
     if (flag > 1) {
-      throw new MalformedException("An optional is neither empty nor present");
+      throw new MalformedException("A value is neither absent nor present");
     }
     return flag == 1;
   }

@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Creates method handles that write or read all fields of a record in one call. The JVM compiles a
 /// handle for a whole record to one piece of machine code, without boxing. One call for all fields
@@ -22,9 +23,9 @@ final class RecordHandles {
   private static final MethodHandle WRITE_LONG = own("write", void.class, long.class);
   private static final MethodHandle WRITE_DOUBLE = own("write", void.class, double.class);
   private static final MethodHandle WRITE_TEXT =
-      find("writeText", void.class, String.class, Object.class, Writing.class);
+      find("writeText", void.class, Field.class, Object.class, Writing.class);
   private static final MethodHandle WRITE_VALUE =
-      find("writeValue", void.class, ValueWriter.class, String.class, Object.class, Writing.class);
+      find("writeValue", void.class, ValueWriter.class, Field.class, Object.class, Writing.class);
   private static final MethodHandle READ_BOOLEAN =
       find("readBoolean", boolean.class, Reading.class);
   private static final MethodHandle READ_INT = find("readInt", int.class, Reading.class);
@@ -37,27 +38,35 @@ final class RecordHandles {
   private static final MethodHandle READ_ARGUMENTS =
       find("readArguments", Object[].class, RecordReader.class, Reading.class);
 
+  private static final MethodHandle READ_PRESENT =
+      find("readPresent", boolean.class, Reading.class);
+
   private RecordHandles() {}
+
+  /// A field of a record.
+  private record Field(LocalRecord record, String name, boolean isNullable) {}
 
   /// {@return handles that together write all components of a record, if they are called in order;
   /// the method type of each handle is (Object, Writing)void}
-  static MethodHandle[] writers(String name, List<LocalRecord.Component> components) {
+  static MethodHandle[] writers(LocalRecord record) {
+    List<LocalRecord.Component> components = record.components();
     List<MethodHandle> parts = new ArrayList<>();
     for (int start = 0; start < components.size(); start += PART) {
       List<LocalRecord.Component> some =
           components.subList(start, Math.min(start + PART, components.size()));
-      MethodHandle all = writer(name, some.getLast());
+      MethodHandle all = writer(record, some.getLast());
       for (LocalRecord.Component each : some.reversed().subList(1, some.size())) {
         // The new handle first writes `each` and then calls `all`, with the same arguments.
-        all = MethodHandles.foldArguments(all, writer(name, each));
+        all = MethodHandles.foldArguments(all, writer(record, each));
       }
       parts.add(all);
     }
     return parts.toArray(new MethodHandle[0]);
   }
 
-  private static MethodHandle writer(String name, LocalRecord.Component component) {
-    String where = "field " + component.name() + " of " + name;
+  private static MethodHandle writer(LocalRecord record, LocalRecord.Component component) {
+    Field field = new Field(record, component.name(), component.isNullable());
+    String where = "field " + component.name() + " of " + record.name;
     MethodHandle accessor = component.accessor();
     MethodHandle write =
         switch (primitive(component.type())) {
@@ -65,10 +74,10 @@ final class RecordHandles {
           case INT -> WRITE_INT;
           case LONG -> WRITE_LONG;
           case DOUBLE -> WRITE_DOUBLE;
-          case TEXT -> MethodHandles.insertArguments(WRITE_TEXT, 0, where);
+          case TEXT -> MethodHandles.insertArguments(WRITE_TEXT, 0, field);
           case OTHER ->
               MethodHandles.insertArguments(
-                  WRITE_VALUE, 0, Writers.of(component.type(), where), where);
+                  WRITE_VALUE, 0, Writers.of(component.type(), where), field);
         };
     MethodHandle got =
         accessor.asType(MethodType.methodType(write.type().parameterType(0), Object.class));
@@ -81,8 +90,12 @@ final class RecordHandles {
   /// @param constructor the constructor
   /// @param types the types of the constructor's parameters
   /// @param readers the readers of the constructor's arguments
+  /// @param fields the fields of the peer, which are the arguments
   static MethodHandle reader(
-      MethodHandle constructor, List<JavaType> types, List<ValueReader> readers) {
+      MethodHandle constructor,
+      List<JavaType> types,
+      List<ValueReader> readers,
+      List<Shape.Field> fields) {
     MethodHandle all = constructor.asType(constructor.type().changeReturnType(Object.class));
     MethodHandle[] arguments = new MethodHandle[readers.size()];
     for (int i = 0; i < arguments.length; i++) {
@@ -97,6 +110,12 @@ final class RecordHandles {
             case TEXT -> READ_TEXT;
             case OTHER -> READ_VALUE.bindTo(readers.get(i));
           };
+      if (fields.get(i).nullable()) {
+        MethodType boxed = read.type().wrap();
+        read =
+            MethodHandles.guardWithTest(
+                READ_PRESENT, read.asType(boxed), MethodHandles.empty(boxed));
+      }
       arguments[i] = read.asType(MethodType.methodType(parameter, Reading.class));
     }
     // The JVM calls the filters from the first argument to the last. This is also the order of the
@@ -171,18 +190,29 @@ final class RecordHandles {
     to.out.fixed(Double.doubleToRawLongBits(value));
   }
 
-  private static void writeText(String where, Object value, Writing to) {
+  private static void writeText(Field field, @Nullable Object value, Writing to) {
     if (value == null) {
-      throw Writing.missing(where);
+      to.absent(field.record, field.name);
+    } else {
+      to.present();
+      to.out.text((String) value);
     }
-    to.out.text((String) value);
   }
 
-  private static void writeValue(ValueWriter writer, String where, Object value, Writing to) {
+  private static void writeValue(
+      ValueWriter writer, Field field, @Nullable Object value, Writing to) {
     if (value == null) {
-      throw Writing.missing(where);
+      to.absent(field.record, field.name);
+      return;
+    }
+    if (field.isNullable) {
+      to.present();
     }
     writer.write(value, to);
+  }
+
+  private static boolean readPresent(Reading from) {
+    return Readers.present(from.in);
   }
 
   private static boolean readBoolean(Reading from) {
@@ -209,7 +239,7 @@ final class RecordHandles {
     return reader.read(from);
   }
 
-  private static Object[] readArguments(RecordReader reader, Reading from) {
+  private static @Nullable Object[] readArguments(RecordReader reader, Reading from) {
     return reader.arguments(from);
   }
 }

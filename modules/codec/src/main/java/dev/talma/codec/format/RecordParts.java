@@ -1,5 +1,7 @@
 package dev.talma.codec.format;
 
+import dev.talma.codec.FromFields;
+import dev.talma.codec.Removed;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
@@ -75,25 +77,80 @@ final class RecordParts {
       Constructor<?> canonical =
           raw.getDeclaredConstructor(
               Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new));
-      result.add(new LocalRecord.Creator(all, lookup.unreflectConstructor(canonical)));
+      result.add(new LocalRecord.Creator(all, lookup.unreflectConstructor(canonical), false));
     } catch (NoSuchMethodException | IllegalAccessException e) {
       throw unreachable(e);
     }
     for (Constructor<?> each : raw.getDeclaredConstructors()) {
-      if (each.getParameterCount() < components.length) {
-        List<Integer> places = places(each);
-        if (places.size() == each.getParameterCount()) {
-          add(result, places, each);
+      FromFields declared = each.getAnnotation(FromFields.class);
+      if (declared != null) {
+        if (declared.value().length > 0 || each.getParameterCount() == 0) {
+          add(result, declaredPlaces(each, List.of(declared.value())), each, false);
         }
+      } else if (each.getParameterCount() < components.length) {
+        addIfFitting(result, each);
       }
     }
     return result;
   }
 
+  /// {@return the fields that the annotation [Removed] names}
+  List<String> removed() {
+    Removed removed = raw.getAnnotation(Removed.class);
+    List<String> names = removed == null ? List.of() : List.of(removed.value());
+    for (RecordComponent each : components) {
+      if (names.contains(TypeNames.name(each, each.getName()))) {
+        throw new IllegalArgumentException(
+            "%s has the field %s, and also names it in @Removed. Take it out of the annotation"
+                .formatted(record.name, TypeNames.name(each, each.getName())));
+      }
+    }
+    return names;
+  }
+
+  private List<Integer> declaredPlaces(Constructor<?> constructor, List<String> names) {
+    List<Integer> places =
+        IntStream.range(0, components.length)
+            .filter(i -> names.contains(components[i].getName()))
+            .boxed()
+            .toList();
+    List<RecordComponent> taken = places.stream().map(i -> components[i]).toList();
+    if (!taken.stream().map(RecordComponent::getName).toList().equals(names)
+        || !taken.stream()
+            .map(RecordComponent::getGenericType)
+            .toList()
+            .equals(List.of(constructor.getGenericParameterTypes()))) {
+      throw new IllegalArgumentException(
+          ("A constructor of %s has @FromFields with %s, which does not fit its parameters. For each"
+                  + " parameter, name a component of the same type, in the order of the components")
+              .formatted(record.name, names));
+    }
+    return places;
+  }
+
+  /// Without the names of the parameters, their types only suggest the places. The code of the
+  /// constructor can confirm or correct these places.
+  private void addIfFitting(List<LocalRecord.Creator> constructors, Constructor<?> constructor) {
+    List<Integer> places = places(constructor);
+    if (places.size() < constructor.getParameterCount()) {
+      return;
+    }
+    if (Arrays.stream(constructor.getParameters()).allMatch(Parameter::isNamePresent)) {
+      add(constructors, places, constructor, false);
+    } else {
+      Delegation.check(constructor, places)
+          .ifPresent(found -> add(constructors, found.places(), constructor, found.isGuess()));
+    }
+  }
+
   private void add(
-      List<LocalRecord.Creator> constructors, List<Integer> places, Constructor<?> constructor) {
+      List<LocalRecord.Creator> constructors,
+      List<Integer> places,
+      Constructor<?> constructor,
+      boolean isGuess) {
     try {
-      constructors.add(new LocalRecord.Creator(places, lookup.unreflectConstructor(constructor)));
+      constructors.add(
+          new LocalRecord.Creator(places, lookup.unreflectConstructor(constructor), isGuess));
     } catch (IllegalAccessException e) {
       // Ignore constructors that the codec cannot access.
       return;

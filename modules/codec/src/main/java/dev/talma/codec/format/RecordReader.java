@@ -76,7 +76,8 @@ final class RecordReader implements ValueReader {
             constructor.places().stream()
                 .map(place -> ours.components().get(place).type())
                 .toList(),
-            List.of(readers))
+            List.of(readers),
+            theirs.fields())
         : RecordHandles.reader(constructor.ofArray(), this);
   }
 
@@ -112,10 +113,11 @@ final class RecordReader implements ValueReader {
 
   /// Reads the fields one by one. Used if the order of the fields on the wire is not the order of
   /// the constructor's parameters. {@return the arguments of the constructor}
-  Object[] arguments(Reading from) {
-    Object[] arguments = template.clone();
+  @Nullable Object[] arguments(Reading from) {
+    @Nullable Object[] arguments = template.clone();
     for (int i = 0; i < readers.length; i++) {
-      Object value = readers[i].read(from);
+      boolean isNull = theirs.fields().get(i).nullable() && !Readers.present(from.in);
+      Object value = isNull ? null : readers[i].read(from);
       if (targets[i] >= 0) {
         arguments[targets[i]] = value;
       }

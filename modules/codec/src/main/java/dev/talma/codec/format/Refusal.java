@@ -65,9 +65,11 @@ final class Refusal {
     if (type.isInterface()) {
       return is
           + ", which is not sealed, so its subtypes are not known. Make it a sealed interface of"
-          + " records, or name a record";
+          + " records, name a record, or call Converters.register";
     }
-    return is + ", which is no record. Make it a record, an enum, or a sealed interface of these";
+    return is
+        + ", which is no record. Make it a record, an enum, or a sealed interface of these, or call"
+        + " Converters.register";
   }
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.

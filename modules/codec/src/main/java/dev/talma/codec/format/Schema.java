@@ -18,6 +18,11 @@ import java.util.function.UnaryOperator;
 ///
 /// *Threading*: immutable; every thread may call every method.
 public final class Schema {
+  /// The first version of the protocol between nodes in which a field can be null. From this
+  /// version on, the table of types also names converted classes, removed fields and guessed
+  /// constructors.
+  public static final int VERSION_WITH_NULLS = 3;
+
   private static final List<Class<?>> ALWAYS = List.of(ExitReason.class, Throwable.class);
 
   private final Map<Type, LocalShape> byType;
@@ -25,7 +30,7 @@ public final class Schema {
   private final Map<String, LocalShape> byName = new HashMap<>();
   private final LocalShape[] shapes;
   private final Table table;
-  private final byte[] bytes;
+  private final Table tableWithoutNulls;
 
   private Schema(TypeWalk walk) {
     this.byType = Map.copyOf(walk.shapes());
@@ -36,8 +41,12 @@ public final class Schema {
         byClass.put(type, each);
       }
     }
-    this.table = new Table(walk.shapes().values().stream().map(LocalShape::shape).toList());
-    this.bytes = bytes(table);
+    this.table =
+        new Table(
+            walk.shapes().values().stream().map(LocalShape::shape).toList(), VERSION_WITH_NULLS);
+    byte[] _ = table(VERSION_WITH_NULLS); // refuses a table that is too large
+    this.tableWithoutNulls =
+        TableFormat.read(table(VERSION_WITH_NULLS - 1), VERSION_WITH_NULLS - 1);
   }
 
   /// {@return a schema with the given roots and all types within them}
@@ -91,9 +100,9 @@ public final class Schema {
     return TypeNames.name(type);
   }
 
-  /// {@return the table of types, which a peer needs before it can read values of this node}
+  /// {@return the table of types in the newest version of the protocol}
   public byte[] table() {
-    return bytes.clone();
+    return table(VERSION_WITH_NULLS);
   }
 
   /// {@return whether [Peer#write(Object, Output, RefCodec)] can write values of a class}
@@ -103,14 +112,23 @@ public final class Schema {
     return byClass.containsKey(type);
   }
 
+  /// {@return the result of [#peer(byte[], String, int)] for the newest version of the protocol}
+  ///
+  /// @param peerTable the table of types that the peer has sent
+  /// @param peerName the name of the peer, for error messages
+  public Peer peer(byte[] peerTable, String peerName) {
+    return peer(peerTable, peerName, VERSION_WITH_NULLS);
+  }
+
   /// {@return the object that writes values for a peer, and reads the values that the peer sends}
   ///
   /// @param peerTable the table of types that the peer has sent
   /// @param peerName the name of the peer, for error messages
+  /// @param version the version of the protocol in which both nodes write
   /// @throws MalformedException if the bytes are no table of types
-  public Peer peer(byte[] peerTable, String peerName) {
+  public Peer peer(byte[] peerTable, String peerName, int version) {
     try {
-      return new Peer(this, TableFormat.read(peerTable), peerName);
+      return new Peer(this, TableFormat.read(peerTable, version), peerName);
     } catch (MalformedException e) {
       throw e;
     } catch (RuntimeException | StackOverflowError e) {
@@ -119,9 +137,12 @@ public final class Schema {
     }
   }
 
-  private static byte[] bytes(Table table) {
+  /// {@return the table of types, which a peer needs before it can read values of this node}
+  ///
+  /// @param version the version of the protocol in which both nodes write
+  public byte[] table(int version) {
     try {
-      return TableFormat.write(table);
+      return TableFormat.write(table, version);
     } catch (UnwritableException e) {
       throw new IllegalArgumentException(
           "The table of "
@@ -133,8 +154,9 @@ public final class Schema {
     }
   }
 
-  Table shapes() {
-    return table;
+  /// {@return the table as a peer with this version of the protocol gets it}
+  Table shapes(int version) {
+    return version >= VERSION_WITH_NULLS ? table : tableWithoutNulls;
   }
 
   Map<String, LocalShape> byName() {

@@ -29,16 +29,25 @@ sealed interface Shape {
   /// @param fields the fields of the record, in order
   /// @param constructors for each constructor the indexes of the fields that it takes; the
   ///   canonical constructor comes first
+  /// @param guessed the constructors for which nothing confirms that they take these fields
+  /// @param removed the fields that the annotation [dev.talma.codec.Removed] names
   /// @param reply the type of the reply, if the record is a request
   record OfRecord(
-      String name, List<Field> fields, List<List<Integer>> constructors, Optional<WireType> reply)
+      String name,
+      List<Field> fields,
+      List<List<Integer>> constructors,
+      List<List<Integer>> guessed,
+      List<String> removed,
+      Optional<WireType> reply)
       implements Shape {}
 
   /// A field of a record.
   ///
   /// @param name its name
   /// @param type its type
-  record Field(String name, WireType type) {}
+  /// @param nullable whether the field can be null. On the wire, such a field begins with one byte:
+  ///   0 for null, and 1 before a value
+  record Field(String name, WireType type, boolean nullable) {}
 
   /// An enum. On the wire, an enum constant is the index of the constant.
   ///

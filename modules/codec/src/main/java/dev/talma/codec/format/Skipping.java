@@ -44,6 +44,7 @@ final class Skipping {
           skip(value, from);
         }
       }
+      case WireType.Converted(_, WireType substitute) -> skip(substitute, from);
       case Reference _ -> from.in.skip(from.in.count());
       case Named(int number) -> skip(number, from);
     }
@@ -54,7 +55,9 @@ final class Skipping {
       case Shape.OfRecord record -> {
         from.enter();
         for (Shape.Field each : record.fields()) {
-          skip(each.type(), from);
+          if (!each.nullable() || Readers.present(from.in)) {
+            skip(each.type(), from);
+          }
         }
         if (record.fields().isEmpty()) {
           from.in.u8();

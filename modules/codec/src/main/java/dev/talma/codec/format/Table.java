@@ -7,12 +7,16 @@ import org.jspecify.annotations.Nullable;
 
 /// The table of types of one node. The number of a type on the wire is its index in the table.
 final class Table {
+  /// The version of the protocol between nodes in whose format the table was written.
+  final int version;
+
   private final List<Shape> shapes;
   private final Map<String, Integer> byName = new HashMap<>();
 
   /// Throws an exception if two types have the same name, or if a type refers to a number that is
   /// not in the table.
-  Table(List<Shape> shapes) {
+  Table(List<Shape> shapes, int version) {
+    this.version = version;
     this.shapes = List.copyOf(shapes);
     for (int i = 0; i < shapes.size(); i++) {
       String name = shapes.get(i).name();
@@ -54,6 +58,7 @@ final class Table {
         check(value);
       }
       case WireType.Maybe(WireType value) -> check(value);
+      case WireType.Converted(_, WireType substitute) -> check(substitute);
       case WireType.Named(int number) -> {
         if (shapes.get(number) instanceof Shape.OfValue(String name, _)) {
           throw new MalformedException(name + " cannot be a part of another type");

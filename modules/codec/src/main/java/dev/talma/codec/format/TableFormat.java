@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/// Converts tables of types to bytes and back. The caller must know that the reader has the same
-/// version of this format. A received table can be wrong, or an attacker can have made it. So the
-/// reader checks each number before it uses the number, and allocates memory only for data that
-/// have arrived.
+/// Converts tables of types to bytes and back. The format depends on the version of the protocol:
+/// see [Schema#VERSION_WITH_NULLS]. A received table can be wrong, or an attacker can have made it.
+/// So the reader checks each number before it uses the number, and allocates memory only for data
+/// that have arrived.
 final class TableFormat {
   /// The greatest size of a table of types, in bytes.
   static final int LIMIT = 2 << 20;
@@ -33,35 +33,53 @@ final class TableFormat {
   private static final int MAYBE = 103;
   private static final int REFERENCE = 104;
   private static final int NAMED = 105;
+  private static final int CONVERTED = 106;
 
-  private TableFormat() {}
+  /// Whether the format has the additions of [Schema#VERSION_WITH_NULLS].
+  private final boolean isExtended;
 
-  static byte[] write(Table table) {
+  private TableFormat(int version) {
+    this.isExtended = version >= Schema.VERSION_WITH_NULLS;
+  }
+
+  static byte[] write(Table table, int version) {
+    TableFormat format = new TableFormat(version);
     Output out = new Output(LIMIT);
     out.varint(table.size());
     for (Shape each : table.shapes()) {
-      write(out, each);
+      format.write(out, each);
     }
     out.checkLimit();
     return out.toBytes();
   }
 
-  private static void write(Output out, Shape shape) {
+  private void write(Output out, Shape shape) {
     switch (shape) {
       case Shape.OfRecord(
               String name,
               List<Shape.Field> fields,
               List<List<Integer>> constructors,
+              List<List<Integer>> guessed,
+              List<String> removed,
               Optional<WireType> reply) -> {
         head(out, RECORD, name);
         out.varint(fields.size());
         for (Shape.Field field : fields) {
           out.text(field.name());
           write(out, field.type());
+          if (isExtended) {
+            out.u8(field.nullable() ? 1 : 0);
+          }
         }
         out.varint(constructors.size());
         for (List<Integer> constructor : constructors) {
           numbers(out, constructor);
+        }
+        if (isExtended) {
+          out.varint(guessed.size());
+          guessed.forEach(constructor -> numbers(out, constructor));
+          out.varint(removed.size());
+          removed.forEach(out::text);
         }
         out.u8(reply.isPresent() ? 1 : 0);
         reply.ifPresent(type -> write(out, type));
@@ -92,7 +110,7 @@ final class TableFormat {
     numbers.forEach(out::varint);
   }
 
-  private static void write(Output out, WireType type) {
+  private void write(Output out, WireType type) {
     switch (type) {
       case Plain(Scalar kind) -> out.u8(kind.code);
       case Sequence(WireType element) -> {
@@ -112,6 +130,12 @@ final class TableFormat {
         out.u8(REFERENCE);
         out.text(protocol);
       }
+      case WireType.Converted(String name, WireType substitute) -> {
+        if (isExtended) {
+          head(out, CONVERTED, name);
+        }
+        write(out, substitute);
+      }
       case Named(int number) -> {
         out.u8(NAMED);
         out.varint(number);
@@ -119,24 +143,25 @@ final class TableFormat {
     }
   }
 
-  static Table read(byte[] bytes) {
+  static Table read(byte[] bytes, int version) {
     if (bytes.length > LIMIT) {
       throw new MalformedException(
           "A table of types takes " + bytes.length + " bytes, and " + LIMIT + " is the most");
     }
     Input in = Input.of(bytes);
     int count = in.count();
+    TableFormat format = new TableFormat(version);
     List<Shape> shapes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      shapes.add(shape(in, count));
+      shapes.add(format.shape(in, count));
     }
     if (in.remaining() > 0) {
       throw new MalformedException("A table of types has bytes after its end");
     }
-    return new Table(shapes);
+    return new Table(shapes, version);
   }
 
-  private static Shape shape(Input in, int count) {
+  private Shape shape(Input in, int count) {
     int kind = in.u8();
     String name = in.text();
     return switch (kind) {
@@ -148,15 +173,23 @@ final class TableFormat {
     };
   }
 
-  private static Shape record(Input in, int count, String name) {
-    List<Shape.Field> fields = list(in, from -> new Shape.Field(from.text(), type(from, count, 1)));
+  private Shape record(Input in, int count, String name) {
+    List<Shape.Field> fields =
+        list(
+            in,
+            from ->
+                new Shape.Field(
+                    from.text(), type(from, count, 1), isExtended && Scalar.bool(from)));
     if (fields.size() > MOST_FIELDS
         || fields.stream().map(Shape.Field::name).distinct().count() < fields.size()) {
       throw new MalformedException("The fields of " + name + " in a table of types make no record");
     }
     List<List<Integer>> constructors = list(in, from -> constructor(from, fields.size()));
+    List<List<Integer>> guessed =
+        isExtended ? list(in, from -> constructor(from, fields.size())) : List.of();
+    List<String> removed = isExtended ? list(in, Input::text) : List.of();
     Optional<WireType> reply = in.u8() == 0 ? Optional.empty() : Optional.of(type(in, count, 1));
-    return new Shape.OfRecord(name, fields, constructors, reply);
+    return new Shape.OfRecord(name, fields, constructors, guessed, removed, reply);
   }
 
   private static List<Integer> members(Input in, int count) {
@@ -194,7 +227,7 @@ final class TableFormat {
     return number;
   }
 
-  private static WireType type(Input in, int count, int depth) {
+  private WireType type(Input in, int count, int depth) {
     if (depth > TYPE_DEPTH) {
       throw new MalformedException(
           "A type in a table of types is nested more than " + TYPE_DEPTH + " deep");
@@ -205,6 +238,7 @@ final class TableFormat {
       case MAPPING -> new Mapping(type(in, count, depth + 1), type(in, count, depth + 1));
       case MAYBE -> new Maybe(type(in, count, depth + 1));
       case REFERENCE -> new Reference(in.text());
+      case CONVERTED -> new WireType.Converted(in.text(), type(in, count, depth + 1));
       case NAMED -> new Named(below(in, count));
       default -> {
         Scalar kind = Scalar.of(code);

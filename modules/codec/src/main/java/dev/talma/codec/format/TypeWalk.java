@@ -4,6 +4,7 @@ import dev.talma.ActorRef;
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionKind;
 import dev.talma.codec.format.JavaType.CollectionType;
+import dev.talma.codec.format.JavaType.ConvertedType;
 import dev.talma.codec.format.JavaType.MapType;
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
@@ -92,6 +93,11 @@ final class TypeWalk {
               + TYPE_DEPTH
               + " deep, or grows without an end. Use a type without arguments",
           where);
+    }
+    Conversion conversion = Conversion.of(TypeNames.raw(type));
+    if (conversion != null) {
+      return new ConvertedType(
+          conversion, resolve(conversion.substitute, "the substitute of " + where));
     }
     return switch (type) {
       case Class<?> it -> ofClass(it, where);
@@ -245,7 +251,7 @@ final class TypeWalk {
         parts.components((type, name) -> resolve(type, "field " + name + " of " + record.name));
     Optional<JavaType> reply =
         ReplyType.of(record.type).map(type -> resolve(type, "the reply to " + record.name));
-    record.link(components, parts.constructors(), reply);
+    record.link(components, parts.constructors(), parts.removed(), reply);
   }
 
   private void finish(LocalUnion union, Class<?> raw) {
@@ -257,7 +263,11 @@ final class TypeWalk {
   private void members(LocalUnion union, Type type, Class<?> raw, Set<LocalShape> found) {
     for (Class<?> each : Objects.requireNonNull(raw.getPermittedSubclasses())) {
       Type member = below(type, raw, each);
-      if (each.isRecord() || each.isEnum()) {
+      if (Conversion.of(each) != null) {
+        throw new IllegalArgumentException(
+            "%s is a part of %s, so it cannot have a converter. Register the converter for %2$s"
+                .formatted(each.getName(), union.name));
+      } else if (each.isRecord() || each.isEnum()) {
         if (resolve(member, each.getName()) instanceof ShapeType(LocalShape shape)) {
           found.add(shape);
         }

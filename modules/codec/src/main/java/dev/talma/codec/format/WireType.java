@@ -31,6 +31,12 @@ sealed interface WireType {
   /// @param protocol the name of the actor's protocol
   record Reference(String protocol) implements WireType {}
 
+  /// A class with a [Conversion]. On the wire, a value is its substitute.
+  ///
+  /// @param name the simple name of the class
+  /// @param substitute the type of the substitutes
+  record Converted(String name, WireType substitute) implements WireType {}
+
   /// A record, an enum or a sealed type, which has its own entry in the table.
   ///
   /// @param number the index of the type's entry in the table
@@ -41,7 +47,7 @@ sealed interface WireType {
     return switch (this) {
       case Plain(Scalar kind) -> kind.hasDefault();
       case Sequence _, Mapping _, Maybe _ -> true;
-      case Reference _, Named _ -> false;
+      case Reference _, Named _, Converted _ -> false;
     };
   }
 
@@ -54,6 +60,7 @@ sealed interface WireType {
           "Map of " + key.text(table) + " to " + value.text(table);
       case Maybe(WireType value) -> "Optional of " + value.text(table);
       case Reference(String protocol) -> "ActorRef of " + protocol;
+      case Converted(String name, WireType substitute) -> name + " as " + substitute.text(table);
       case Named(int number) -> table.shape(number).name();
     };
   }

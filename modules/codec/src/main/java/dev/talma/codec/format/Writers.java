@@ -3,6 +3,7 @@ package dev.talma.codec.format;
 import dev.talma.ActorRef;
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionType;
+import dev.talma.codec.format.JavaType.ConvertedType;
 import dev.talma.codec.format.JavaType.MapType;
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
@@ -39,6 +40,10 @@ final class Writers {
             ActorRef<?> ref = (ActorRef<?>) value;
             to.out.sized(() -> to.refs.write(ref, protocol, to.out));
           };
+      case ConvertedType(Conversion conversion, JavaType substitute) -> {
+        ValueWriter writer = of(substitute, where);
+        yield (value, to) -> writer.write(conversion.toSubstitute(value), to);
+      }
       case ShapeType(LocalShape shape) -> shape;
     };
   }

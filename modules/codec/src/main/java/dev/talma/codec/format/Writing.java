@@ -13,9 +13,18 @@ final class Writing {
   // understands it.
   private final @Nullable String[] problems;
   private final @Nullable String[][] constants;
+  private final Compatibility outgoing;
+  private final boolean marksNulls;
   private int depth;
 
-  Writing(Output out, RefCodec refs, @Nullable String[] problems, @Nullable String[][] constants) {
+  Writing(
+      Output out,
+      RefCodec refs,
+      @Nullable String[] problems,
+      @Nullable String[][] constants,
+      Compatibility outgoing) {
+    this.outgoing = outgoing;
+    this.marksNulls = outgoing.hasNulls();
     this.out = out;
     this.refs = refs;
     this.problems = problems;
@@ -57,10 +66,26 @@ final class Writing {
     }
   }
 
+  /// Begins a field that can be null, and has a value.
+  void present() {
+    if (marksNulls) {
+      out.u8(1);
+    }
+  }
+
+  /// Writes a field that is null, or throws an [UnwritableException] if the peer cannot read it.
+  void absent(LocalRecord record, String field) {
+    String problem = outgoing.nullProblem(record.number, field);
+    if (problem != null) {
+      throw new UnwritableException(problem);
+    }
+    out.u8(0);
+  }
+
   static UnwritableException missing(String where) {
     return new UnwritableException(
         "There is a null in "
             + where
-            + ", and null is neither sent nor stored. Make it an Optional, or give it a value");
+            + ", and only a field of a record can be null. Make it an Optional, or give it a value");
   }
 }

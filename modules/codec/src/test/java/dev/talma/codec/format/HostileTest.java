@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests peers that send wrong tables or wrong lengths.
 class HostileTest {
+  private static final int VERSION = Schema.VERSION_WITH_NULLS;
 
   record Open(List<Nothing> list) {}
 
@@ -38,6 +39,7 @@ class HostileTest {
     Peer peer = schema.peer(schema.table(), "node-2");
     Output out = new Output(100);
     out.varint(number(Open.class));
+    out.u8(1); // the field is not null
     out.varint(Integer.MAX_VALUE);
     assertEquals("A count says 2147483647 and only 0 bytes are left", refused(peer, out.toBytes()));
   }
@@ -50,8 +52,10 @@ class HostileTest {
       Output out = new Output(100);
       out.varint(number(Sets.class));
       for (int i = 0; i < before; i++) {
+        out.u8(1);
         out.varint(0);
       }
+      out.u8(1);
       out.varint(Integer.MAX_VALUE - 1);
       refused(peer, out.toBytes());
     }
@@ -63,11 +67,12 @@ class HostileTest {
     List<Shape> shapes = new ArrayList<>(others);
     List<Shape.Field> fields = new ArrayList<>();
     for (WireType each : strange) {
-      fields.add(new Shape.Field("strange" + fields.size(), each));
+      fields.add(new Shape.Field("strange" + fields.size(), each, false));
     }
     shapes.addFirst(
-        new Shape.OfRecord(Nothing.class.getName(), fields, List.of(), Optional.empty()));
-    return schema.peer(TableFormat.write(new Table(shapes)), "node-2");
+        new Shape.OfRecord(
+            Nothing.class.getName(), fields, List.of(), List.of(), List.of(), Optional.empty()));
+    return schema.peer(TableFormat.write(new Table(shapes, VERSION), VERSION), "node-2");
   }
 
   @Test
@@ -75,7 +80,9 @@ class HostileTest {
     Shape.OfRecord endless =
         new Shape.OfRecord(
             "Endless",
-            List.of(new Shape.Field("it", new WireType.Named(1))),
+            List.of(new Shape.Field("it", new WireType.Named(1), false)),
+            List.of(),
+            List.of(),
             List.of(),
             Optional.empty());
     Peer peer = peer(List.of(endless), new WireType.Named(1));
@@ -90,7 +97,9 @@ class HostileTest {
       shapes.add(
           new Shape.OfRecord(
               "Twice" + i,
-              List.of(new Shape.Field("a", next), new Shape.Field("b", next)),
+              List.of(new Shape.Field("a", next, false), new Shape.Field("b", next, false)),
+              List.of(),
+              List.of(),
               List.of(),
               Optional.empty()));
     }
@@ -124,11 +133,11 @@ class HostileTest {
     assertThrows(MalformedException.class, () -> schema.peer(new byte[0], "node-2"));
     assertThrows(MalformedException.class, () -> schema.peer(new byte[3 << 20], "node-2"));
     Shape itself = new Shape.OfUnion("Itself", List.of(0));
-    assertThrows(MalformedException.class, () -> new Table(List.of(itself)));
+    assertThrows(MalformedException.class, () -> new Table(List.of(itself), VERSION));
     Shape value = new Shape.OfValue("Value", new WireType.Maybe(new WireType.Named(0)));
-    assertThrows(MalformedException.class, () -> new Table(List.of(value)));
+    assertThrows(MalformedException.class, () -> new Table(List.of(value), VERSION));
     Shape twice = new Shape.OfEnum("Color", List.of());
-    assertThrows(MalformedException.class, () -> new Table(List.of(twice, twice)));
+    assertThrows(MalformedException.class, () -> new Table(List.of(twice, twice), VERSION));
   }
 
   @Test

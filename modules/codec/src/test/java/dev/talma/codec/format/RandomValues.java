@@ -78,6 +78,8 @@ final class RandomValues {
         yield map;
       }
       case OptionalType(Class<?> kind, JavaType value) -> optional(kind, value, depth);
+      case JavaType.ConvertedType _ ->
+          throw new IllegalArgumentException(type + " has no generator");
       case RefType _ -> refs.ref("/shop/cart-" + random.nextInt(5));
       case ShapeType(LocalShape shape) -> ofShape(shape, depth);
     };

@@ -173,12 +173,7 @@ class RefusalTest {
   }
 
   @Test
-  void nullIsRefused() {
-    assertEquals(
-        "There is a null in field text of "
-            + Text.class.getName()
-            + ", and null is neither sent nor stored. Make it an Optional, or give it a value",
-        refused(new Text(null, List.of())));
+  void nullElementIsRefused() {
     List<String> list = new ArrayList<>();
     list.add(null);
     assertTrue(

@@ -7,6 +7,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
+import dev.talma.durable.Translator;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -63,6 +64,9 @@ final class Commits {
   /// Whether the [StoreWriter] counts this object as busy.
   private boolean isCounted;
 
+  /// Writes the state that follows the stored state; null if there is no stored state.
+  private volatile Translator.@Nullable StateWriter writer;
+
   private int waiting;
   private int questions;
 
@@ -102,8 +106,9 @@ final class Commits {
     return Objects.requireNonNull(loaded);
   }
 
-  /// Called when the actor has read the loaded reminders.
-  synchronized void begin(Step.Wake firstReminder) {
+  /// Called when the actor has read the loaded state and reminders.
+  synchronized void begin(Step.Wake firstReminder, Translator.@Nullable StateWriter firstWriter) {
+    writer = firstWriter;
     storedWake = firstReminder;
   }
 
@@ -343,7 +348,12 @@ final class Commits {
     try {
       change =
           batch.change(
-              owned, stored + 1, data.translator(), wakeAt, type.stateExpiry().map(now::plus));
+              owned,
+              stored + 1,
+              data.translator(),
+              writer,
+              wakeAt,
+              type.stateExpiry().map(now::plus));
     } catch (Throwable unwritable) {
       then.accept(
           new Store.Outcome.Rejected(
@@ -410,6 +420,7 @@ final class Commits {
       limit = limit > MOST_WAITING ? Integer.MAX_VALUE : 2 * limit;
       if (batch.hasChange()) {
         revision++;
+        writer = batch.nextWriter;
         storedWake = reminder;
       }
     }

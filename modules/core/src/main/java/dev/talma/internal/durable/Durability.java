@@ -117,7 +117,8 @@ public final class Durability {
       return;
     }
     StoreWriter.Data data = commits.loaded();
-    Object state = data.stored().state().map(data.translator()::readState).orElse(null);
+    var loaded = data.stored().state().map(data.translator()::loadState).orElse(null);
+    Object state = loaded == null ? null : loaded.state();
     if (state != null) {
       commits.system.unsaved.saves(commits.type);
     }
@@ -132,7 +133,7 @@ public final class Durability {
             reminders,
             new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
             new Requests(commits, handled));
-    commits.begin(reminders.wake());
+    commits.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     commits.outbox.begin(commits, data.stored().outbox(), data.failures());
     if (aside.hasChange()) {
       commits.addAside(aside);

@@ -30,6 +30,12 @@ final class Step {
   /// The new state; null if the state stays.
   @Nullable Object state;
 
+  /// Whether an earlier part of this step has deleted the state, with its unknown fields.
+  private boolean followsDeletion;
+
+  /// The writer for the state after this step; [#change] sets it. Null means the plain writer.
+  Translator.@Nullable StateWriter nextWriter;
+
   /// The changed timers, by key; empty for a deleted timer.
   final Map<String, Optional<StoredTimer>> timers = new HashMap<>();
 
@@ -89,6 +95,7 @@ final class Step {
   /// Adds the contents of a later step.
   void append(Step later) {
     outputs.addAll(later.outputs);
+    followsDeletion |= state == DELETED || later.followsDeletion;
     state = later.state == null ? state : later.state;
     timers.putAll(later.timers);
     sent.addAll(later.sent);
@@ -123,14 +130,18 @@ final class Step {
       Store.Owned actor,
       long revision,
       Translator writes,
+      Translator.@Nullable StateWriter writer,
       Optional<Instant> wakeAt,
       Optional<Instant> expires) {
-    Change.StateChange newState =
-        state == null
-            ? new Change.StateChange.Kept()
-            : state == DELETED
-                ? new Change.StateChange.Deleted()
-                : new Change.StateChange.Replaced(writes.writeState(state));
+    nextWriter = state == DELETED || followsDeletion ? null : writer;
+    Change.StateChange newState = new Change.StateChange.Kept();
+    if (state == DELETED) {
+      newState = new Change.StateChange.Deleted();
+    } else if (state != null) {
+      var written = (nextWriter == null ? writes.stateWriter() : nextWriter).write(state);
+      nextWriter = written.next();
+      newState = new Change.StateChange.Replaced(written.text());
+    }
     return new Change(
         actor.actor(),
         actor.epoch(),

@@ -142,7 +142,7 @@ final class Sessions implements SessionListener {
   private Contact begin(Session session) {
     NodeId peer = session.peer();
     Greeting greeting = Greeting.read(session.greeting());
-    Peer codec = schema.peer(greeting.table(), peer.name());
+    Peer codec = schema.peer(greeting.table(), peer.name(), session.version());
     Link link = linking.apply(new Pipe(peer, session.pipe().id(), room), codec);
     Reader reader =
         readers.compute(

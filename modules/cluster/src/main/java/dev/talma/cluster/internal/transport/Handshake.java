@@ -196,7 +196,7 @@ class Handshake implements FrameSink {
                 new Opening(
                     scope.listener().pipe(other.node()),
                     scope.settings().limits().messages(),
-                    scope.greeting());
+                    scope.greeting().apply(made.version()));
             own = ours;
             var _ = channel.writeAndFlush(ours.frame(theirs == null ? Wire.OPEN : Wire.OPENED));
             if (theirs != null) {

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntFunction;
 
 /// Implements the network with TCP and the library Netty.
 public final class NettyNetwork implements Network {
@@ -57,24 +58,25 @@ public final class NettyNetwork implements Network {
   ///
   /// @param settings the settings
   /// @param self the identity of this node
-  /// @param greeting further data for every peer, at most 4 MiB; the peer gets them from
-  ///   [Session#greeting()]
+  /// @param greeting returns further data for a peer, in the given version of the protocol; at most
+  ///   4 MiB. It must not block; the peer gets them from [Session#greeting()]
   /// @param listener gets all events
   /// @throws IOException if the node cannot listen at its address, or the certificates cannot be
   ///   used
   /// @throws IllegalArgumentException if the settings do not allow this address without TLS
   public static NettyNetwork start(
-      NetworkSettings settings, NodeId self, byte[] greeting, SessionListener listener)
+      NetworkSettings settings, NodeId self, IntFunction<byte[]> greeting, SessionListener listener)
       throws IOException {
-    if (greeting.length > Wire.MAX_GREETING) {
+    int length = greeting.apply(settings.versions().newest()).length;
+    if (length > Wire.MAX_GREETING) {
       throw new IllegalArgumentException(
-          "A greeting has at most 4 MiB, but this one has " + greeting.length + " bytes");
+          "A greeting has at most 4 MiB, but this one has " + length + " bytes");
     }
     InetSocketAddress bind = settings.bindAddress();
     Optional<TlsSource> tls = settings.tls().map(t -> new TlsSource(t, settings));
     EventLoopGroup loops = EventLoops.take();
     try {
-      return listen(settings, self, greeting.clone(), listener, bind, tls, loops);
+      return listen(settings, self, greeting, listener, bind, tls, loops);
     } catch (IOException | RuntimeException e) {
       EventLoops.giveBack();
       throw e;
@@ -84,7 +86,7 @@ public final class NettyNetwork implements Network {
   private static NettyNetwork listen(
       NetworkSettings settings,
       NodeId self,
-      byte[] greeting,
+      IntFunction<byte[]> greeting,
       SessionListener listener,
       InetSocketAddress bind,
       Optional<TlsSource> tls,

@@ -1,22 +1,22 @@
 package dev.talma.cluster.internal.transport;
 
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /// The objects that all sessions of a network share.
 ///
 /// @param settings the settings of the network
 /// @param tls creates the TLS handlers of new connections; empty without TLS
 /// @param self the description of this node
-/// @param greeting further data of this node for every peer
+/// @param greeting returns further data of this node, in the given version of the protocol
 /// @param peers the sessions
 /// @param listener gets the events of all sessions
 /// @param complaints logs errors
-@SuppressWarnings("ArrayRecordComponent") // never compared, and never changed
 record SessionScope(
     NetworkSettings settings,
     Optional<TlsSource> tls,
     Hello self,
-    byte[] greeting,
+    IntFunction<byte[]> greeting,
     Peers peers,
     SessionListener listener,
     Complaints complaints) {}

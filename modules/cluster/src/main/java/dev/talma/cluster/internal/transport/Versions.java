@@ -12,7 +12,9 @@ public record Versions(int oldest, int newest) {
   ///
   /// - In version 2, a message about views contains the name of each node only once, and a message
   ///   to an actor can have a trace.
-  public static final Versions KNOWN = new Versions(1, 2);
+  /// - In version 3, a field can be null, and the table of types says more about each record: see
+  ///   [dev.talma.codec.format.Schema#VERSION_WITH_NULLS].
+  public static final Versions KNOWN = new Versions(1, 3);
 
   private static final int GREATEST = 0xFFFF;
 

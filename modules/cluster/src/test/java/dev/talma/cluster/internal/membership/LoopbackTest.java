@@ -20,7 +20,8 @@ class LoopbackTest {
 
   private static Network open(NodeId self, Address address, SessionListener listener) {
     try {
-      return NettyNetwork.start(NetworkSettings.of(address, "test"), self, new byte[0], listener);
+      return NettyNetwork.start(
+          NetworkSettings.of(address, "test"), self, _ -> new byte[0], listener);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

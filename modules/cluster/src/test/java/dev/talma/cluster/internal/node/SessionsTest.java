@@ -80,6 +80,11 @@ class SessionsTest {
     }
 
     @Override
+    public int version() {
+      return Schema.VERSION_WITH_NULLS;
+    }
+
+    @Override
     public byte[] greeting() {
       return new Greeting(List.of(), schema.table()).bytes();
     }

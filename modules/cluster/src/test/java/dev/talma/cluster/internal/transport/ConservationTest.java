@@ -68,7 +68,7 @@ final class ConservationTest {
     var random = new Random(seed);
     var receiver = new Receiver();
     try (var nodes = new Nodes();
-        var b = NettyNetwork.start(settings, new NodeId("b", "1"), new byte[0], receiver)) {
+        var b = NettyNetwork.start(settings, new NodeId("b", "1"), _ -> new byte[0], receiver)) {
       var a = nodes.start(new NodeId("a", "1"), settings);
       for (int round = 0; round < 20 * Integer.getInteger("talma.rounds", 1); round++) {
         receiver.received.clear();

@@ -317,7 +317,8 @@ final class HostileTest {
             ears.closed(session, why);
           }
         };
-    try (var b = NettyNetwork.start(Nodes.settings(), new NodeId("b", "1"), new byte[0], failing)) {
+    try (var b =
+        NettyNetwork.start(Nodes.settings(), new NodeId("b", "1"), _ -> new byte[0], failing)) {
       Session session = a.network().connect(b.address()).get(20, TimeUnit.SECONDS);
       session.offer(Lane.MESSAGES, TestFrame.of("x"));
       assertEquals("internal error", failing.ears.nextClosed());

@@ -83,7 +83,7 @@ final class Nodes implements AutoCloseable {
   Node start(NodeId id, NetworkSettings settings) throws IOException {
     var ears = new Ears();
     byte[] greeting = ("greetings from " + id.name()).getBytes(StandardCharsets.UTF_8);
-    var network = NettyNetwork.start(settings, id, greeting, ears);
+    var network = NettyNetwork.start(settings, id, _ -> greeting, ears);
     started.push(network);
     return new Node(network, ears);
   }

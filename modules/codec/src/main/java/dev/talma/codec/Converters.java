@@ -1,0 +1,45 @@
+package dev.talma.codec;
+
+import dev.talma.codec.format.Conversion;
+import java.util.Objects;
+import java.util.function.Function;
+
+/// Registers *converters* for classes that Talma can neither send nor store by itself, such as the
+/// value classes of other libraries. A converter turns a value into a *substitute* of a class that
+/// Talma knows, and back.
+///
+/// {@snippet :
+/// Converters.register(Iban.class, String.class, Iban::toString, Iban::parse);
+/// }
+///
+/// A converter applies to all systems of the JVM. Register it before a system or a node starts, for
+/// example in the static initializer of the class that declares the actor type.
+///
+/// *Threading*: every thread may register a converter, and every thread may call its functions.
+public final class Converters {
+  private Converters() {}
+
+  /// Registers the converter for fields, elements and keys whose declared class is `type`. A later
+  /// call for the same class replaces the functions, for systems that start after that call.
+  ///
+  /// @param type the class to convert. For a generic class, the converter applies to all type
+  ///   arguments
+  /// @param substitute the class that is sent and stored: for example `String`, or a record
+  /// @param write returns the substitute of a value. If it throws, the value is refused
+  /// @param read returns the value of a substitute. If it throws, the data are unreadable
+  /// @param <T> the class to convert
+  /// @param <S> the class of the substitutes
+  /// @throws IllegalArgumentException if the format of `type` is fixed, as for `String` or `List`;
+  ///   if `type` already has another substitute class; or if the substitutes lead back to `type`
+  public static <T, S> void register(
+      Class<T> type,
+      Class<S> substitute,
+      Function<? super T, ? extends S> write,
+      Function<? super S, ? extends T> read) {
+    Conversion.register(
+        Objects.requireNonNull(type, "type"),
+        Objects.requireNonNull(substitute, "substitute"),
+        Objects.requireNonNull(write, "write"),
+        Objects.requireNonNull(read, "read"));
+  }
+}

@@ -1,0 +1,26 @@
+package dev.talma.codec;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/// Declares that a record has lost fields on purpose. Their values are ignored, and the next write
+/// of a state erases them.
+///
+/// {@snippet :
+/// @Removed("fax")
+/// record Contact(String name, List<String> phones) {}
+/// }
+///
+/// If a record loses one field and gains another, the field may have been renamed. Talma refuses
+/// such a change until this annotation or [KnownAs] says what is meant.
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Removed {
+
+  /// {@return the names of the removed fields, as the stored data have them}
+  String[] value();
+}

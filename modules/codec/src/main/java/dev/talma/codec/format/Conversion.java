@@ -1,0 +1,130 @@
+package dev.talma.codec.format;
+
+import dev.talma.ActorRef;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Converts the values of one class to substitutes that the codec knows, and back.
+public final class Conversion {
+  private static final Map<Class<?>, Conversion> REGISTERED = new ConcurrentHashMap<>();
+
+  final Class<?> type;
+  final Class<?> substitute;
+  private final Function<Object, ? extends @Nullable Object> write;
+  private final Function<Object, ? extends @Nullable Object> read;
+
+  @SuppressWarnings("unchecked") // Class.cast would refuse the box of a primitive substitute
+  <T, S> Conversion(
+      Class<T> type,
+      Class<S> substitute,
+      Function<? super T, ? extends S> write,
+      Function<? super S, ? extends T> read) {
+    this.type = type;
+    this.substitute = substitute;
+    this.write = value -> write.apply(type.cast(value));
+    this.read = value -> read.apply((S) value);
+  }
+
+  /// Implements [dev.talma.codec.Converters#register].
+  ///
+  /// @param type the class to convert
+  /// @param substitute the class that is sent and stored
+  /// @param write returns the substitute of a value
+  /// @param read returns the value of a substitute
+  /// @param <T> the class to convert
+  /// @param <S> the class of the substitutes
+  public static synchronized <T, S> void register(
+      Class<T> type,
+      Class<S> substitute,
+      Function<? super T, ? extends S> write,
+      Function<? super S, ? extends T> read) {
+    if (hasFixedFormat(type)) {
+      throw new IllegalArgumentException(
+          type.getTypeName()
+              + " cannot have a converter, because its format is fixed. Wrap the value in a record"
+              + " of your own");
+    }
+    Conversion known = REGISTERED.get(type);
+    if (known != null && known.substitute != substitute) {
+      throw new IllegalArgumentException(
+          "%s already has a converter to %s, so it cannot get one to %s. Register one converter"
+              .formatted(type.getName(), known.substitute.getTypeName(), substitute.getTypeName()));
+    }
+    if (leadsTo(substitute, type)) {
+      throw new IllegalArgumentException(
+          "The converter of %s to %s leads back to its own class. Convert to a String or a record"
+              .formatted(type.getName(), substitute.getTypeName()));
+    }
+    REGISTERED.put(type, new Conversion(type, substitute, write, read));
+  }
+
+  private static boolean hasFixedFormat(Class<?> type) {
+    return Scalar.of(type) != null
+        || type.isArray()
+        || type == Object.class
+        || type == ActorRef.class
+        || type == Optional.class
+        || JavaType.OptionalType.ofPrimitive(type) != null
+        || JavaType.CollectionKind.of(type) != null
+        || JavaType.MapType.is(type);
+  }
+
+  private static boolean leadsTo(Class<?> from, Class<?> type) {
+    if (from.isArray()) {
+      return leadsTo(from.componentType(), type);
+    }
+    Conversion next = of(from);
+    return from == type || (next != null && leadsTo(next.substitute, type));
+  }
+
+  /// {@return the conversion of a class; null if it has none} The program's conversion comes first,
+  /// so a conversion that a later release adds cannot change the program's stored data.
+  static @Nullable Conversion of(Class<?> type) {
+    Conversion registered = REGISTERED.get(type);
+    return registered != null ? registered : JdkValues.of(type);
+  }
+
+  /// {@return the name of the class in schemas and tables of types}
+  String name() {
+    return TypeNames.simple(TypeNames.name(type));
+  }
+
+  /// @throws UnwritableException if the converter fails
+  Object toSubstitute(Object value) {
+    Object result;
+    try {
+      result = write.apply(value);
+    } catch (RuntimeException e) {
+      throw new UnwritableException(failure("has thrown " + e), e);
+    }
+    if (result == null) {
+      throw new UnwritableException(failure("has returned null"));
+    }
+    return result;
+  }
+
+  /// @throws MalformedException if the converter fails
+  Object fromSubstitute(Object value) {
+    Object result;
+    try {
+      result = read.apply(value);
+    } catch (RuntimeException e) {
+      throw new MalformedException(failure("has thrown " + e), e);
+    }
+    if (result == null) {
+      throw new MalformedException(failure("has returned null"));
+    }
+    return result;
+  }
+
+  private String failure(String what) {
+    return "The converter of "
+        + type.getName()
+        + " "
+        + what
+        + ". Correct the value or the converter";
+  }
+}

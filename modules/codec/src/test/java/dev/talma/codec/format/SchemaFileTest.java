@@ -1,0 +1,119 @@
+package dev.talma.codec.format;
+
+import static dev.talma.codec.format.Versions.assertFails;
+import static dev.talma.codec.format.Versions.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.codec.KnownAs;
+import dev.talma.codec.SchemaFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Tests the check that programs run in their own tests.
+class SchemaFileTest {
+  private static final String NAME = "shop.Account";
+
+  @KnownAs(NAME)
+  record First(int balance) {}
+
+  @KnownAs(NAME)
+  record Grown(int balance, Optional<String> note) {}
+
+  @KnownAs(NAME)
+  record Renamed(int cents) {}
+
+  @KnownAs(NAME)
+  record Wide(long balance) {}
+
+  @KnownAs("shop.Get")
+  record Get() implements Request<Get, Integer> {}
+
+  @KnownAs("shop.Get")
+  record GetText() implements Request<GetText, String> {}
+
+  private final Path file;
+
+  SchemaFileTest(@TempDir Path folder) {
+    this.file = folder.resolve("new/schemas.json");
+  }
+
+  private static <M> ActorType<M> type(String name, Class<M> messages) {
+    return ActorType.of(name, messages, () -> (_, _) -> {});
+  }
+
+  private static ActorType<Get> account(Class<?> state) {
+    return type("account", Get.class).withState(state).durable();
+  }
+
+  @Test
+  @Tag("CC-7")
+  void harmlessChangeIsAddedOnce() throws IOException {
+    SchemaFile.check(file, account(First.class), type("other", String.class));
+    assertFalse(Files.readString(file).contains("note"));
+    SchemaFile.check(file, account(Grown.class));
+    String text = Files.readString(file);
+    assertSays("\"note\"", text);
+    assertSays("\"other\"", text);
+    SchemaFile.check(file, account(Grown.class));
+    SchemaFile.checkStore(file, account(First.class));
+    assertEquals(text, Files.readString(file));
+  }
+
+  @Test
+  @Tag("CC-7")
+  void changeThatTheStoreRefusesFailsAndLeavesTheFile() throws IOException {
+    SchemaFile.checkStore(file, account(First.class));
+    String text = Files.readString(file);
+    assertFails(
+        AssertionError.class,
+        "Actor type \"account\": a store with data of version 1 would refuse the classes. Account has"
+            + " lost the field balance",
+        () ->
+            SchemaFile.checkStore(
+                file,
+                type("other", Get.class).withState(Long.class).durable(),
+                account(Renamed.class)));
+    assertEquals(text, Files.readString(file));
+  }
+
+  @Test
+  @Tag("CC-7")
+  void changeThatAnOlderNodeRefusesFails() {
+    SchemaFile.check(file, account(First.class), type("plain", Get.class));
+    assertFails(
+        AssertionError.class,
+        "Field balance of shop.Account is of type long on a new node and int on an old node",
+        () -> SchemaFile.check(file, account(Wide.class)));
+    assertFails(
+        AssertionError.class,
+        "The reply to shop.Get is String on a new node",
+        () -> SchemaFile.check(file, type("plain", GetText.class)));
+    assertFails(
+        AssertionError.class,
+        "The protocol was shop.Get and is shop.Account now",
+        () -> SchemaFile.check(file, type("plain", First.class)));
+    SchemaFile.checkStore(file, account(Wide.class));
+  }
+
+  @Test
+  void damagedFileIsNamed() throws IOException {
+    SchemaFile.check(file, account(First.class));
+    for (String text :
+        List.of("<<<<<<<", "[]", "{\"account\":5}", "{\"account\":[{\"nodes\":{}}]}")) {
+      Files.writeString(file, text);
+      assertFails(
+          AssertionError.class,
+          file + " is no file of schemas",
+          () -> SchemaFile.check(file, account(First.class)));
+    }
+  }
+}
