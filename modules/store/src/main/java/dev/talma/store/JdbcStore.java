@@ -98,14 +98,14 @@ final class JdbcStore implements Store {
   @Override
   public Translator translator(ActorType<?> type, References references) {
     JsonTranslator translator = JsonTranslator.of(type, references);
-    Optional<String> problem =
+    Schemas.Comparison comparison =
         sessions.write(
             "read the schemas of " + type.name(),
             session -> Schemas.compare(session, database, type.name(), translator));
-    if (problem.isPresent()) {
-      throw new UnreadableStateException(problem.get());
+    if (comparison.problem().isPresent()) {
+      throw new UnreadableStateException(comparison.problem().get());
     }
-    return translator;
+    return comparison.translator();
   }
 
   @Override

@@ -128,19 +128,19 @@ public final class MemoryStore implements Store {
     return call(
         () -> {
           List<String> known = schemas.computeIfAbsent(type.name(), _ -> new ArrayList<>());
-          for (String schema : known) {
-            Optional<String> mismatch = translator.mismatch(schema);
-            if (mismatch.isPresent() && hasValues(type.name())) {
+          JsonTranslator.Refusal refusal = translator.withHistory(known).refusal().orElse(null);
+          if (refusal != null) {
+            if (hasValues(type.name())) {
               throw new UnreadableStateException(
                   "The store in memory has values of the type %s that the present classes cannot read: %s"
-                      .formatted(type.name(), mismatch.get()));
+                      .formatted(type.name(), refusal.reason()));
             }
+            known.clear();
           }
-          known.removeIf(schema -> translator.mismatch(schema).isPresent());
           if (!known.contains(translator.schema())) {
             known.add(translator.schema());
           }
-          return translator;
+          return translator.withHistory(known);
         });
   }
 

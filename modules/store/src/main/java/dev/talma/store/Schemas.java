@@ -3,7 +3,7 @@ package dev.talma.store;
 import dev.talma.codec.JsonTranslator;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,36 +31,39 @@ final class Schemas {
 
   private Schemas() {}
 
-  /// Compares the present schema of an actor type with each schema under which values of the type
-  /// were stored. Stores the present schema if it is new.
+  /// The result of a comparison.
   ///
-  /// @return a sentence that says why some stored values cannot be read; empty if all values can be
-  ///   read
-  static Optional<String> compare(
+  /// @param translator knows the stored schemas
+  /// @param problem why the present classes must not run; empty if they may run
+  record Comparison(JsonTranslator translator, Optional<String> problem) {}
+
+  /// Compares the present schema of an actor type with the schemas under which values of the type
+  /// were stored. Stores the present schema if it is new, and not refused.
+  static Comparison compare(
       Session session, Database database, String type, JsonTranslator translator)
       throws SQLException {
     session.read("$lock", _ -> {});
     NavigableMap<Long, String> schemas = new TreeMap<>();
     session.read(SCHEMAS, row -> schemas.put(row.getLong(1), row.getString(2)), type);
-    for (Map.Entry<Long, String> schema : schemas.entrySet()) {
-      Optional<String> mismatch = translator.mismatch(schema.getValue());
-      if (mismatch.isEmpty()) {
-        continue;
-      }
+    JsonTranslator informed = translator.withHistory(List.copyOf(schemas.values()));
+    JsonTranslator.Refusal refusal = informed.refusal().orElse(null);
+    if (refusal != null) {
       AtomicBoolean hasValues = new AtomicBoolean();
       session.read(HAS_VALUES, _ -> hasValues.set(true), type, type, type, type, type);
       if (hasValues.get()) {
-        return Optional.of(
+        long row = List.copyOf(schemas.keySet()).get(refusal.schema());
+        String problem =
             """
             The store %s has values of the type %s that the present classes cannot read: %s. \
             If you do not need any value of this store, delete the database. \
             If no such value is left, delete row %d of this type in talma_schema\
             """
-                .formatted(database.name(), type, mismatch.get(), schema.getKey()));
+                .formatted(database.name(), type, refusal.reason(), row);
+        return new Comparison(informed, Optional.of(problem));
       }
       session.write(FORGET_SCHEMAS, type);
       schemas.clear();
-      break;
+      informed = translator.withHistory(List.of());
     }
     if (!schemas.containsValue(translator.schema())) {
       Rows rows = new Rows("type text", "number bigint", "since timestamptz", "body json");
@@ -68,6 +71,6 @@ final class Schemas {
       rows.add(type, number, Instant.now(), translator.schema());
       session.write(ADD_SCHEMA, rows);
     }
-    return Optional.empty();
+    return new Comparison(informed, Optional.empty());
   }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.codec.Removed;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
@@ -85,6 +86,7 @@ abstract class StoreContract {
   interface Versions {
     record First(int balance) {}
 
+    @Removed("balance")
     record Second(Optional<String> owner) {}
 
     record Third(Optional<String> owner, Optional<List<Integer>> balance) {}
