@@ -35,16 +35,6 @@ class RandomChangesTest {
   private static final int CASES = 150 * Integer.getInteger("talma.rounds", 1);
   private static final List<Integer> BASES = List.of(100, 200, 300, 400);
 
-  /// A version of a program, whose state has the random record in a field, a list and a map.
-  private static final String VERSION =
-      """
-      class %s implements java.util.function.Supplier<Object> {
-        %s
-        record State(Item item, List<Item> list, Map<String, Item> map) {}
-        public Object get() { return new State(%s, List.of(%s, %s), Map.of("k", %s)); }
-      }
-      """;
-
   private record Change(RandomRecord older, RandomRecord newer) {
     @Override
     public String toString() {
@@ -133,10 +123,23 @@ class RandomChangesTest {
         newer, now.readState(loaded.writer().write(loaded.state()).text()), change::toString);
   }
 
+  /// {@return a version of a program, whose state has the record in a field, a list and a map}
   private static String version(String name, RandomRecord record) {
     List<String> values = BASES.stream().map(base -> record.value("Item", base)).toList();
-    return VERSION.formatted(
-        name, record.source("Item"), values.get(0), values.get(1), values.get(2), values.get(3));
+    return """
+      class %s implements java.util.function.Supplier<Object> {
+        %s
+        record State(Item item, List<Item> list, Map<String, Item> map) {}
+        public Object get() { return new State(%s, List.of(%s, %s), Map.of("k", %s)); }
+      }
+      """
+        .formatted(
+            name,
+            record.source("Item"),
+            values.get(0),
+            values.get(1),
+            values.get(2),
+            values.get(3));
   }
 
   private static URLClassLoader compile(String source, Path folder) throws Exception {
