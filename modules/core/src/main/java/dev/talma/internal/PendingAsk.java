@@ -247,7 +247,8 @@ abstract class PendingAsk implements PendingReply {
     if (asked instanceof RemoteRef<?> remote) {
       return remote.route().delay().map(why -> ", which waits because " + why + ",").orElse("");
     }
-    if (!(AbstractActorRef.here(asked) instanceof ActorCell<?> cell)) {
+    ActorCell<?> cell = AbstractActorRef.here(asked);
+    if (cell == null) {
       return "";
     }
     if (cell.life.stage() == Life.Stage.RESTARTING) {

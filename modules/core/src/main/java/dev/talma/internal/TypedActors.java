@@ -278,7 +278,8 @@ final class TypedActors {
     try {
       reference.start(type);
     } catch (RuntimeException notStarted) {
-      if (!(Runner.currentCell() instanceof ActorCell<?> caller && caller.isDurable)) {
+      ActorCell<?> caller = Runner.currentCell();
+      if (caller == null || !caller.isDurable) {
         throw notStarted;
       }
     }

@@ -217,7 +217,8 @@ final class Desk implements AutoCloseable {
       for (Job job : mailbox) {
         Jobs next = handle(jobs, job, ctx);
         if (next != jobs) {
-          ctx.save(jobs = next);
+          jobs = next;
+          ctx.save(next);
         }
       }
     };

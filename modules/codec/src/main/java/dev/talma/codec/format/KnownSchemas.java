@@ -41,7 +41,9 @@ public final class KnownSchemas {
     return JsonText.write(new Fields(types)) + "\n";
   }
 
-  /// Adds the present version of a type, unless it is known or refused. {@return why it is refused}
+  /// Adds the present version of a type, unless it is known or refused.
+  ///
+  /// @return why it is refused
   ///
   /// @param type the type
   /// @param withNodes whether the version must also fit nodes with the former versions

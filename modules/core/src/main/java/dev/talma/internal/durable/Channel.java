@@ -37,6 +37,8 @@ final class Channel {
 
   /// What has to be done next.
   sealed interface Action {
+    /// Send a stored message.
+    ///
     /// @param after see [Courier.Header#after()]
     record Send(OutboxEntry.Stored entry, long after, boolean repeated, int retries)
         implements Action {}

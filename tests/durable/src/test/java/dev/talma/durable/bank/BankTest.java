@@ -123,6 +123,7 @@ class BankTest {
   }
 
   private void trade(Site site, SplittableRandom random, boolean hasHardCases) throws Exception {
+    List<Site.Fault> faults = List.of(Site.Fault.values());
     List<Future<?>> callers = new ArrayList<>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < CALLERS; i++) {
@@ -134,8 +135,7 @@ class BankTest {
         for (int i = 1; i <= FAULTS; i++) {
           int goal = confirmed.size() + 40 + random.nextInt(80);
           Await.until("transfers go on", PATIENCE, () -> confirmed.size() >= goal);
-          site.suffer(
-              Site.Fault.values()[random.nextInt(Site.Fault.values().length)], random.nextInt());
+          site.suffer(faults.get(random.nextInt(faults.size())), random.nextInt());
         }
       } finally {
         isOpen = false;

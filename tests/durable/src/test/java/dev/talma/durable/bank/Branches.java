@@ -76,7 +76,8 @@ final class Branches {
       for (Teller message : mailbox) {
         Book next = handle(book, message, ctx);
         if (next != book) {
-          ctx.save(book = next);
+          book = next;
+          ctx.save(next);
         }
       }
     };
@@ -134,7 +135,8 @@ final class Branches {
       }
       case Teller.Note() -> book;
       case Teller.Hold(Transfer transfer) -> {
-        ctx.remind("release", Duration.ofMillis(transfer.id() % 5 * 400), new Teller.Due(transfer));
+        ctx.remind(
+            "release", Duration.ofMillis(transfer.id() % 5 * 400L), new Teller.Due(transfer));
         yield new Book(transfer.amount(), List.of(), List.of(), List.of());
       }
       case Teller.Due(Transfer transfer) when transfer.way() == Transfer.Way.ESCROW -> {
@@ -169,7 +171,7 @@ final class Branches {
       case REMIND ->
           ctx.remind(
               "pay " + transfer.id(),
-              Duration.ofMillis(transfer.id() % 5 * 400),
+              Duration.ofMillis(transfer.id() % 5 * 400L),
               new Teller.Due(transfer));
       case ESCROW ->
           ctx.system()

@@ -14,6 +14,8 @@ sealed interface Teller {
 
   record PayNow(Transfer transfer) implements Teller {}
 
+  /// Money for an account.
+  ///
   /// @param number grows with each payment of the sender
   record Credit(Transfer transfer, String sender, int number) implements Teller {}
 
