@@ -120,9 +120,13 @@ final class ChangeRows {
     }
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
     session.read(CHANGE, rows, row -> outcomes.put(JdbcStore.actor(row), new Outcome.Stored()));
-    writeParts(
-        session,
-        entries.stream().filter(entry -> outcomes.containsKey(entry.change.actor())).toList());
+    List<Entry> withParts =
+        entries.stream()
+            .filter(entry -> hasParts(entry) && outcomes.containsKey(entry.change.actor()))
+            .toList();
+    if (!withParts.isEmpty()) {
+      writeParts(session, withParts);
+    }
     if (outcomes.size() < group.size()) {
       session.read(REPEATED, rows, row -> outcomes.put(JdbcStore.actor(row), new Outcome.Stored()));
       for (Change change : group) {

@@ -69,7 +69,9 @@ final class Limits {
   }
 
   private static List<StoredReply> replies(Change change) {
-    return Stream.concat(change.replies().stream(), change.lateReplies().stream()).toList();
+    return change.lateReplies().isEmpty()
+        ? change.replies()
+        : Stream.concat(change.replies().stream(), change.lateReplies().stream()).toList();
   }
 
   private static <T> void checkKeys(

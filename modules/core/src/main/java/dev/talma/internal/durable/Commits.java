@@ -2,6 +2,7 @@ package dev.talma.internal.durable;
 
 import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
+import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
@@ -9,7 +10,10 @@ import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -34,6 +38,10 @@ final class Commits {
   /// The limit for the steps and outputs that wait for the store: see [Need#ROOM].
   static final int MOST_WAITING = 1_000;
 
+  /// How long a confirmation waits for a step whose commit it can share. This is real time, as the
+  /// time of a commit is.
+  private static final Duration SHARING = Duration.ofMillis(100);
+
   private static final String TAKEN_OVER =
       "another actor with its type and name has loaded its state";
 
@@ -55,6 +63,12 @@ final class Commits {
 
   /// The greatest number of steps in the next batch.
   private int limit = Integer.MAX_VALUE;
+
+  /// Whether the queue has a step that must not wait for a later one.
+  private boolean isUrgent;
+
+  /// Whether a timer will store the confirmations that wait.
+  private boolean hasTimer;
 
   private @Nullable Runnable result;
 
@@ -151,14 +165,19 @@ final class Commits {
 
   /// Calls a function when a condition is true; perhaps at once, in the calling thread.
   void await(Need wanted, Runnable callback) {
+    boolean waits;
     synchronized (this) {
-      if (!has(wanted)) {
+      waits = !has(wanted);
+      if (waits) {
         need = wanted;
         wake = callback;
-        return;
       }
     }
-    callback.run();
+    if (waits) {
+      hurry();
+    } else {
+      callback.run();
+    }
   }
 
   /// Called when a condition for which the actor waits may have become true.
@@ -238,6 +257,45 @@ final class Commits {
     }
   }
 
+  /// Adds the confirmation of a message. It has no commit of its own, if a step follows soon.
+  void addConfirmation(Step aside) {
+    boolean needsTimer;
+    synchronized (this) {
+      if (isOver() || refusal != null) {
+        return;
+      }
+      boolean wasUrgent = isUrgent;
+      enqueue(aside);
+      isUrgent = wasUrgent;
+      needsTimer = !hasTimer && need == null;
+      hasTimer |= needsTimer;
+    }
+    if (needsTimer) {
+      Cancellable _ = TimeSource.system().schedule(SHARING, this::endSharing);
+    } else if (isAwaited()) {
+      hurry();
+    }
+  }
+
+  private synchronized boolean isAwaited() {
+    return need != null;
+  }
+
+  private void endSharing() {
+    synchronized (this) {
+      hasTimer = false;
+    }
+    hurry();
+  }
+
+  /// Stores the confirmations that wait.
+  private void hurry() {
+    synchronized (this) {
+      isUrgent = !queue.isEmpty();
+    }
+    submit(false);
+  }
+
   private void giveUp(Step aside) {
     var why = new AskFailure.NotSent(actor, "its last changes were not stored");
     aside.outputs.forEach(output -> output.discard(why));
@@ -246,6 +304,7 @@ final class Commits {
   /// Steps without stored work are merged, so that only the last of their states stays in memory.
   private void enqueue(Step step) {
     waiting += step.weight();
+    isUrgent = true;
     Step last = queue.peekLast();
     if (last != null
         && last.works.isEmpty()
@@ -316,7 +375,7 @@ final class Commits {
     long stored;
     Step.Wake reminder;
     synchronized (this) {
-      if (!storing.isEmpty() || queue.isEmpty()) {
+      if (!storing.isEmpty() || queue.isEmpty() || !isUrgent) {
         return;
       }
       if (!mayWriteState && queue.stream().anyMatch(step -> step.state != null)) {
@@ -326,6 +385,7 @@ final class Commits {
       while (storing.size() < limit && !queue.isEmpty()) {
         storing.add(queue.remove());
       }
+      isUrgent = !queue.isEmpty();
       batch = storing.size() == 1 ? storing.getFirst() : merged(storing);
       data = loaded();
       stored = revision;
@@ -341,7 +401,8 @@ final class Commits {
     Instant now = system.host.time().now();
     Optional<Instant> wakeAt = reminder.time();
     if (!batch.sent.isEmpty() || outbox.hasStored()) {
-      Instant again = now.plus(DueActors.AFTER_CRASH);
+      // Whole seconds, so that most commits leave the index of the wake-up times as it is.
+      Instant again = now.plus(DueActors.AFTER_CRASH).truncatedTo(ChronoUnit.SECONDS);
       wakeAt = wakeAt.filter(again::isAfter).or(() -> Optional.of(again));
     }
     Change change;
@@ -443,6 +504,7 @@ final class Commits {
       if (isSplit) {
         limit = storing.size() / 2;
         storing.reversed().forEach(queue::addFirst);
+        isUrgent = true;
         storing = List.of();
       }
     }

@@ -332,7 +332,7 @@ final class Outbox {
       to = commits;
     }
     if (to != null) {
-      to.addAside(aside);
+      to.addConfirmation(aside);
     }
     if (hasWaiting) {
       sendSoon(channel);
