@@ -68,6 +68,7 @@ final class ClassInitializer implements Runnable {
       internal.Undeliverable$1
       internal.Wait
       internal.Worker
+      internal.durable.Commits
       internal.durable.Commits$1
       internal.durable.DueActors
       internal.durable.DueActors$Found

@@ -14,15 +14,12 @@ import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the [steps][Step] of one actor, from one load of its state on, and then sends their
@@ -56,16 +53,7 @@ final class Commits {
   private StoreWriter.@Nullable Data loaded;
   private long revision;
   private Step.Wake storedWake = new Step.Wake(Optional.empty());
-  private final Deque<Step> queue = new ArrayDeque<>();
-
-  /// The steps of the batch that is being stored; empty if there is none.
-  private List<Step> storing = List.of();
-
-  /// The greatest number of steps in the next batch.
-  private int limit = Integer.MAX_VALUE;
-
-  /// Whether the queue has a step that must not wait for a later one.
-  private boolean isUrgent;
+  private final Batches batches = new Batches();
 
   /// Whether a timer will store the confirmations that wait.
   private boolean hasTimer;
@@ -151,12 +139,12 @@ final class Commits {
   }
 
   private boolean isSettled() {
-    return storing.isEmpty() && queue.isEmpty() && !works;
+    return batches.isEmpty() && !works;
   }
 
   /// Whether the store still has to load, save or find something for this actor.
   synchronized boolean isBehind() {
-    return (loaded == null && failure == null) || !storing.isEmpty() || questions > 0;
+    return (loaded == null && failure == null) || batches.isStoring() || questions > 0;
   }
 
   synchronized boolean isBusy() {
@@ -264,9 +252,7 @@ final class Commits {
       if (isOver() || refusal != null) {
         return;
       }
-      boolean wasUrgent = isUrgent;
-      enqueue(aside);
-      isUrgent = wasUrgent;
+      enqueueWithoutHurry(aside);
       needsTimer = !hasTimer && need == null;
       hasTimer |= needsTimer;
     }
@@ -291,7 +277,7 @@ final class Commits {
   /// Stores the confirmations that wait.
   private void hurry() {
     synchronized (this) {
-      isUrgent = !queue.isEmpty();
+      batches.hurry();
     }
     submit(false);
   }
@@ -301,19 +287,14 @@ final class Commits {
     aside.outputs.forEach(output -> output.discard(why));
   }
 
-  /// Steps without stored work are merged, so that only the last of their states stays in memory.
   private void enqueue(Step step) {
+    enqueueWithoutHurry(step);
+    batches.hurry();
+  }
+
+  private void enqueueWithoutHurry(Step step) {
     waiting += step.weight();
-    isUrgent = true;
-    Step last = queue.peekLast();
-    if (last != null
-        && last.works.isEmpty()
-        && step.works.isEmpty()
-        && (last.count == 0) == (step.count == 0)) {
-      last.append(step);
-    } else {
-      queue.add(step);
-    }
+    batches.add(step);
     if (!isCounted) {
       isCounted = true;
       system.writer.beginWork();
@@ -375,18 +356,11 @@ final class Commits {
     long stored;
     Step.Wake reminder;
     synchronized (this) {
-      if (!storing.isEmpty() || queue.isEmpty() || !isUrgent) {
+      Step next = batches.begin(mayWriteState);
+      if (next == null) {
         return;
       }
-      if (!mayWriteState && queue.stream().anyMatch(step -> step.state != null)) {
-        return;
-      }
-      storing = new ArrayList<>();
-      while (storing.size() < limit && !queue.isEmpty()) {
-        storing.add(queue.remove());
-      }
-      isUrgent = !queue.isEmpty();
-      batch = storing.size() == 1 ? storing.getFirst() : merged(storing);
+      batch = next;
       data = loaded();
       stored = revision;
       reminder = batch.wake == null ? storedWake : batch.wake;
@@ -423,12 +397,6 @@ final class Commits {
       return;
     }
     var _ = system.writer.save(change, batch.remarks()).whenComplete(then);
-  }
-
-  private static Step merged(List<Step> steps) {
-    Step batch = new Step();
-    steps.forEach(batch::append);
-    return batch;
   }
 
   private void handleSoon(Runnable handling) {
@@ -477,8 +445,7 @@ final class Commits {
     Throwable refused;
     synchronized (this) {
       refused = refusal;
-      storing = List.of();
-      limit = limit > MOST_WAITING ? Integer.MAX_VALUE : 2 * limit;
+      batches.stored();
       if (batch.hasChange()) {
         revision++;
         writer = batch.nextWriter;
@@ -500,13 +467,7 @@ final class Commits {
     boolean isSplit;
     synchronized (this) {
       why = refusal == null ? notStored(cause) : refusal;
-      isSplit = storing.size() > 1 && !batch.works.isEmpty();
-      if (isSplit) {
-        limit = storing.size() / 2;
-        storing.reversed().forEach(queue::addFirst);
-        isUrgent = true;
-        storing = List.of();
-      }
+      isSplit = !batch.works.isEmpty() && batches.halve();
     }
     if (batch.works.isEmpty()) {
       end(why);
@@ -545,7 +506,7 @@ final class Commits {
   private void replaceSteps(Runnable change) {
     List<Step> asides = new ArrayList<>();
     synchronized (this) {
-      for (Step step : Stream.concat(storing.stream(), queue.stream()).toList()) {
+      for (Step step : batches.clear()) {
         waiting -= step.weight();
         if (step.count == 0) {
           asides.add(step);
@@ -553,8 +514,6 @@ final class Commits {
           dropped.addAll(step.outputs);
         }
       }
-      storing = List.of();
-      queue.clear();
       change.run();
     }
     asides.forEach(this::giveUp);
