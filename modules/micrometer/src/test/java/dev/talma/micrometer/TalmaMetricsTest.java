@@ -9,10 +9,13 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
+import dev.talma.Backoff;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.durable.Retries;
 import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -98,6 +101,36 @@ class TalmaMetricsTest {
       assertEquals(2, scrape.value("talma_asks_seconds", "type", "order", "outcome", "answered"));
       assertEquals(1, scrape.value("talma_asks_seconds", "type", "order", "outcome", "failed"));
       gate.open();
+    }
+  }
+
+  @Test
+  void parkedWorkIsCountedByType() {
+    ActorType<String> failing =
+        ActorType.of(
+                "failing",
+                String.class,
+                () ->
+                    Actor.<String, Integer>stateful(
+                        () -> 0,
+                        (state, message, ctx) -> {
+                          if (message.equals("fail")) {
+                            throw new IllegalStateException("fails by order");
+                          }
+                          ctx.remind("job", Duration.ZERO, "fail");
+                          return state;
+                        }))
+            .withState(Integer.class)
+            .withRetries(new Retries(1, Backoff.standard()))
+            .durable();
+    try (ActorSystem system =
+        ActorSystem.create(
+            "jobs", s -> s.withStore(new MemoryStore()).withMetrics(new TalmaMetrics(registry)))) {
+      system.actor(failing, "1").send("begin");
+      Await.untilPasses(
+          () ->
+              assertEquals(
+                  1, Scrape.of(registry).value("talma_work_parked_total", "type", "failing")));
     }
   }
 
