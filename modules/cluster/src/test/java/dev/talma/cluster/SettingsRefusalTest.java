@@ -46,7 +46,7 @@ class SettingsRefusalTest {
     assertParts(
         refusal(s -> s.withTypes(type(Open.class))),
         "The protocol of the actor type \"shop\" is of type " + Open.class.getName() + ", which",
-        "or name a record");
+        "name a record, or call Converters.register");
   }
 
   @Test
