@@ -1,8 +1,10 @@
 package dev.talma.internal;
 
+import dev.talma.internal.durable.Work;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
+import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.References;
 import dev.talma.internal.durable.SystemHost;
@@ -65,6 +67,14 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
     if (type(owner.type()) == null) {
       throw TypedActors.unknownType(owner);
     }
+    try {
+      return askToRetry(owner, id);
+    } catch (TargetStoppedException ended) { // work is often parked by an actor that is ending
+      return askToRetry(owner, id);
+    }
+  }
+
+  private boolean askToRetry(ActorId owner, String id) {
     return SystemCalls.ask(refer(owner), new RetryParked(id), settings().askTimeout());
   }
 
