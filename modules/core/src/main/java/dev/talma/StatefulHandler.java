@@ -27,6 +27,9 @@ final class StatefulHandler<M, S> implements Handler<M> {
   @Override
   public void handle(M message, Context<M> ctx) throws Exception {
     S before = Objects.requireNonNull(state, "state");
-    state = Objects.requireNonNull(step.apply(before, message, ctx), "the next state");
+    state =
+        Objects.requireNonNull(
+            step.apply(before, message, ctx),
+            "The step has returned null as the next state. Use an Optional, or a value such as EMPTY");
   }
 }

@@ -182,7 +182,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public void save(Object state) {
     cell.requireSelf("Context.save");
-    Objects.requireNonNull(state, "state");
+    Objects.requireNonNull(state, "The state is null. To delete a stored state, call deleteState");
     if (cell.isDurable) {
       cell.durability().save(state);
     } else {

@@ -65,6 +65,37 @@ class DurableSnippetsTest {
     assertTrue(system.actor(CART, "ada").ask(new Cart.IsReminded()));
   }
 
+  sealed interface Account {
+    record Transfer(long cents, String to) implements Account {}
+
+    record Credit(long cents) implements Account {}
+
+    record Fee() implements Account {}
+  }
+
+  static final ActorType<Account> ACCOUNT =
+      ActorType.of("account", Account.class, DurableSnippetsTest::account)
+          .withState(Long.class)
+          .durable();
+
+  static Actor<Account> account() {
+    return (mailbox, ctx) -> {
+      long balance = ctx.saved(Long.class).orElse(0L);
+      ctx.remindEvery("fee", Duration.ofDays(30), new Account.Fee());
+      for (Account message : mailbox) {
+        switch (message) {
+          case Account.Transfer(long cents, String to) -> {
+            ctx.system().actor(ACCOUNT, to).send(new Account.Credit(cents)); // a stored message
+            balance -= cents;
+          }
+          case Account.Credit(long cents) -> balance += cents;
+          case Account.Fee() -> balance -= 100;
+        }
+        ctx.save(balance);
+      }
+    };
+  }
+
   static ActorType<Cart> patientCart() {
     return CART.withRetries(
         new Retries(10, Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(5))));

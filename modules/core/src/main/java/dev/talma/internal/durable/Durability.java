@@ -225,6 +225,9 @@ public final class Durability {
 
   public void save(Object value) {
     commits.system.unsaved.saves(commits.type);
+    if (parts().state.isUnread()) {
+      commits.system.unsaved.replacesUnread(commits.id);
+    }
     parts().state.save(value);
   }
 

@@ -92,6 +92,15 @@ final class DurableLog {
   }
 
   /// @param advice how the work can come again
+  void neverRead(ActorId actor) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} replaces a stored state that it has not read. Begin with ctx.saved, or each"
+                    + " start of the actor loses its state",
+                actor));
+  }
+
   void parked(StoredFailure work, String advice) {
     String what =
         work.reminder()

@@ -183,11 +183,13 @@ public final class DurableSystem {
 
   /// Called when the store has parked work.
   void reportParked(StoredFailure work) {
-    log.parked(
-        work,
-        hasFormat2()
-            ? "Retry or discard it with ActorSystem.parkedWork()"
-            : "The store has format 1, so the work is only set aside until the system ends");
+    String advice = "Retry or discard it with ActorSystem.parkedWork()";
+    if (!hasFormat2()) {
+      advice = "The store has format 1, so the work is only set aside until the system ends";
+    } else if (work.status() == StoredFailure.Status.PARTLY_DONE) {
+      advice += ". A retry repeats the changes that it has stored";
+    }
+    log.parked(work, advice);
     host.parked(work.receiver().type());
   }
 }

@@ -39,12 +39,21 @@ final class StoredState {
 
   private boolean deletes;
 
+  /// Whether a state was loaded, and the program has not looked at it.
+  private boolean isUnread;
+
   StoredState(ActorType<?> type, @Nullable Object loaded) {
     this.type = type;
     this.state = loaded;
+    this.isUnread = loaded != null;
+  }
+
+  boolean isUnread() {
+    return isUnread;
   }
 
   Optional<Object> get() {
+    isUnread = false;
     return Optional.ofNullable(saved != null || deletes ? saved : state);
   }
 
@@ -54,6 +63,7 @@ final class StoredState {
   }
 
   void delete() {
+    isUnread = false;
     saved = null;
     deletes = true;
   }

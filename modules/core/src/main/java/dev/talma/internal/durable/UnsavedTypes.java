@@ -5,7 +5,8 @@ import dev.talma.durable.ActorId;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Finds durable types whose actors keep their state in local variables, and so store nothing.
+/// Finds durable types whose actors keep their state in local variables, and so store nothing, or
+/// never read what they have stored.
 ///
 /// *Threading*: any thread.
 final class UnsavedTypes {
@@ -15,6 +16,9 @@ final class UnsavedTypes {
   private final Set<String> settled = ConcurrentHashMap.newKeySet();
 
   private final Set<String> reading = ConcurrentHashMap.newKeySet();
+
+  /// The types that have got the warning of [#replacesUnread].
+  private final Set<String> replacing = ConcurrentHashMap.newKeySet();
 
   UnsavedTypes(DurableLog log) {
     this.log = log;
@@ -29,6 +33,13 @@ final class UnsavedTypes {
   void saves(ActorType<?> type) {
     if (!settled.contains(type.name())) {
       settled.add(type.name());
+    }
+  }
+
+  /// Called when an actor saves a state, although it has not read its stored state.
+  void replacesUnread(ActorId actor) {
+    if (replacing.add(actor.type())) {
+      log.neverRead(actor);
     }
   }
 
