@@ -331,7 +331,9 @@ final class Outbox {
       }
       to = commits;
     }
-    if (to != null) {
+    if (to != null && entry.message == null) { // a loaded message: no step may follow
+      to.addAside(aside);
+    } else if (to != null) {
       to.addConfirmation(aside);
     }
     if (hasWaiting) {
