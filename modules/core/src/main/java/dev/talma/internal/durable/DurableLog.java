@@ -91,7 +91,6 @@ final class DurableLog {
                 actor));
   }
 
-  /// @param advice how the work can come again
   void neverRead(ActorId actor) {
     host.log(
         () ->
@@ -101,6 +100,7 @@ final class DurableLog {
                 actor));
   }
 
+  /// @param advice how the work can come again
   void parked(StoredFailure work, String advice) {
     String what =
         work.reminder()
