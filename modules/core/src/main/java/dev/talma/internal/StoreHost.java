@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.internal.durable.Work;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
