@@ -120,6 +120,7 @@ class RetriesTest extends AtDesk {
     ParkedWork.Item item = desk.awaitParked();
     assertEquals(Optional.of("alarm"), item.reminder());
     assertEquals(5, desk.attempts("ring"));
+    Await.until("the actor has crashed", () -> desk.system().counters().live() == 0);
     desk.run("a", ctx -> ctx.remind("alarm", Duration.ofDays(1), new Job.Do("tomorrow")));
     assertTrue(desk.system().parkedWork().retry(item.id()));
     desk.awaitStored("a", "ring");
