@@ -3,6 +3,7 @@ module dev.talma.store {
   requires transitive dev.talma;
   requires dev.talma.codec;
   requires transitive java.sql;
+  requires org.slf4j;
   requires org.xerial.sqlitejdbc;
   requires static org.jspecify;
 

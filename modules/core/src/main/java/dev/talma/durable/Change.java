@@ -20,7 +20,8 @@ import java.util.Optional;
 /// @param state whether the state is kept, replaced or deleted
 /// @param wake the earliest time at which the actor has to run even if it gets no message; empty if
 ///   there is none. Replaces the stored time
-/// @param expires when the state may be deleted; empty for never. Replaces the stored time
+/// @param expires when the state may be deleted; empty for never. Without a state, the end of the
+///   actor's [lease][Store#deleteEmpty]. Replaces the stored time
 /// @param timers new timers; each replaces the stored timer with the same key
 /// @param endedTimers the keys of the timers to delete; `timers` contains none of these keys
 /// @param sent new messages to other actors

@@ -44,6 +44,8 @@ public interface ParkedWork {
   ///
   /// @param id the [Item#id()]
   /// @return false if no work with this id is parked
+  /// @throws IllegalStateException if this system does not know the type of the sender, or of the
+  ///   reminder's actor: the work may belong to another program
   boolean discard(String id);
 
   /// A parked message or reminder.

@@ -1,6 +1,7 @@
 package dev.talma.durable;
 
 import dev.talma.ActorType;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,13 +19,25 @@ import java.util.Optional;
 ///
 /// *Failure*: if a method throws a [StoreException], it is not known whether the call has changed
 /// the stored data. The runtime repeats the call until it succeeds. So a repeated call must have
-/// the same result as a single call, even if the first call takes effect late.
+/// the same result as a single call, even if the first call takes effect late. After a
+/// [BlockedActorsException], only the blocked actors wait. After any other exception, the runtime
+/// splits the group of the call, until only the actor that causes the exception fails.
 ///
 /// *Formats*: the abstract methods are format 1. A store of [format][#format()] 2 also implements
-/// the methods for failures and notes, and so can keep [parked work][ParkedWork].
+/// the methods that say so. It can keep [parked work][ParkedWork], reads messages in pages, and
+/// deletes the rows of actors without data.
 ///
 /// *Time*: a store keeps instants in microseconds, and cuts off nanoseconds.
 public interface Store extends AutoCloseable {
+  /// How long a store of format 2 keeps the epoch of an actor that has no data: see [#deleteEmpty].
+  Duration LEASE = Duration.ofMinutes(10);
+
+  /// Tells the store that the system runs a durable type, before the first call for this type. A
+  /// store that shares its database cleans up only the data of these types. This method must not
+  /// wait. By default, it does nothing.
+  ///
+  /// @param type the name of the type
+  default void serves(String type) {}
 
   /// {@return the translator for the states, messages and replies of an actor type} The runtime
   /// calls this method once for each type, before it loads the first actor of the type.
@@ -130,6 +143,59 @@ public interface Store extends AutoCloseable {
   /// @param remarks the remarks of each change, in the same order
   /// @return the outcome of each change, in the order of the argument
   default List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+    throw needsFormat2();
+  }
+
+  /// Format 2: as [#load(List, Instant)], but with only the first messages of each actor. An actor
+  /// without a state gets a [lease][#LEASE].
+  ///
+  /// @param actors the actors
+  /// @param now the present time
+  /// @param mostMessages the greatest number of messages for each actor
+  /// @return the data of the actors, in the order of the argument
+  default List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
+    throw needsFormat2();
+  }
+
+  /// {@return a page of the messages that an actor has sent, in the order of their numbers} Format
+  /// 2.
+  ///
+  /// @param sender the actor
+  /// @param receiver the receiver of the messages; empty for all receivers
+  /// @param first the lowest number
+  /// @param last the highest number
+  /// @param limit the greatest number of messages
+  default List<StoredMessage> messages(
+      ActorId sender, Optional<ActorId> receiver, long first, long last, int limit) {
+    throw needsFormat2();
+  }
+
+  /// {@return the highest number of the stored messages of an actor; 0 if it has none} Format 2.
+  ///
+  /// @param sender the actor
+  default long lastMessage(ActorId sender) {
+    throw needsFormat2();
+  }
+
+  /// Format 2: renews the [lease][#LEASE] of running actors that have no state, or an expired one.
+  /// Other calls for these actors may run at the same time.
+  ///
+  /// @param actors at most 1,000 actors
+  /// @param now the present time
+  default void keep(List<ActorId> actors, Instant now) {
+    throw needsFormat2();
+  }
+
+  /// Format 2: deletes expired states, and forgets the actors that have no data and no lease. Only
+  /// their replies stay. A forgotten actor has no owner, and its next epoch is higher than all its
+  /// earlier ones. One call deletes only a limited number of rows.
+  ///
+  /// A lease ends at the [expiry][Change#expires()] of a change that leaves no state, or [#LEASE]
+  /// after the expiry of a state. The runtime calls this method before [#clean].
+  ///
+  /// @param now the present time
+  /// @return whether there is more to delete
+  default boolean deleteEmpty(Instant now) {
     throw needsFormat2();
   }
 

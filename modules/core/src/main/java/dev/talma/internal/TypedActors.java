@@ -54,7 +54,7 @@ final class TypedActors {
   /// Remembers a type. Two types with the same name must have the same protocol.
   void learn(ActorType<?> type) {
     if (type.isDurable()) {
-      system.durable(type).requireSupported(type); // also fails if there is no store
+      system.durable(type).learn(type); // also fails if there is no store
     }
     ActorType<?> known = types.putIfAbsent(type.name(), type);
     if (known == null) {

@@ -119,7 +119,7 @@ final class ChangeRows {
           change.state() instanceof StateChange.Replaced(String text) ? text : null);
     }
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
-    session.read(CHANGE, rows, row -> outcomes.put(JdbcStore.actor(row), new Outcome.Stored()));
+    session.read(CHANGE, rows, row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored()));
     List<Entry> withParts =
         entries.stream()
             .filter(entry -> hasParts(entry) && outcomes.containsKey(entry.change.actor()))
@@ -128,7 +128,7 @@ final class ChangeRows {
       writeParts(session, withParts);
     }
     if (outcomes.size() < group.size()) {
-      session.read(REPEATED, rows, row -> outcomes.put(JdbcStore.actor(row), new Outcome.Stored()));
+      session.read(REPEATED, rows, row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored()));
       for (Change change : group) {
         outcomes.putIfAbsent(change.actor(), new Outcome.NotOwner());
       }

@@ -1,19 +1,34 @@
 package dev.talma.store;
 
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
-/// Contains the code that is different for SQLite and PostgreSQL. [JdbcStore] contains the SQL
-/// statements that both databases use. In these statements, a word that begins with `$` is a
-/// placeholder. Each database replaces the placeholders by its own SQL.
+/// Contains the code that is different for SQLite and PostgreSQL. Both databases use the same SQL
+/// statements. In these statements, a word that begins with `$` is a placeholder. Each database
+/// replaces the placeholders by its own SQL.
 interface Database extends AutoCloseable {
 
+  /// Why a call has failed.
+  enum Trouble {
+    /// The database can never accept a row of the call.
+    REFUSED,
+    /// Another transaction holds a lock that the call needs.
+    LOCKED,
+    /// The database has cancelled a statement, because it took too long.
+    SLOW,
+    /// The database cannot read a row from its disk.
+    DAMAGED,
+    /// The database has not answered in time.
+    SILENT,
+    /// The database or the connection has failed.
+    BROKEN
+  }
+
   /// {@return a new connection without an open transaction}
-  Connection connect() throws SQLException;
+  Session connect() throws SQLException;
 
   /// {@return the name of the database for error messages}
   String name();
@@ -25,17 +40,15 @@ interface Database extends AutoCloseable {
   /// {@return the SQL that replaces `$rows`: a query that returns the parameters as a table}
   String table(Rows rows);
 
-  /// {@return the parameters of a statement that contains `$rows`; the statement runs once for each
-  /// element of the list}
-  List<@Nullable Object[]> parameters(Connection connection, Rows rows) throws SQLException;
-
   /// {@return whether a statement that contains `$rows` runs only once for a group of rows}
   boolean writesGroupsAtOnce();
 
   /// Creates the next [epoch][dev.talma.durable.Store], if a database needs a separate statement
-  /// for this. [JdbcStore] calls this method in the same transaction, before the statement that
-  /// contains the placeholder `$epoch`.
+  /// for this. Called in the same transaction, before the statement with the placeholder `$epoch`.
   default void nextEpoch(Session session) throws SQLException {}
+
+  /// {@return a query for the first messages of each actor in `$rows`}
+  String firstMessages(int most);
 
   /// {@return an instant as a parameter of a statement}
   Object parameter(Instant instant);
@@ -43,15 +56,22 @@ interface Database extends AutoCloseable {
   /// Reads an instant from a column.
   Instant instant(ResultSet row, int column) throws SQLException;
 
-  /// {@return whether the database has refused the written rows; false if the database or the
-  /// connection has failed}
-  boolean refusesRows(SQLException failure);
-
-  /// {@return whether the database has ended a transaction because two transactions waited for each
-  /// other} The transaction has changed nothing, and can run again.
-  default boolean isDeadlock(SQLException failure) {
-    return false;
+  /// Chooses the tables that all later calls use, if the connection can see several sets of them.
+  ///
+  /// @param types the types that the system is known to run
+  /// @param mustChoose false if the choice can wait, as long as no tables hold one of the types
+  /// @return whether tables are chosen
+  default boolean chooseTables(Session session, Set<String> types, boolean mustChoose)
+      throws SQLException {
+    return true;
   }
+
+  /// {@return the schemas whose tables hold a type that the chosen tables do not hold}
+  default List<String> otherHolders(Session session, String type) throws SQLException {
+    return List.of();
+  }
+
+  Trouble trouble(SQLException failure);
 
   /// {@return a sentence for the user that says what to do about a failure}
   String advice(SQLException failure);

@@ -5,6 +5,7 @@ import dev.talma.durable.Remarks;
 import dev.talma.durable.StoredFailure;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,28 +90,24 @@ final class FailureRows {
   }
 
   /// See [Store#failures].
-  static List<StoredFailure> of(Session session, Database database, List<ActorId> owners)
-      throws SQLException {
-    Rows rows = new Rows("type text", "name text");
-    owners.forEach(owner -> rows.add(owner.type(), Texts.write(owner.name())));
+  static List<StoredFailure> of(Session session, List<ActorId> owners) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(OF_OWNERS, rows, row -> found.add(read(database, row)));
+    session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.database, row)));
     return found;
   }
 
   /// See [Store#parkedAfter].
-  static List<StoredFailure> parkedAfter(
-      Session session, Database database, Instant time, String id, int limit) throws SQLException {
+  static List<StoredFailure> parkedAfter(Session session, Instant time, String id, int limit)
+      throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(PAGE, row -> found.add(read(database, row)), time, Texts.write(id), limit);
+    session.read(PAGE, row -> found.add(read(session.database, row)), time, Texts.write(id), limit);
     return found;
   }
 
   /// See [Store#parked].
-  static Optional<StoredFailure> parked(Session session, Database database, String id)
-      throws SQLException {
+  static Optional<StoredFailure> parked(Session session, String id) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(ONE, row -> found.add(read(database, row)), Texts.write(id));
+    session.read(ONE, row -> found.add(read(session.database, row)), Texts.write(id));
     return found.stream().findFirst();
   }
 
@@ -126,9 +123,17 @@ final class FailureRows {
   }
 
   private static StoredFailure read(Database database, ResultSet row) throws SQLException {
+    try {
+      return parse(database, row);
+    } catch (DateTimeException | IllegalArgumentException e) {
+      throw ActorRows.unreadable("talma_failure", row, e);
+    }
+  }
+
+  private static StoredFailure parse(Database database, ResultSet row) throws SQLException {
     return new StoredFailure(
         Texts.read(row.getString(3)),
-        JdbcStore.actor(row),
+        ActorRows.actor(row),
         new ActorId(row.getString(4), Texts.read(row.getString(5))),
         Optional.ofNullable(row.getString(6)).map(Texts::read),
         row.getLong(7),

@@ -5,14 +5,15 @@ import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,17 +28,25 @@ final class MemoryRows {
   @Nullable Instant wake;
   @Nullable Instant expires;
   final SortedMap<String, StoredTimer> timers = new TreeMap<>();
-  final SortedMap<Long, StoredMessage> outbox = new TreeMap<>();
+  final NavigableMap<Long, StoredMessage> outbox = new TreeMap<>();
   final Map<String, StoredReply> replies = new HashMap<>();
   final Map<String, RequestNote> notes = new HashMap<>();
 
-  Loaded loaded() {
+  Loaded loaded(int mostMessages) {
     return new Loaded(
         epoch,
         revision,
         Optional.ofNullable(state),
         timers.values().stream().sorted(Comparator.comparing(StoredTimer::due)).toList(),
-        List.copyOf(outbox.values()));
+        outbox.values().stream().limit(mostMessages).toList());
+  }
+
+  /// {@return the data without an expired state} Changes nothing.
+  Loaded read(Instant now) {
+    Loaded all = loaded(Integer.MAX_VALUE);
+    return expires == null || expires.isAfter(now)
+        ? all
+        : new Loaded(epoch, revision, Optional.empty(), all.timers(), all.outbox());
   }
 
   void expire(Instant now) {
@@ -45,6 +54,34 @@ final class MemoryRows {
       state = null;
       expires = null;
     }
+  }
+
+  /// Renews the lease, if there is no state.
+  void keep(Instant now) {
+    expire(now);
+    if (state == null) {
+      expires = now.plus(Store.LEASE);
+    }
+  }
+
+  /// As a database does, deletes the row of the state if the lease is over. The replies stay.
+  ///
+  /// @param hasFailures whether the actor owns failures
+  void deleteIfEmpty(Instant now, boolean hasFailures) {
+    if (expires == null ? state != null : expires.isAfter(now)) {
+      return;
+    }
+    boolean isOver = expires != null && (state == null || !expires.isAfter(now.minus(Store.LEASE)));
+    keep(now);
+    if (isOver && wake == null && timers.isEmpty() && outbox.isEmpty() && !hasFailures) {
+      epoch = 0;
+      revision = 0;
+    }
+  }
+
+  /// Whether a database would have a row in the table of the states.
+  boolean exists() {
+    return epoch != 0;
   }
 
   void apply(Change change, Remarks remarks) {

@@ -11,6 +11,7 @@ import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.Translator;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
@@ -162,24 +164,72 @@ public final class MemoryStore implements Store {
   public Optional<Loaded> read(ActorId actor) {
     return call(
         () -> {
-          Optional<MemoryRows> known = Optional.ofNullable(entries.get(actor));
-          known.ifPresent(entry -> entry.expire(Instant.now()));
-          return known.map(MemoryRows::loaded);
+          Optional<MemoryRows> known =
+              Optional.ofNullable(entries.get(actor)).filter(MemoryRows::exists);
+          return known.map(entry -> entry.read(Instant.now()));
         });
   }
 
   @Override
   public List<Loaded> load(List<ActorId> actors, Instant now) {
+    return load(actors, now, Integer.MAX_VALUE);
+  }
+
+  @Override
+  public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     return call(
         () -> {
           List<Loaded> loaded = new ArrayList<>();
           for (ActorId actor : actors) {
             MemoryRows entry = entry(actor);
             entry.epoch = ++epoch;
-            entry.expire(now);
-            loaded.add(entry.loaded());
+            entry.keep(now);
+            loaded.add(entry.loaded(mostMessages));
           }
           return loaded;
+        });
+  }
+
+  @Override
+  public List<StoredMessage> messages(
+      ActorId sender, Optional<ActorId> receiver, long first, long last, int limit) {
+    return call(
+        () ->
+            outbox(sender).tailMap(first, true).values().stream()
+                .takeWhile(message -> message.number() <= last)
+                .filter(message -> receiver.map(message.target()::equals).orElse(true))
+                .limit(limit)
+                .toList());
+  }
+
+  @Override
+  public long lastMessage(ActorId sender) {
+    return call(() -> outbox(sender).isEmpty() ? 0 : outbox(sender).lastKey());
+  }
+
+  private NavigableMap<Long, StoredMessage> outbox(ActorId sender) {
+    MemoryRows entry = entries.get(sender);
+    return entry == null ? Collections.emptyNavigableMap() : entry.outbox;
+  }
+
+  @Override
+  public void keep(List<ActorId> actors, Instant now) {
+    call(
+        () -> {
+          actors.stream().filter(entries::containsKey).forEach(actor -> entry(actor).keep(now));
+          return true;
+        });
+  }
+
+  @Override
+  public boolean deleteEmpty(Instant now) {
+    return call(
+        () -> {
+          Set<ActorId> failing = new HashSet<>();
+          failures.values().forEach(each -> failing.add(each.owner()));
+          entries.forEach((actor, entry) -> entry.deleteIfEmpty(now, failing.contains(actor)));
+          entries.values().removeIf(entry -> !entry.exists() && entry.replies.isEmpty());
+          return false;
         });
   }
 

@@ -1,35 +1,46 @@
 package dev.talma.store;
 
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /// Connects a [JdbcStore] with PostgreSQL.
 final class Postgres implements Database {
-  /// How long to wait for an answer of the database. After this time without an answer, the
-  /// connection counts as broken.
-  private static final int PATIENCE_MS = 60_000;
-
   private static final int OLDEST = 12;
 
+  /// How long to wait for the first answer on a new connection.
+  private static final int FIRST_ANSWER_MS = 15_000;
+
+  /// A data source that has closed so many returned connections in a row is no pool.
+  private static final int NO_POOL = 3;
+
+  final SearchPath searchPath = new SearchPath();
   private final DataSource source;
+  private final AtomicInteger closedInARow = new AtomicInteger();
   private volatile String name = "PostgreSQL";
+
+  /// Null until the first connection, and after a failure: another server may answer then.
+  private volatile @Nullable PostgresSettings settings;
 
   Postgres(DataSource source) {
     this.source = source;
   }
 
   @Override
-  public Connection connect() throws SQLException {
+  public Session connect() throws SQLException {
     Connection connection = source.getConnection();
     try {
       DatabaseMetaData about = connection.getMetaData();
@@ -41,23 +52,54 @@ final class Postgres implements Database {
                     OLDEST, about.getDatabaseProductName(), about.getDatabaseProductVersion()));
       }
       name = about.getURL().replaceFirst("\\?.*", ""); // the rest may contain the password
-      connection.setNetworkTimeout(Runnable::run, PATIENCE_MS);
-      connection.setAutoCommit(true);
-      connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
-      try (Statement statement = connection.createStatement()) {
-        // The server may be configured to confirm a commit before the data are on disk. A store
-        // must not lose confirmed changes, so this statement changes the setting.
-        statement.execute(
-            """
-            select set_config('synchronous_commit', 'on', false)
-            where current_setting('synchronous_commit') = 'off'\
-            """);
+      Optional<PostgresDriver> driver = PostgresDriver.of(connection);
+      PostgresSettings known = settings;
+      if (known == null) {
+        known = readSettings(connection, driver);
+        settings = known;
       }
-      return connection;
+      return new PostgresSession(connection, this, known, driver);
     } catch (SQLException | RuntimeException e) {
       connection.close();
       throw e;
     }
+  }
+
+  private static PostgresSettings readSettings(
+      Connection connection, Optional<PostgresDriver> driver) throws SQLException {
+    int timeout = connection.getNetworkTimeout();
+    boolean autoCommit = connection.getAutoCommit();
+    connection.setNetworkTimeout(Runnable::run, timeout == 0 ? FIRST_ANSWER_MS : timeout);
+    connection.setAutoCommit(true);
+    PostgresSettings read = PostgresSettings.read(connection, driver);
+    connection.setAutoCommit(autoCommit);
+    connection.setNetworkTimeout(Runnable::run, timeout);
+    return read;
+  }
+
+  /// Called when a connection has failed.
+  void forgetSettings() {
+    settings = null;
+  }
+
+  /// Called when the data source has got a working connection back.
+  void gaveBack(boolean hasClosedIt) {
+    int _ = closedInARow.updateAndGet(count -> hasClosedIt ? Math.min(count + 1, NO_POOL) : 0);
+  }
+
+  boolean mayBePool() {
+    return closedInARow.get() < NO_POOL;
+  }
+
+  @Override
+  public boolean chooseTables(Session session, Set<String> types, boolean mustChoose)
+      throws SQLException {
+    return searchPath.choose(session, types, mustChoose);
+  }
+
+  @Override
+  public List<String> otherHolders(Session session, String type) throws SQLException {
+    return searchPath.otherHolders(session, type);
   }
 
   @Override
@@ -80,15 +122,20 @@ final class Postgres implements Database {
       case "hot" -> " with (fillfactor = 80)";
       case "skip" -> "for update skip locked";
       case "lock" -> "select pg_advisory_xact_lock(hashtext('talma'))";
-      // All calls lock the rows in the same order, which avoids almost all deadlocks (see
-      // isDeadlock). The collation "C" makes that order the same in every database.
+      // All calls lock the rows in the same order, which avoids almost all deadlocks.
+      // The collation "C" makes that order the same in every database.
       case "order" -> "order by r.type collate \"C\", r.name collate \"C\"";
       case "epoch" -> "nextval('talma_epoch')";
       case "epochs" -> "create sequence if not exists talma_epoch";
       case "column" -> "column if not exists";
       // a waiting change of a table would block all other nodes
       case "impatient" -> "set local lock_timeout = '5s'";
-      case "exists" -> "select 1 where to_regclass(?) is not null";
+      case "writable" ->
+          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure in row exclusive mode";
+      case "exists" ->
+          "select 1 from pg_tables where schemaname = current_schema and tablename = ?";
+      // a comparison that no index serves, so that the index of the times is used
+      case "own" -> "strpos(?, ',' || type || ',') > 0";
       default -> throw new IllegalArgumentException(word);
     };
   }
@@ -108,7 +155,7 @@ final class Postgres implements Database {
   }
 
   /// {@return whether the values of a column are sent as text}
-  private static boolean isText(Rows.Column column) {
+  static boolean isText(Rows.Column column) {
     return switch (column.type()) {
       case "bigint", "boolean" -> false;
       default -> true;
@@ -116,18 +163,12 @@ final class Postgres implements Database {
   }
 
   @Override
-  public List<@Nullable Object[]> parameters(Connection connection, Rows rows) throws SQLException {
-    @Nullable Object[] arrays = new Object[rows.columns.size()];
-    for (int i = 0; i < arrays.length; i++) {
-      int column = i;
-      boolean text = isText(rows.columns.get(i));
-      @Nullable Object[] values =
-          rows.values.stream()
-              .map(row -> row[column])
-              .toArray(size -> text ? new String[size] : new Object[size]);
-      arrays[i] = connection.createArrayOf(text ? "text" : rows.columns.get(i).type(), values);
-    }
-    return List.<@Nullable Object[]>of(arrays);
+  public String firstMessages(int most) {
+    return """
+    select %s from $rows as r, lateral (select * from talma_message
+      where type = r.type and name = r.name order by number limit %s) as m order by m.number\
+    """
+        .formatted(ActorRows.MESSAGE, most);
   }
 
   @Override
@@ -146,34 +187,46 @@ final class Postgres implements Database {
   }
 
   @Override
-  public boolean refusesRows(SQLException failure) {
-    return switch (kind(failure)) {
-      case "21", "22", "23", "54" -> true; // the rows violate a type, a constraint or a limit
-      case "P0" -> true; // a trigger that somebody has added has raised an exception
-      default -> false;
+  public Trouble trouble(SQLException failure) {
+    if (failure.getCause() instanceof SocketTimeoutException) {
+      return Trouble.SILENT;
+    }
+    return switch (state(failure)) {
+      case "55P03", "40P01" -> Trouble.LOCKED; // a timeout, or a deadlock
+      case "57014" -> Trouble.SLOW;
+      case "XX001", "XX002" -> Trouble.DAMAGED;
+      default ->
+          switch (kind(failure)) {
+            case "21", "22", "23", "54" -> Trouble.REFUSED; // a type, a constraint or a limit
+            case "P0" -> Trouble.REFUSED; // a trigger that somebody has added
+            default -> Trouble.BROKEN;
+          };
     };
-  }
-
-  /// Two transactions can still lock their rows in different orders, because PostgreSQL decides in
-  /// which order an update visits its rows.
-  @Override
-  public boolean isDeadlock(SQLException failure) {
-    return "40P01".equals(failure.getSQLState());
   }
 
   @Override
   public String advice(SQLException failure) {
+    return switch (state(failure)) {
+      case "42P05", "26000" ->
+          "A pooler such as PgBouncer does not know the prepared statements: add prepareThreshold=0 to the URL";
+      case "42501" ->
+          "Check the rights of the user. If the user may not create or change tables, let their owner run the SQL of Stores.postgresSql()";
+      case "25P03" -> "This process has paused for too long in the middle of a transaction";
+      case "57014" -> "Check the load of the server, and the triggers on the tables of the store";
+      default -> adviceByKind(failure);
+    };
+  }
+
+  private static String adviceByKind(SQLException failure) {
     return switch (kind(failure)) {
       case "08" -> "Check that the database runs, and that this process can reach it";
       case "28" -> "Check the user and the password of the data source";
       case "3D" -> "Create the database, or correct its name in the data source";
       case "25" -> "Check that the data source leads to the primary server, which can write";
-      case "42" ->
-          "42501".equals(failure.getSQLState())
-              ? "Check the rights of the user. If the user may not create or change tables, let their owner run the SQL of Stores.postgresSql()"
-              : "A table of the store is missing or was altered: restore it as it was";
+      case "3F" -> "Create the schema, or correct the search path of the data source";
+      case "42" -> "A table of the store is missing or was altered: restore it as it was";
       case "53" -> "The server has too few resources: check its disk, memory and connections";
-      case "55" -> "Another program locks a table or a row of the store: end its transaction";
+      case "40", "55" -> "Another program locks a table or a row of the store: end its transaction";
       case "57" -> "The server was stopped or has cancelled the call";
       case "23", "P0" -> "Check the constraints and triggers that were added to the tables";
       default -> "Check the log of the server";
@@ -182,8 +235,12 @@ final class Postgres implements Database {
 
   /// {@return the first two characters of the SQL state, which name the kind of a failure}
   private static String kind(SQLException failure) {
-    String state = failure.getSQLState();
-    return state == null ? "" : state.substring(0, 2);
+    String state = state(failure);
+    return state.length() < 2 ? "" : state.substring(0, 2);
+  }
+
+  private static String state(SQLException failure) {
+    return Objects.requireNonNullElse(failure.getSQLState(), "");
   }
 
   @Override

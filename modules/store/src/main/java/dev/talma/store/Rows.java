@@ -16,11 +16,13 @@ final class Rows {
 
   final List<Column> columns = new ArrayList<>();
   final List<@Nullable Object[]> values = new ArrayList<>();
-  private @Nullable Instant lastInstant;
-  private String lastWritten = "";
+
+  /// The last instant in each column. Many rows of a group have the same instants.
+  private final @Nullable Instant[] instants;
 
   /// @param columns for each column, its name and its type, such as `name text`
   Rows(String... columns) {
+    instants = new Instant[columns.length];
     for (String column : columns) {
       String[] parts = column.split(" ");
       this.columns.add(new Column(parts[0], parts[1]));
@@ -31,18 +33,11 @@ final class Rows {
   void add(@Nullable Object... row) {
     for (int i = 0; i < row.length; i++) {
       if (row[i] instanceof Instant at) {
-        row[i] = written(at);
+        boolean isSame = at.equals(instants[i]) && values.getLast()[i] != null;
+        row[i] = isSame ? values.getLast()[i] : Texts.write(at);
+        instants[i] = at;
       }
     }
     values.add(row);
-  }
-
-  /// Many rows of a group have the same instant, so this method remembers the last text.
-  private String written(Instant at) {
-    if (!at.equals(lastInstant)) {
-      lastInstant = at;
-      lastWritten = Texts.write(at);
-    }
-    return lastWritten;
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /// The table `talma_schema`: the classes under which the values of each actor type were stored.
 final class Schemas {
@@ -42,15 +41,14 @@ final class Schemas {
   static Comparison compare(
       Session session, Database database, String type, JsonTranslator translator)
       throws SQLException {
+    session.read("$impatient", _ -> {});
     session.read("$lock", _ -> {});
     NavigableMap<Long, String> schemas = new TreeMap<>();
     session.read(SCHEMAS, row -> schemas.put(row.getLong(1), row.getString(2)), type);
     JsonTranslator informed = translator.withHistory(List.copyOf(schemas.values()));
     JsonTranslator.Refusal refusal = informed.refusal().orElse(null);
     if (refusal != null) {
-      AtomicBoolean hasValues = new AtomicBoolean();
-      session.read(HAS_VALUES, _ -> hasValues.set(true), type, type, type, type, type);
-      if (hasValues.get()) {
+      if (session.finds(HAS_VALUES, type, type, type, type, type)) {
         long row = List.copyOf(schemas.keySet()).get(refusal.schema());
         String problem =
             """

@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -13,8 +15,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A connection and its prepared statements. Only one thread at a time uses a session.
-final class Session {
+abstract sealed class Session permits PostgresSession, SqliteSession {
   private static final Pattern WORD = Pattern.compile("\\$(\\w+)");
+
+  /// How the statements of a call form transactions.
+  enum Mode {
+    /// Each statement only reads, and sees all changes that were committed before it began.
+    READ,
+    /// Each statement is its own transaction, which saves the round trip of a commit.
+    WRITE_EACH,
+    /// All statements are one transaction.
+    WRITE
+  }
 
   /// Reads one row of a result.
   interface RowReader {
@@ -22,7 +34,8 @@ final class Session {
   }
 
   final Connection connection;
-  private final Database database;
+  final Database database;
+  private final Map<String, String> translations = new HashMap<>();
   private final Map<String, PreparedStatement> statements = new HashMap<>();
 
   Session(Connection connection, Database database) {
@@ -30,75 +43,125 @@ final class Session {
     this.database = database;
   }
 
+  /// Begins a call.
+  ///
+  /// @param limit the longest time for one statement, unless the user has set a limit
+  abstract void begin(Mode mode, Duration limit) throws SQLException;
+
+  /// Ends a call that has worked.
+  abstract void commit() throws SQLException;
+
+  /// Ends a call that has failed.
+  abstract void rollBack() throws SQLException;
+
+  /// Runs a statement without placeholders.
+  ///
+  /// @param reader null if the caller needs no rows
+  /// @return the number of changed rows
+  abstract int run(String sql, @Nullable Object[] parameters, @Nullable RowReader reader)
+      throws SQLException;
+
+  /// {@return the parameters for `$rows`; the statement runs once for each element of the list}
+  abstract List<@Nullable Object[]> parameters(Rows rows) throws SQLException;
+
+  /// {@return whether a connection that was unused for a while still works}
+  abstract boolean isAlive();
+
+  /// {@return whether the connection is borrowed from a pool of the program}
+  boolean isBorrowed() {
+    return false;
+  }
+
   /// Runs a statement that reads rows. The statement refers to its parameters as the table `$rows`.
-  void read(String sql, Rows rows, RowReader reader) throws SQLException {
-    if (rows.values.isEmpty()) {
-      return;
-    }
-    PreparedStatement statement = prepared(sql, rows);
-    for (@Nullable Object[] parameters : database.parameters(connection, rows)) {
-      read(statement, parameters, reader);
+  final void read(String sql, Rows rows, RowReader reader) throws SQLException {
+    if (!rows.values.isEmpty()) {
+      String translated = translated(sql, rows);
+      for (@Nullable Object[] parameters : parameters(rows)) {
+        int _ = run(translated, parameters, reader);
+      }
     }
   }
 
   /// Runs a statement that reads rows.
-  void read(String sql, RowReader reader, Object... parameters) throws SQLException {
-    read(prepared(sql, null), parameters, reader);
+  final void read(String sql, RowReader reader, Object... parameters) throws SQLException {
+    int _ = run(translated(sql, null), parameters, reader);
+  }
+
+  /// {@return whether a query has a row}
+  final boolean finds(String sql, Object... parameters) throws SQLException {
+    boolean[] found = {false};
+    read(sql, _ -> found[0] = true, parameters);
+    return found[0];
   }
 
   /// Runs a statement that changes rows. The statement refers to its parameters as the table
   /// `$rows`.
-  void write(String sql, Rows rows) throws SQLException {
-    if (rows.values.isEmpty()) {
-      return;
+  ///
+  /// @param more the parameters after `$rows`
+  final void write(String sql, Rows rows, Object... more) throws SQLException {
+    if (!rows.values.isEmpty()) {
+      List<@Nullable Object[]> all = parameters(rows);
+      runEach(
+          translated(sql, rows),
+          more.length == 0 ? all : all.stream().map(each -> joined(each, more)).toList());
     }
-    PreparedStatement statement = prepared(sql, rows);
-    for (@Nullable Object[] parameters : database.parameters(connection, rows)) {
-      bind(statement, parameters);
-      statement.addBatch();
+  }
+
+  private static @Nullable Object[] joined(@Nullable Object[] first, Object[] more) {
+    @Nullable Object[] all = new Object[first.length + more.length];
+    System.arraycopy(first, 0, all, 0, first.length);
+    System.arraycopy(more, 0, all, first.length, more.length);
+    return all;
+  }
+
+  /// Runs a statement without placeholders once for each element of a list.
+  void runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+    for (@Nullable Object[] each : parameters) {
+      int _ = run(sql, each, null);
     }
-    statement.executeBatch();
-    statement.clearParameters();
   }
 
   /// Runs a statement that changes rows. {@return the number of changed rows}
-  int write(String sql, Object... parameters) throws SQLException {
-    PreparedStatement statement = prepared(sql, null);
-    bind(statement, parameters);
-    return statement.executeUpdate();
+  final int write(String sql, Object... parameters) throws SQLException {
+    return run(translated(sql, null), parameters, null);
   }
 
-  private void read(PreparedStatement statement, @Nullable Object[] parameters, RowReader reader)
-      throws SQLException {
-    bind(statement, parameters);
-    try (ResultSet result = statement.executeQuery()) {
-      while (result.next()) {
-        reader.read(result);
-      }
+  final PreparedStatement prepared(String sql) throws SQLException {
+    PreparedStatement known = statements.get(sql);
+    if (known == null) {
+      known = connection.prepareStatement(sql);
+      statements.put(sql, known);
     }
-    statement.clearParameters(); // so that large parameters do not stay in memory
+    return known;
   }
 
-  private void bind(PreparedStatement statement, @Nullable Object[] parameters)
-      throws SQLException {
+  final void bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
       Object value = parameters[i];
       statement.setObject(i + 1, value instanceof Instant at ? database.parameter(at) : value);
     }
   }
 
-  private PreparedStatement prepared(String sql, @Nullable Rows rows) throws SQLException {
-    PreparedStatement known = statements.get(sql);
+  /// Reads and closes a result.
+  static void readAll(ResultSet rows, @Nullable RowReader reader) throws SQLException {
+    try (rows) {
+      while (rows.next()) {
+        if (reader != null) {
+          reader.read(rows);
+        }
+      }
+    }
+  }
+
+  private String translated(String sql, @Nullable Rows rows) {
+    String known = translations.get(sql);
     if (known == null) {
       known =
-          connection.prepareStatement(
-              translated(
-                  word ->
-                      rows != null && word.equals("rows")
-                          ? database.table(rows)
-                          : database.word(word),
-                  sql));
-      statements.put(sql, known);
+          translated(
+              word ->
+                  rows != null && word.equals("rows") ? database.table(rows) : database.word(word),
+              sql);
+      translations.put(sql, known);
     }
     return known;
   }
@@ -109,4 +172,16 @@ final class Session {
         .replaceAll(
             word -> Matcher.quoteReplacement(translated(words, words.apply(word.group(1)))));
   }
+
+  /// Closes the prepared statements. After a failure, a driver may refuse to run them again.
+  final void closeStatements() throws SQLException {
+    List<PreparedStatement> all = List.copyOf(statements.values());
+    statements.clear();
+    for (PreparedStatement each : all) {
+      each.close();
+    }
+  }
+
+  /// Closes the connection, or gives it back to its pool.
+  abstract void close() throws SQLException;
 }

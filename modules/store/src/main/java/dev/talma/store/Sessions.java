@@ -1,110 +1,131 @@
 package dev.talma.store;
 
 import dev.talma.durable.StoreException;
+import dev.talma.store.Database.Trouble;
+import dev.talma.store.Session.Mode;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
-import java.util.Deque;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.Semaphore;
-import org.jspecify.annotations.Nullable;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Manages the connections with the database. Each call uses its own connection. The number of
-/// calls at the same time is limited: see [Database#lanes()]. If a connection fails, this class
-/// closes it and all unused connections, because the database was probably restarted.
+/// Runs the calls of a store, each with a connection of its own and with a time limit, and turns
+/// their failures into exceptions that say what to do.
 final class Sessions implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
-  /// Code that uses a connection. If the database ends the transaction because of a deadlock, the
-  /// code runs again.
+  /// Code that uses a connection. After a timeout, the code may run again.
   interface Work<T> {
     T run(Session session) throws SQLException;
   }
 
-  /// Thrown if the database has refused the written rows. A refused transaction has changed
-  /// nothing.
-  static final class RefusedException extends StoreException {
+  /// How long a statement may take. The first attempt is short, to notice a dead connection soon.
+  enum Patience {
+    /// For several actors: the caller splits a group that is too slow.
+    GROUP(10),
+    /// A call that is too slow runs again, with the patience [#LONG].
+    SHORT(10),
+    LONG(60);
+
+    private final int seconds;
+
+    Patience(int seconds) {
+      this.seconds = seconds;
+    }
+
+    static Patience of(int actors) {
+      return actors > 1 ? GROUP : SHORT;
+    }
+
+    private boolean triesAgainAfter(Trouble trouble) {
+      return this != LONG
+          && (trouble == Trouble.SILENT || (trouble == Trouble.SLOW && this == SHORT));
+    }
+  }
+
+  /// A failed call. Unless the trouble is [Trouble#SILENT] or [Trouble#BROKEN], its transaction has
+  /// changed nothing.
+  static final class FailedException extends StoreException {
     private static final long serialVersionUID = 1L;
 
-    RefusedException(String message, SQLException cause) {
+    final Trouble trouble;
+
+    FailedException(String message, SQLException cause, Trouble trouble) {
       super(message, cause);
+      this.trouble = trouble;
     }
   }
 
   private final Database database;
-  private final Semaphore lanes;
-  private final Deque<Session> idle = new ConcurrentLinkedDeque<>();
-  private volatile boolean prepared;
-  private volatile boolean closed;
+  private final Connections connections;
 
   Sessions(Database database) {
     this.database = database;
-    this.lanes = new Semaphore(database.lanes(), true);
+    this.connections = new Connections(database);
   }
 
-  /// Runs code that reads data. Each statement sees all changes that were committed before the
-  /// statement began.
+  /// Runs code that reads data.
   <T> T read(String what, Work<T> work) {
-    return run(what, false, work);
+    return run(what, Mode.READ, Patience.SHORT, work);
   }
 
   /// Runs code that writes data, in one transaction.
   <T> T write(String what, Work<T> work) {
-    return run(what, true, work);
+    return run(what, Mode.WRITE, Patience.SHORT, work);
   }
 
-  /// Runs code that writes data with one statement. The statement is its own transaction, which
-  /// saves the round trip of a commit.
-  <T> T writeAlone(String what, Work<T> work) {
-    return run(what, false, work);
-  }
-
-  private <T> T run(String what, boolean transaction, Work<T> work) {
-    lanes.acquireUninterruptibly();
+  /// @param what what the store could not do, if the call fails
+  <T> T run(String what, Mode mode, Patience patience, Work<T> work) {
+    Connections.Held held;
     try {
-      return runInLane(what, transaction, work);
-    } finally {
-      lanes.release();
+      held = connections.take();
+    } catch (SQLException e) {
+      throw failure(what, e, Trouble.BROKEN);
     }
-  }
-
-  private <T> T runInLane(String what, boolean transaction, Work<T> work) {
-    if (closed) {
-      throw new IllegalStateException("The store " + database.name() + " is closed");
-    }
-    Session session = idle.pollFirst();
+    FailedException failure;
     try {
-      if (session == null) {
-        session = new Session(database.connect(), database);
-        if (!prepared) {
-          Tables.prepare(session, database);
-          prepared = true;
-        }
-      }
-      session.connection.setAutoCommit(!transaction);
-      T result = work.run(session);
-      if (transaction) {
-        session.connection.commit();
-        session.connection.setAutoCommit(true);
-      }
-      giveBack(session);
+      held.session.begin(mode, Duration.ofSeconds(patience.seconds));
+      T result = work.run(held.session);
+      held.session.commit();
+      connections.giveBack(held);
       return result;
     } catch (SQLException e) {
-      if (session != null && database.isDeadlock(e) && canRollBack(session)) {
-        giveBack(session);
-        return runInLane(what, transaction, work); // the other transaction goes on meanwhile
-      }
-      String message =
-          "The store %s could not %s: %s. %s"
-              .formatted(database.name(), what, reason(e), database.advice(e));
-      if (session != null && database.refusesRows(e) && canRollBack(session)) {
-        giveBack(session);
-        throw new RefusedException(message, e);
-      }
-      discard(session);
-      throw new StoreException(message, e);
+      failure = failure(what, e, database.trouble(e));
+      release(held, failure.trouble != Trouble.SILENT && failure.trouble != Trouble.BROKEN);
     } catch (RuntimeException | Error e) {
-      discard(session);
+      release(held, e instanceof RuntimeException);
       throw e;
     }
+    if (!patience.triesAgainAfter(failure.trouble)) {
+      throw failure;
+    }
+    LOG.warn("A call to the store has timed out, and runs again. {}", failure.getMessage());
+    return run(what, mode, Patience.LONG, work);
+  }
+
+  private void release(Connections.Held held, boolean mayWork) {
+    if (mayWork && rollsBack(held.session)) {
+      connections.giveBack(held);
+    } else {
+      connections.discard(held);
+    }
+  }
+
+  private static boolean rollsBack(Session session) {
+    try {
+      session.rollBack();
+      return true;
+    } catch (SQLException _) {
+      return false;
+    }
+  }
+
+  private FailedException failure(String what, SQLException cause, Trouble trouble) {
+    return new FailedException(
+        "The store %s could not %s: %s. %s"
+            .formatted(database.name(), what, reason(cause), database.advice(cause)),
+        cause,
+        trouble);
   }
 
   /// {@return the message of the database, without a full stop at its end} The message of a
@@ -116,51 +137,10 @@ final class Sessions implements AutoCloseable {
     return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
   }
 
-  private void giveBack(Session session) {
-    idle.addFirst(session);
-    if (closed) {
-      closeIdle();
-    }
-  }
-
-  private void discard(@Nullable Session session) {
-    if (session != null) {
-      close(session);
-    }
-    closeIdle();
-  }
-
-  private void closeIdle() {
-    for (Session session = idle.poll(); session != null; session = idle.poll()) {
-      close(session);
-    }
-  }
-
-  private static boolean canRollBack(Session session) {
-    try {
-      if (!session.connection.getAutoCommit()) {
-        session.connection.rollback();
-        session.connection.setAutoCommit(true);
-      }
-      return true;
-    } catch (SQLException _) {
-      return false;
-    }
-  }
-
-  private static void close(Session session) {
-    try {
-      session.connection.close();
-    } catch (SQLException _) {
-      // The connection is broken anyway, and the caller already gets an exception.
-    }
-  }
-
   /// Closes the unused connections. A connection in use is closed when its call ends.
   @Override
   public void close() {
-    closed = true;
-    closeIdle();
+    connections.close();
     database.close();
   }
 }

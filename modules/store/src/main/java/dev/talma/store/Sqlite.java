@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +51,11 @@ final class Sqlite implements Database {
   /// If several programs open a new file at the same time, SQLite reports that the file is locked,
   /// and does not wait. So this method tries again.
   @Override
-  public Connection connect() throws SQLException {
+  public Session connect() throws SQLException {
     long end = System.nanoTime() + BUSY.toNanos();
     while (true) {
       try {
-        return open();
+        return new SqliteSession(open(), this);
       } catch (SQLException e) {
         if (e.getErrorCode() != SQLiteErrorCode.SQLITE_BUSY.code || System.nanoTime() - end > 0) {
           throw e;
@@ -95,7 +94,8 @@ final class Sqlite implements Database {
       case "name", "json", "instant" -> "text";
       case "hot", "order", "skip" -> "";
       case "column" -> "column";
-      case "lock", "impatient" -> "select 1"; // only one transaction writes at a time
+      case "own" -> "instr(?, ',' || type || ',') > 0";
+      case "lock", "impatient", "writable" -> "select 1"; // only one transaction writes at a time
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
           """
@@ -115,8 +115,12 @@ final class Sqlite implements Database {
   }
 
   @Override
-  public List<@Nullable Object[]> parameters(Connection connection, Rows rows) {
-    return rows.values;
+  public String firstMessages(int most) {
+    return """
+    select %s from $rows as r join talma_message as m on m.type = r.type and m.name = r.name
+    order by m.number limit %s\
+    """
+        .formatted(ActorRows.MESSAGE, most);
   }
 
   @Override
@@ -140,10 +144,10 @@ final class Sqlite implements Database {
   }
 
   @Override
-  public boolean refusesRows(SQLException failure) {
+  public Trouble trouble(SQLException failure) {
     return switch (code(failure)) {
-      case SQLITE_CONSTRAINT, SQLITE_MISMATCH, SQLITE_TOOBIG, SQLITE_RANGE -> true;
-      default -> false;
+      case SQLITE_CONSTRAINT, SQLITE_MISMATCH, SQLITE_TOOBIG, SQLITE_RANGE -> Trouble.REFUSED;
+      default -> Trouble.BROKEN;
     };
   }
 

@@ -68,7 +68,10 @@ public final class Stores {
   ///
   /// The store creates or migrates its tables when it is used for the first time. The names of the
   /// tables begin with `talma_`. The tables are in the first schema of the connection's search
-  /// path. The store keeps up to four connections.
+  /// path, unless the tables in a later schema already hold a type of the system.
+  ///
+  /// The store uses up to four connections, and always keeps one. The data source may be a pool,
+  /// and may lead to PgBouncer in transaction mode. The store changes no setting of a session.
   ///
   /// @param source gives the connections, for example a `PGSimpleDataSource` from the driver of
   ///   PostgreSQL

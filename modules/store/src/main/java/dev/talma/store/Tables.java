@@ -1,9 +1,7 @@
 package dev.talma.store;
 
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -108,8 +106,8 @@ final class Tables {
 
   private static final String BEGIN =
       """
-      $lock;
       $impatient;
+      $lock;
       create table if not exists talma_migration (number bigint not null primary key)\
       """;
 
@@ -133,42 +131,47 @@ final class Tables {
   /// Applies the missing migrations.
   ///
   /// @throws IllegalStateException if the tables need a later version of Talma
-  static void prepare(Session session, Database database) throws SQLException {
-    int needed = highest(session, "talma_version", "version");
+  static void prepare(Sessions sessions, Database database) {
+    int needed =
+        sessions.read("read its tables", session -> highest(session, "talma_version", "version"));
     if (needed > MIGRATIONS.size()) {
       throw new IllegalStateException(
           "The store %s has tables of version %d, but this version of Talma knows only %d. Use a later version of Talma"
               .formatted(database.name(), needed, MIGRATIONS.size()));
     }
-    if (highest(session, "talma_migration", "number") >= MIGRATIONS.size()) {
-      return;
+    if (sessions.read("read its tables", Tables::applied) < MIGRATIONS.size()) {
+      sessions.write("create or change its tables", session -> migrate(session, needed));
     }
-    session.connection.setAutoCommit(false);
-    execute(session, database, BEGIN);
-    int applied = highest(session, "talma_migration", "number"); // again, now with the lock
+  }
+
+  private static int migrate(Session session, int needed) throws SQLException {
+    execute(session, BEGIN);
+    int applied = applied(session); // again, now with the lock
     if (applied < MIGRATIONS.size()) {
-      execute(session, database, after(Math.max(applied, needed)));
+      execute(session, after(Math.max(applied, needed)));
     }
-    session.connection.commit();
-    session.connection.setAutoCommit(true);
+    return applied;
+  }
+
+  private static int applied(Session session) throws SQLException {
+    return highest(session, "talma_migration", "number");
   }
 
   /// {@return the highest number in a column; 0 if the table does not exist}
   private static int highest(Session session, String table, String column) throws SQLException {
-    AtomicBoolean exists = new AtomicBoolean();
-    session.read("$exists", _ -> exists.set(true), table);
     AtomicInteger number = new AtomicInteger();
-    if (exists.get()) {
+    if (session.finds("$exists", table)) {
       session.read("select max(" + column + ") from " + table, row -> number.set(row.getInt(1)));
     }
     return number.get();
   }
 
-  private static void execute(Session session, Database database, String statements)
-      throws SQLException {
-    try (Statement statement = session.connection.createStatement()) {
-      for (String each : Session.translated(database::word, statements).split(";\n")) {
-        statement.execute(each);
+  private static void execute(Session session, String statements) throws SQLException {
+    for (String each : Session.translated(session.database::word, statements).split(";\n")) {
+      if (each.startsWith("select")) {
+        session.read(each, _ -> {});
+      } else {
+        int _ = session.write(each);
       }
     }
   }

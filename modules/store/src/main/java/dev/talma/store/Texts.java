@@ -4,11 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
-import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Converts names and instants to texts for the columns of a database. People can read the texts in
 /// the database.
@@ -19,11 +20,7 @@ final class Texts {
   private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
 
-  /// The format of instants. All texts in this format have the same length, so their alphabetical
-  /// order is the order of the instants.
-  private static final DateTimeFormatter INSTANT =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
-          .withZone(ZoneOffset.UTC);
+  private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\0]|u[0-9a-f]{4})");
 
   private Texts() {}
 
@@ -35,9 +32,26 @@ final class Texts {
     return instant.isAfter(LAST) ? LAST : instant.truncatedTo(ChronoUnit.MICROS);
   }
 
-  /// {@return an instant as text}
+  /// {@return an instant as text} All these texts have the same length, so their alphabetical order
+  /// is the order of the instants. A `DateTimeFormatter` is too slow for each row.
   static String write(Instant instant) {
-    return INSTANT.format(kept(instant));
+    LocalDateTime time = LocalDateTime.ofInstant(kept(instant), ZoneOffset.UTC);
+    char[] text = "0000-00-00T00:00:00.000000Z".toCharArray();
+    put(text, 4, time.getYear());
+    put(text, 7, time.getMonthValue());
+    put(text, 10, time.getDayOfMonth());
+    put(text, 13, time.getHour());
+    put(text, 16, time.getMinute());
+    put(text, 19, time.getSecond());
+    put(text, 26, time.getNano() / 1_000);
+    return new String(text);
+  }
+
+  /// Writes the digits of a number before an index.
+  private static void put(char[] text, int end, int number) {
+    for (int i = end - 1, rest = number; rest > 0; i--, rest /= 10) {
+      text[i] = (char) ('0' + rest % 10);
+    }
   }
 
   /// {@return a name as a text that every database can store} A name can be any text, but a column
@@ -83,28 +97,22 @@ final class Texts {
     }
   }
 
-  /// {@return the name that [#write(String)] has converted to the given text}
+  /// {@return the name that [#write(String)] has converted to the given text} A backslash that
+  /// begins no escape was written by hand, and stays.
   static String read(String written) {
-    int next = written.indexOf('\\');
-    if (next < 0) {
-      return written;
-    }
-    StringBuilder name = new StringBuilder(written.length());
-    int done = 0;
-    while (next >= 0) {
-      name.append(written, done, next);
-      switch (written.charAt(next + 1)) {
-        case '0' -> name.append('\0');
-        case 'u' -> {
-          name.append((char) Integer.parseInt(written, next + 2, next + 6, 16));
-          next += 4;
-        }
-        default -> name.append('\\');
-      }
-      done = next + 2;
-      next = written.indexOf('\\', done);
-    }
-    return name.append(written, done, written.length()).toString();
+    return written.indexOf('\\') < 0
+        ? written
+        : ESCAPE
+            .matcher(written)
+            .replaceAll(escape -> Matcher.quoteReplacement(unescaped(escape.group(1))));
+  }
+
+  private static String unescaped(String code) {
+    return switch (code.charAt(0)) {
+      case '0' -> "\0";
+      case 'u' -> Character.toString(Integer.parseInt(code.substring(1), 16));
+      default -> code;
+    };
   }
 
   /// {@return whether a character is half of a surrogate pair whose other half is missing}

@@ -1,6 +1,8 @@
 package dev.talma.internal.durable;
 
 import dev.talma.durable.ActorId;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,6 +21,15 @@ final class Channel {
 
   /// The entries that wait.
   private final NavigableMap<Long, OutboxEntry> waiting = new TreeMap<>();
+
+  /// The outputs that wait behind messages that are not read yet.
+  final Deque<OutboxEntry.Unstored> deferred = new ArrayDeque<>(0);
+
+  /// The lowest number that this channel has to read itself: see [Channels].
+  long gap = Channels.NONE;
+
+  /// The sum of the weights of the stored messages in this channel.
+  long weight;
 
   private long places;
 
@@ -83,6 +94,10 @@ final class Channel {
 
   boolean isEmpty() {
     return entries.isEmpty();
+  }
+
+  boolean isUnused() {
+    return entries.isEmpty() && deferred.isEmpty() && gap == Channels.NONE && !isSending;
   }
 
   /// {@return the next action; null if nothing can be sent now}

@@ -69,6 +69,9 @@ final class Commits {
   /// Writes the state that follows the stored state; null if there is no stored state.
   private volatile Translator.@Nullable StateWriter writer;
 
+  /// Whether the last stored change has left a state. It may have expired since.
+  private volatile boolean hasState;
+
   private int waiting;
   private int questions;
 
@@ -98,6 +101,7 @@ final class Commits {
     synchronized (this) {
       loaded = data;
       revision = data == null ? 0 : data.stored().revision();
+      hasState = data != null && data.stored().state().isPresent();
       failure = why;
     }
     signal();
@@ -112,6 +116,11 @@ final class Commits {
   synchronized void begin(Step.Wake firstReminder, Translator.@Nullable StateWriter firstWriter) {
     writer = firstWriter;
     storedWake = firstReminder;
+  }
+
+  /// Whether the store may take this actor for one that has ended: see [Store#deleteEmpty].
+  boolean needsLease() {
+    return !hasState || type.stateExpiry().isPresent();
   }
 
   // --- waiting
@@ -388,7 +397,9 @@ final class Commits {
               data.translator(),
               writer,
               wakeAt,
-              type.stateExpiry().map(now::plus));
+              batch.leavesState(hasState)
+                  ? type.stateExpiry().map(now::plus)
+                  : Optional.of(now.plus(Store.LEASE)).filter(_ -> system.hasFormat2()));
     } catch (Throwable unwritable) {
       then.accept(
           new Store.Outcome.Rejected(
@@ -449,6 +460,7 @@ final class Commits {
       if (batch.hasChange()) {
         revision++;
         writer = batch.nextWriter;
+        hasState = batch.leavesState(hasState);
         storedWake = reminder;
       }
     }

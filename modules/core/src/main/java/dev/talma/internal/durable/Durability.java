@@ -134,7 +134,7 @@ public final class Durability {
             new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
             new Requests(commits, handled));
     commits.begin(reminders.wake(), loaded == null ? null : loaded.writer());
-    commits.outbox.begin(commits, data.stored().outbox(), data.failures());
+    commits.outbox.begin(commits, data);
     if (aside.hasChange()) {
       commits.addAside(aside);
     }
@@ -377,7 +377,8 @@ public final class Durability {
   /// @throws UnreadableStateException if the present classes cannot read the reminder
   public boolean retry(String id) {
     actor.await(Need.SETTLED);
-    Optional<StoredFailure> parked = commits.answerTo(commits.system.writer.parked(commits.id, id));
+    Optional<StoredFailure> parked =
+        commits.answerTo(commits.system.writer.insist(commits.id, store -> store.parked(id)));
     if (parked.isEmpty()) {
       return false;
     }

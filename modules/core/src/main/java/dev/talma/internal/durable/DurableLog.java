@@ -1,18 +1,23 @@
 package dev.talma.internal.durable;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The log lines of this package.
 final class DurableLog {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int MOST_NAMED = 10;
 
   private final SystemHost host;
   private final Set<String> untranslatable = ConcurrentHashMap.newKeySet();
@@ -38,6 +43,55 @@ final class DurableLog {
 
   void storeTaskFailed(Store store, Throwable cause) {
     host.log(() -> LOG.error("A call to the store {} failed", store, cause));
+  }
+
+  void storeFailsActor(Store store, ActorId actor, Throwable cause) {
+    host.log(() -> LOG.error("A call to the store {} failed for {}", store, actor, cause));
+  }
+
+  void storeWasSlow(Store store, Duration time, List<ActorId> actors) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store {} has taken {} ms for one call. It has delayed {}",
+                store,
+                time.toMillis(),
+                actors.isEmpty() ? "no actor" : named(actors)));
+  }
+
+  void actorsBlocked(List<ActorId> actors, Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store cannot serve {} now. Other actors go on. {}",
+                named(actors),
+                cause.getMessage()));
+  }
+
+  void actorsGoOn(List<ActorId> actors) {
+    host.log(() -> LOG.info("The store serves {} again", named(actors)));
+  }
+
+  private static String named(List<ActorId> actors) {
+    String first = actors.stream().limit(MOST_NAMED).map(ActorId::toString).collect(joining(", "));
+    int more = actors.size() - MOST_NAMED;
+    return more > 0 ? first + " and " + more + " more actors" : first;
+  }
+
+  void notCleaned(@Nullable Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store could not delete old data, so its tables grow. It tries again every minute",
+                cause));
+  }
+
+  void dueActorsUnknown(@Nullable Throwable cause) {
+    host.log(() -> LOG.error("The search for due reminders and stored messages failed", cause));
+  }
+
+  void messagesNotRead(ActorId sender, Throwable cause) {
+    host.log(() -> LOG.error("The next stored messages of {} cannot be read", sender, cause));
   }
 
   void storeNotClosed(Store store, Throwable cause) {

@@ -13,6 +13,7 @@ import dev.talma.durable.StoredTimer;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -32,6 +33,7 @@ public final class DurableSystem {
   final DurableLog log;
   final StoreWriter writer;
   final UnsavedTypes unsaved;
+  final Channels.Budget budget;
   private final Store store;
   private final DueActors dueActors;
   private final Map<ActorId, Outbox> outboxes = new ConcurrentHashMap<>();
@@ -43,21 +45,23 @@ public final class DurableSystem {
     this.log = new DurableLog(host);
     this.unsaved = new UnsavedTypes(log);
     this.writer = new StoreWriter(hasFormat2() ? store : new FirstFormatStore(store), host, log);
-    this.dueActors = new DueActors(writer, host);
+    this.budget = hasFormat2() ? Channels.Budget.standard() : Channels.Budget.unlimited();
+    this.dueActors = new DueActors(this);
   }
 
-  private boolean hasFormat2() {
+  boolean hasFormat2() {
     return store.format() >= 2;
   }
 
-  /// Refuses a type with settings that the store cannot keep.
-  public void requireSupported(ActorType<?> type) {
+  /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
+  public void learn(ActorType<?> type) {
     if (type.retries().isPresent()) {
       requireFormat2("The type \"" + type.name() + "\" has withRetries, which");
     }
     if (type.comparesRequests()) {
       requireFormat2("The type \"" + type.name() + "\" has withRequestComparison, which");
     }
+    store.serves(type.name());
   }
 
   private void requireFormat2(String feature) {
@@ -129,6 +133,14 @@ public final class DurableSystem {
           outbox.claim(holder);
           return outbox;
         });
+  }
+
+  /// {@return the actors that may still write, and may have no stored state}
+  List<ActorId> actorsWithLease() {
+    return outboxes.entrySet().stream()
+        .filter(each -> each.getValue().needsLease())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   void forgetIfUnused(ActorId actor, Outbox outbox) {

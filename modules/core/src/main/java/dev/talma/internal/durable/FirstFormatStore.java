@@ -38,6 +38,11 @@ final class FirstFormatStore implements Store {
   }
 
   @Override
+  public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
+    return load(actors, now);
+  }
+
+  @Override
   public List<Loaded> load(List<ActorId> actors, Instant now) {
     List<Loaded> loaded = store.load(actors, now);
     return IntStream.range(0, actors.size())

@@ -5,18 +5,13 @@ import dev.talma.Cancellable;
 import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
-import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the stored messages of one name until their receivers have handled them, in their order.
@@ -36,10 +31,7 @@ final class Outbox {
 
   // All fields below are guarded by the lock of this object.
 
-  private final Map<ActorId, Channel> channels = new HashMap<>();
-
-  /// The numbers of the handled messages whose deletion is not stored yet.
-  private final Set<Long> confirmed = new HashSet<>();
+  private final Channels channels;
 
   /// The last actor of the name, while it lives.
   private @Nullable Commits holder;
@@ -56,6 +48,10 @@ final class Outbox {
   Outbox(DurableSystem system, ActorId id) {
     this.system = system;
     this.id = id;
+    this.channels =
+        new Channels(
+            system.budget,
+            (channel, end) -> pause(channel, Duration.between(system.host.time().now(), end)));
   }
 
   // --- the actors of the name
@@ -68,15 +64,8 @@ final class Outbox {
     expected = 0;
   }
 
-  /// Called when the holder has loaded its data. Afterwards, the channels have exactly the loaded
-  /// messages.
-  void begin(Commits next, List<StoredMessage> messages, List<StoredFailure> failures) {
-    Map<Long, StoredFailure> failed = new HashMap<>();
-    failures.stream()
-        .filter(each -> each.reminder().isEmpty())
-        .forEach(each -> failed.put(each.number(), each));
-    Map<Long, StoredMessage> missing = new LinkedHashMap<>();
-    messages.forEach(each -> missing.put(each.number(), each));
+  /// Called when the holder has loaded its data.
+  void begin(Commits next, StoreWriter.Data data) {
     Step aside = new Step();
     List<Channel> all;
     synchronized (this) {
@@ -84,40 +73,14 @@ final class Outbox {
         return;
       }
       commits = next;
-      confirmed.retainAll(missing.keySet());
-      for (long number : confirmed) {
-        missing.remove(number);
-        delete(number, aside);
-      }
-      for (Channel channel : channels.values()) {
-        for (OutboxEntry entry : channel.entries()) {
-          if (entry instanceof OutboxEntry.Stored known) {
-            known.isParking = false;
-            if (missing.remove(known.stored.number()) == null) {
-              boolean _ = channel.remove(known);
-            } else {
-              failed.remove(known.stored.number());
-            }
-          }
-        }
-      }
-      for (StoredMessage message : missing.values()) {
-        var entry = new OutboxEntry.Stored(message, next.actor.courier(message.target()), null);
-        entry.failure = failed.remove(message.number());
-        Channel channel = channelTo(entry.to);
-        if (entry.failure != null && channel.isEmpty()) {
-          Duration rest = Duration.between(system.host.time().now(), entry.failure.time());
-          pause(channel, rest);
-        }
-        channel.add(entry);
-      }
-      failed.values().forEach(aside::end); // their messages are gone
-      all = List.copyOf(channels.values());
+      all = channels.load(data, next.actor::courier, aside);
+      channels.confirmed().forEach(number -> delete(number, aside));
     }
     if (aside.hasChange()) {
       next.addAside(aside);
     }
     all.forEach(this::sendSoon);
+    readMore();
   }
 
   /// Called when an actor has ended.
@@ -127,6 +90,7 @@ final class Outbox {
         holder = null;
       }
     }
+    readMore();
     system.forgetIfUnused(id, this);
   }
 
@@ -138,6 +102,11 @@ final class Outbox {
   /// Whether the store has messages that are not confirmed.
   synchronized boolean hasStored() {
     return expected > 0 || !channels.isEmpty() || commits == null;
+  }
+
+  /// See [Commits#needsLease()].
+  synchronized boolean needsLease() {
+    return commits == null || commits.needsLease(); // which takes no lock
   }
 
   boolean isSending() {
@@ -163,10 +132,11 @@ final class Outbox {
         return;
       }
       expected--;
-      channel = channelTo(entry.to);
-      channel.add(entry);
+      channel = channels.add(entry);
     }
-    if (beginSending(channel)) {
+    if (channel == null) {
+      readMore();
+    } else if (beginSending(channel)) {
       send(channel);
     }
   }
@@ -177,18 +147,76 @@ final class Outbox {
   boolean addBehind(ActorId to, Output output) {
     Channel channel;
     synchronized (this) {
-      channel = channels.get(to);
-      if (channel == null) {
-        return false;
-      }
-      channel.add(new OutboxEntry.Unstored(to, output));
+      channel = channels.addBehind(to, output);
+    }
+    if (channel == null) {
+      return false;
     }
     sendSoon(channel);
+    readMore();
     return true;
   }
 
-  private Channel channelTo(ActorId to) {
-    return channels.computeIfAbsent(to, Channel::new);
+  // --- pages
+
+  /// Reads the next page of messages, if there is room for it.
+  private void readMore() {
+    Commits from;
+    boolean isHeld;
+    synchronized (this) {
+      if (commits == null || !channels.hasUnread()) {
+        return;
+      }
+      from = commits;
+      isHeld = holder != null;
+    }
+    if (system.host.isClosing()) {
+      refuse(locked(channels::dropDeferred));
+    } else if (!from.isOver()) {
+      read(from);
+    } else if (!isHeld) {
+      boolean _ = giveUp(() -> commits == from && holder == null); // a search finds the actor
+    }
+  }
+
+  private synchronized <T> T locked(Supplier<T> code) {
+    return code.get();
+  }
+
+  private void read(Commits from) {
+    Channels.Page page;
+    synchronized (this) {
+      page = commits == from ? channels.nextPage() : null;
+    }
+    if (page != null) {
+      // The thread of the store takes the page, so that no later change of the actor comes first.
+      system.writer.inOrder(
+          id,
+          store -> store.messages(id, page.receiver(), page.first(), page.last(), page.limit()),
+          messages -> {
+            locked(() -> channels.read(page, messages, from.actor::courier))
+                .forEach(this::sendSoon);
+            readMore();
+            system.forgetIfUnused(id, this);
+          },
+          failure -> notRead(page, failure));
+    }
+  }
+
+  private void notRead(Channels.Page page, Throwable failure) {
+    if (system.host.isClosing()) {
+      readMore();
+      return;
+    }
+    system.log.messagesNotRead(id, failure);
+    Runnable again =
+        () -> {
+          synchronized (this) {
+            channels.notRead(page);
+          }
+          readMore();
+        };
+    Cancellable _ = system.host.time().schedule(DueActors.PERIOD, again);
   }
 
   // --- sending
@@ -220,6 +248,7 @@ final class Outbox {
                 answer -> probed(channel, entry, answer));
       }
     }
+    readMore();
     system.forgetIfUnused(id, this);
   }
 
@@ -229,15 +258,9 @@ final class Outbox {
     if (action == null) {
       channel.isSending = false;
       senders--;
-      dropIfEmpty(channel);
+      channels.dropIfUnused(channel);
     }
     return action;
-  }
-
-  private void dropIfEmpty(Channel channel) {
-    if (channel.isEmpty() && !channel.isSending) {
-      channels.remove(channel.to, channel);
-    }
   }
 
   private void send(Channel channel, Channel.Action.Send action) {
@@ -318,13 +341,11 @@ final class Outbox {
     Commits to;
     boolean hasWaiting;
     synchronized (this) {
-      if (!channel.remove(entry)) {
+      if (!channels.confirm(channel, entry)) {
         return;
       }
       channel.interruptions = 0;
-      dropIfEmpty(channel);
       hasWaiting = channel.hasWaiting();
-      confirmed.add(entry.stored.number());
       delete(entry.stored.number(), aside);
       if (entry.failure != null) {
         aside.end(entry.failure);
@@ -336,6 +357,7 @@ final class Outbox {
     } else if (to != null) {
       to.addConfirmation(aside);
     }
+    readMore();
     if (hasWaiting) {
       sendSoon(channel);
     } else {
@@ -349,7 +371,7 @@ final class Outbox {
   }
 
   private synchronized void deleted(long number) {
-    confirmed.remove(number);
+    channels.deleted(number);
   }
 
   /// The messages behind a failed message come back, too. They wait for it without a pause of their
@@ -416,8 +438,7 @@ final class Outbox {
       system.reportParked(parked);
       Commits to;
       synchronized (Outbox.this) {
-        boolean _ = channel.remove(entry);
-        dropIfEmpty(channel);
+        boolean _ = channels.remove(channel, entry);
         to = commits;
       }
       if (to != null && !hasStored()) {
@@ -426,6 +447,7 @@ final class Outbox {
         to.addAside(wakeUpTime);
       }
       sendSoon(channel);
+      readMore();
       system.forgetIfUnused(id, Outbox.this);
     }
 
@@ -451,37 +473,40 @@ final class Outbox {
   }
 
   private void resume(Channel channel, Object pause) {
-    List<Output> unstored = new ArrayList<>();
-    boolean givesUp;
     synchronized (this) {
       if (channel.pause != pause) {
         return;
       }
       channel.pause = null;
-      givesUp = (holder == null || system.host.isClosing()) && !channel.isEmpty();
-      if (givesUp) {
-        commits = null;
-        for (Channel each : channels.values()) {
-          for (OutboxEntry entry : each.entries()) {
-            if (each.remove(entry) && entry instanceof OutboxEntry.Unstored waiting) {
-              unstored.add(waiting.output);
-            }
-          }
-        }
-        channels.clear();
-      }
     }
-    if (!givesUp) {
+    if (giveUp(() -> (holder == null || system.host.isClosing()) && !channel.isEmpty())) {
+      system.host.inBackground("talma-outbox", () -> system.host.wake(id));
+    } else {
       sendSoon(channel);
-      return;
+    }
+  }
+
+  /// Leaves the messages to the next actor of the name. {@return whether the condition was true}
+  ///
+  /// @param condition checked with the lock
+  private boolean giveUp(BooleanSupplier condition) {
+    List<Output> unstored;
+    synchronized (this) {
+      if (!condition.getAsBoolean()) {
+        return false;
+      }
+      commits = null;
+      unstored = channels.clear();
     }
     system.forgetIfUnused(id, this);
-    var why = new AskFailure.NotSent(id, "an earlier stored message of its sender has failed");
-    system.host.inBackground(
-        "talma-outbox",
-        () -> {
-          unstored.forEach(output -> output.refuse(why));
-          system.host.wake(id);
-        });
+    refuse(unstored);
+    return true;
+  }
+
+  private void refuse(List<Output> unstored) {
+    if (!unstored.isEmpty()) {
+      var why = new AskFailure.NotSent(id, "an earlier stored message of its sender is stuck");
+      system.host.inBackground("talma-outbox", () -> unstored.forEach(each -> each.refuse(why)));
+    }
   }
 }

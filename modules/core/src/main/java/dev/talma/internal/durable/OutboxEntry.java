@@ -42,6 +42,11 @@ abstract sealed class OutboxEntry {
       this.message = message;
       this.isRepeated = message == null;
     }
+
+    /// {@return about how many kilobytes this entry takes}
+    int weight() {
+      return 1 + stored.message().length() / 500;
+    }
   }
 
   /// A request, a signal, or a message that cannot be stored. It is sent once, when the receiver
@@ -49,15 +54,19 @@ abstract sealed class OutboxEntry {
   static final class Unstored extends OutboxEntry {
     final Output output;
 
+    /// The highest number of the sender's earlier messages.
+    final long after;
+
     /// Whether the receiver is being asked whether it has taken the earlier messages.
     boolean isProbing;
 
     /// Whether the receiver has taken them.
     boolean isCleared;
 
-    Unstored(ActorId to, Output output) {
+    Unstored(ActorId to, Output output, long after) {
       super(to);
       this.output = output;
+      this.after = after;
     }
   }
 }

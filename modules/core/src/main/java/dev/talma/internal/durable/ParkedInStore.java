@@ -58,7 +58,13 @@ record ParkedInStore(Store store, SystemHost host) implements ParkedWork {
 
   @Override
   public boolean discard(String id) {
-    return store.discard(Objects.requireNonNull(id, "id"));
+    Optional<StoredFailure> work = store.parked(Objects.requireNonNull(id, "id"));
+    if (work.isPresent() && host.type(work.get().owner().type()) == null) {
+      throw new IllegalStateException(
+          "The parked work %s belongs to %s, and this system does not know its type. If the type is not that of another program, name it in SystemSettings.withTypes"
+              .formatted(id, work.get().owner()));
+    }
+    return store.discard(id);
   }
 
   @Override

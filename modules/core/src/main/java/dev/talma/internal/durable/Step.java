@@ -118,6 +118,11 @@ final class Step {
         || !failures.isEmpty();
   }
 
+  /// Whether the store has a state after this step.
+  boolean leavesState(boolean before) {
+    return state == null ? before : state != DELETED;
+  }
+
   /// {@return what this step counts for the limit of waiting steps and outputs}
   int weight() {
     return outputs.size() + count;

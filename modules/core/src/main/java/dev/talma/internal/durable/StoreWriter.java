@@ -12,48 +12,43 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/// Calls the store of one system, in threads of its own. Tasks that arrive during a call are
-/// collected for the next call. In this way, many actors share one commit (*group commit*), without
-/// a timer.
+/// Calls the store of one system, in threads of its own: one for each [lane][Store#lanes()]. Tasks
+/// that arrive during the calls are collected for the next call. In this way, many actors share one
+/// commit (*group commit*), without a timer.
 ///
-/// There is one thread for each [lane][Store#lanes()] of the store. All tasks of an actor go to the
-/// same lane, in their order. The futures complete on these threads, so their callbacks must
-/// neither wait nor call code of the program.
+/// The futures complete on these threads, so their callbacks must neither wait nor call code of the
+/// program.
 final class StoreWriter {
-  /// The greatest number of actors or requests in one call of the store.
-  private static final int MOST_TASKS = 1_000;
-
   /// A call that takes longer counts as an outage for [#health()].
   private static final long SLOW = Duration.ofSeconds(1).toNanos();
+
+  /// A call that takes longer is logged, unless it was logged as an outage.
+  private static final long VERY_SLOW = Duration.ofSeconds(10).toNanos();
 
   private final Store store;
   private final SystemHost host;
   private final DurableLog log;
   private final StoreOutage outage;
+  private final StoreCalls calls;
+  private final StoreQueue queue = new StoreQueue();
   private final List<Lane> lanes = new ArrayList<>();
-  private final Map<String, CompletableFuture<Translator>> translators = new ConcurrentHashMap<>();
+
+  /// How many lanes have their threads.
+  private volatile int started;
 
   /// The number of actors with steps that are not stored yet, plus one until [#close()].
   private final AtomicInteger users = new AtomicInteger(1);
@@ -66,45 +61,21 @@ final class StoreWriter {
     this.host = host;
     this.log = log;
     this.outage = new StoreOutage(store, log);
+    this.calls = new StoreCalls(store, host, log, outage);
     for (int i = 0; i < store.lanes(); i++) {
-      lanes.add(new Lane(i));
+      lanes.add(new Lane());
     }
     open = new AtomicInteger(lanes.size());
   }
 
   /// The stored data of an actor, and the translator that reads them.
-  record Data(Loaded stored, List<StoredFailure> failures, Translator translator) {}
+  ///
+  /// @param lastMessage the highest number of a stored message, loaded or not; 0 if there is none
+  record Data(
+      Loaded stored, long lastMessage, List<StoredFailure> failures, Translator translator) {}
 
   /// What the store has on a handled message or request.
   record Found(StoredReply reply, Optional<RequestNote> note) {}
-
-  private sealed interface Task {
-    CompletableFuture<?> result();
-
-    /// A task that can share a call with the tasks of other actors.
-    sealed interface OfActor extends Task {
-      ActorId actor();
-    }
-
-    record Load(ActorId actor, ActorType<?> type, CompletableFuture<Data> result)
-        implements OfActor {}
-
-    record Save(
-        ActorId actor, Change change, Remarks remarks, CompletableFuture<Store.Outcome> result)
-        implements OfActor {}
-
-    record Check(
-        ActorId actor, Store.Owned owned, long revision, CompletableFuture<Store.Outcome> result)
-        implements OfActor {}
-
-    record Find(
-        ActorId actor, List<String> ids, CompletableFuture<Map<String, Optional<Found>>> result)
-        implements OfActor {}
-
-    record Alone<T>(Supplier<T> call, CompletableFuture<T> result) implements Task {}
-
-    record Close(CompletableFuture<Void> result) implements Task {}
-  }
 
   boolean isShared() {
     return store.isShared();
@@ -121,87 +92,94 @@ final class StoreWriter {
     return outage.count();
   }
 
+  /// Whether more actors wait for the store than one call takes.
+  boolean isBehind() {
+    return queue.waiting() > StoreQueue.MOST_ACTORS;
+  }
+
   // --- tasks
 
   CompletableFuture<Data> load(ActorId actor, ActorType<?> type) {
-    return add(new Task.Load(actor, type, new CompletableFuture<>())).result();
+    return add(actor, new StoreTask.Load(actor, type, new CompletableFuture<>())).result();
   }
 
   CompletableFuture<Store.Outcome> save(Change change, Remarks remarks) {
-    return add(new Task.Save(change.actor(), change, remarks, new CompletableFuture<>())).result();
+    ActorId actor = change.actor();
+    return add(actor, new StoreTask.Save(actor, change, remarks, new CompletableFuture<>()))
+        .result();
   }
 
   /// {@return whether the store has the given epoch and revision, as the outcome of a change}
   CompletableFuture<Store.Outcome> check(Store.Owned owned, long revision) {
+    ActorId actor = owned.actor();
     return isShared()
-        ? add(new Task.Check(owned.actor(), owned, revision, new CompletableFuture<>())).result()
+        ? add(actor, new StoreTask.Check(actor, owned, revision, new CompletableFuture<>()))
+            .result()
         : CompletableFuture.completedFuture(new Store.Outcome.Stored());
   }
 
   /// {@return for each id what the store has on it}
   CompletableFuture<Map<String, Optional<Found>>> find(ActorId actor, List<String> ids) {
-    return add(new Task.Find(actor, ids, new CompletableFuture<>())).result();
+    return add(actor, new StoreTask.Find(actor, ids, new CompletableFuture<>())).result();
   }
 
-  /// {@return the parked work with an id, after all earlier tasks of its owner}
-  CompletableFuture<Optional<StoredFailure>> parked(ActorId owner, String id) {
-    return alone(laneOf(owner), () -> outage.insist(() -> store.parked(id)));
+  /// Calls the store, and repeats the call during an outage.
+  ///
+  /// @param after the call comes after all earlier tasks of this actor; null for no actor
+  <T> CompletableFuture<T> insist(@Nullable ActorId after, Function<Store, T> call) {
+    return alone(after, () -> outage.insist(() -> call.apply(store)));
   }
 
-  /// Runs code in the first lane. The code repeats its calls with [#insist], if it has to.
-  <T> CompletableFuture<T> inFirstLane(Function<Store, T> code) {
-    return alone(lanes.getFirst(), () -> code.apply(store));
+  /// As [#insist], and passes the result on before the next task of the actor begins.
+  <T> void inOrder(
+      ActorId actor, Function<Store, T> call, Consumer<T> then, Consumer<Throwable> failed) {
+    var task =
+        new StoreTask.Alone<>(
+            () -> outage.insist(() -> call.apply(store)), new CompletableFuture<T>());
+    var _ =
+        task.result()
+            .whenComplete(
+                (result, failure) -> {
+                  if (failure == null) {
+                    then.accept(result);
+                  } else {
+                    failed.accept(failure);
+                  }
+                });
+    var _ = add(actor, task);
   }
 
-  /// Logs the exception of a task, unless it was logged as an outage.
-  void logFailure(Throwable failure) {
-    if (!(failure instanceof StoreException)) {
-      log.storeTaskFailed(store, failure);
-    }
+  /// Calls the store once.
+  <T> CompletableFuture<T> attempt(Function<Store, T> call) {
+    return alone(null, () -> call.apply(store));
   }
 
-  <T> T insist(Supplier<T> call) {
-    return outage.insist(call);
-  }
-
-  /// {@return the translator of a type} A type that cannot be stored keeps its failure. After any
-  /// other failure, the next call tries again.
+  /// {@return the translator of a type}
   CompletableFuture<Translator> translator(ActorType<?> type) {
-    CompletableFuture<Translator> known = translators.get(type.name());
-    return known == null ? inFirstLane(_ -> translate(type)) : known;
+    return calls.knownTranslator(type).orElseGet(() -> alone(null, () -> calls.translator(type)));
   }
 
-  private Translator translate(ActorType<?> type) {
-    CompletableFuture<Translator> known =
-        translators.computeIfAbsent(
-            type.name(),
-            _ -> {
-              try {
-                return CompletableFuture.completedFuture(
-                    insist(() -> store.translator(type, host.references())));
-              } catch (IllegalArgumentException unstorable) {
-                return CompletableFuture.failedFuture(unstorable);
-              }
-            });
-    if (known.isCompletedExceptionally()) {
-      throw (RuntimeException) known.exceptionNow();
+  private <T> CompletableFuture<T> alone(@Nullable ActorId after, Supplier<T> call) {
+    return add(after, new StoreTask.Alone<>(call, new CompletableFuture<>())).result();
+  }
+
+  private <T extends StoreTask> T add(@Nullable ActorId actor, T task) {
+    startThreads();
+    if (!queue.add(actor, task)) {
+      task.result().completeExceptionally(new StoreException("The store " + store + " is closed"));
     }
-    return known.resultNow();
-  }
-
-  private <T extends Task.OfActor> T add(T task) {
-    laneOf(task.actor()).add(task);
     return task;
   }
 
-  private static <T> CompletableFuture<T> alone(Lane lane, Supplier<T> call) {
-    var task = new Task.Alone<>(call, new CompletableFuture<>());
-    lane.add(task);
-    return task.result();
-  }
-
-  private Lane laneOf(ActorId actor) {
-    return lanes.get(Math.floorMod(actor.hashCode(), lanes.size()));
+  private void startThreads() {
+    if (started < lanes.size()) {
+      synchronized (this) {
+        for (int i = started; i < lanes.size(); i++) {
+          host.sharedThread("talma-store-" + i, lanes.get(i)).start();
+          started = i + 1;
+        }
+      }
+    }
   }
 
   // --- the end
@@ -213,7 +191,8 @@ final class StoreWriter {
 
   void endWork() {
     if (users.decrementAndGet() == 0) {
-      lanes.forEach(lane -> lane.add(new Task.Close(new CompletableFuture<>())));
+      queue.close();
+      startThreads();
     }
   }
 
@@ -242,231 +221,55 @@ final class StoreWriter {
     }
   }
 
-  /// A thread that carries out the tasks of all actors that belong to this lane.
+  /// A thread that serves groups of tasks.
   private final class Lane implements Runnable {
-    private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
-    private final int number;
-    private boolean isStarted;
-    private boolean isClosed;
     private volatile boolean isCalling;
     private volatile long callBegan;
 
-    Lane(int number) {
-      this.number = number;
-    }
-
-    void add(Task task) {
-      synchronized (this) {
-        if (!isClosed) {
-          if (!isStarted) {
-            host.sharedThread("talma-store-" + number, this).start();
-            isStarted = true;
-          }
-          isClosed = task instanceof Task.Close;
-          tasks.add(task);
-          return;
-        }
-      }
-      task.result().completeExceptionally(new StoreException("The store " + store + " is closed"));
-    }
-
     @Override
     public void run() {
-      Deque<Task> taken = new ArrayDeque<>();
-      while (true) {
-        if (taken.isEmpty()) {
-          taken.add(await());
-          tasks.drainTo(taken, MOST_TASKS - 1);
-        }
-        if (taken.getFirst() instanceof Task.Close) {
-          closeStore();
-          return;
-        }
-        List<Task> group = group(taken);
-        callBegan = System.nanoTime();
-        isCalling = true;
-        try {
-          serve(group);
-        } catch (Throwable failure) { // the thread must continue for the other actors
-          logFailure(failure);
-          group.forEach(task -> task.result().completeExceptionally(failure));
-        }
-        if (System.nanoTime() - callBegan > SLOW) {
-          outage.wasSlow();
-        }
-        isCalling = false;
+      while (serveNext()) {
+        // a finished group must not stay in memory while this thread waits
       }
+      closeStore();
     }
 
-    private Task await() {
-      while (true) {
-        try {
-          return tasks.take();
-        } catch (InterruptedException e) {
-          // no part of the runtime interrupts this thread
-        }
+    private boolean serveNext() {
+      StoreQueue.Group group = queue.take();
+      if (group == null) {
+        return false;
       }
-    }
-
-    /// Removes the first tasks that can share their calls: they belong to different actors. A
-    /// search for ids may share the group of its actor's change, because the actor remembers the
-    /// ids of that change.
-    private static List<Task> group(Deque<Task> taken) {
-      if (!(taken.getFirst() instanceof Task.OfActor)) {
-        return List.of(taken.removeFirst());
-      }
-      List<Task> group = new ArrayList<>();
-      Set<ActorId> actors = new HashSet<>();
-      while (taken.peekFirst() instanceof Task.OfActor task
-          && (task instanceof Task.Find || actors.add(task.actor()))) {
-        group.add(taken.removeFirst());
-      }
-      return group;
-    }
-  }
-
-  // --- the calls
-
-  private void serve(List<Task> group) {
-    List<Task.Save> saves = new ArrayList<>();
-    List<Task.Load> loads = new ArrayList<>();
-    List<Task.Check> checks = new ArrayList<>();
-    List<Task.Find> finds = new ArrayList<>();
-    for (Task task : group) {
-      switch (task) {
-        case Task.Save save -> saves.add(save);
-        case Task.Load load -> loads.add(load);
-        case Task.Check check -> checks.add(check);
-        case Task.Find find -> finds.add(find);
-        case Task.Alone<?> alone -> serve(alone);
-        case Task.Close _ -> throw new AssertionError();
-      }
-    }
-    if (!finds.isEmpty()) {
-      find(finds);
-    }
-    if (!saves.isEmpty()) {
-      save(saves);
-    }
-    if (!loads.isEmpty()) {
-      load(loads);
-    }
-    if (!checks.isEmpty()) {
-      check(checks);
-    }
-  }
-
-  private static <T> void serve(Task.Alone<T> task) {
-    try {
-      task.result().complete(task.call().get());
-    } catch (RuntimeException failure) {
-      task.result().completeExceptionally(failure);
-    }
-  }
-
-  private void save(List<Task.Save> saves) {
-    List<Change> changes = saves.stream().map(Task.Save::change).toList();
-    List<Remarks> remarks = saves.stream().map(Task.Save::remarks).toList();
-    List<Store.Outcome> outcomes = insist(() -> commit(changes, remarks));
-    for (int i = 0; i < saves.size(); i++) {
-      saves.get(i).result().complete(outcomes.get(i));
-    }
-  }
-
-  private List<Store.Outcome> commit(List<Change> changes, List<Remarks> remarks) {
-    long begin = System.nanoTime();
-    boolean succeeded = false;
-    try {
-      List<Store.Outcome> outcomes = store.commit(changes, remarks);
-      succeeded = true;
-      return outcomes;
-    } finally {
-      host.committed(changes.size(), succeeded, System.nanoTime() - begin);
-    }
-  }
-
-  private void load(List<Task.Load> all) {
-    List<Task.Load> loads = new ArrayList<>();
-    for (Task.Load load : all) {
+      OptionalLong outages = outage.count();
+      callBegan = System.nanoTime();
+      isCalling = true;
+      List<StoreTask.Shared> blocked = List.of();
       try {
-        Translator _ = translate(load.type());
-        loads.add(load);
-      } catch (RuntimeException unreadable) {
-        load.result().completeExceptionally(unreadable);
+        blocked = calls.serve(group.tasks);
+      } catch (Throwable failure) { // the thread must continue for the other actors
+        log.storeTaskFailed(store, failure);
+        StoreCalls.fail(group.tasks, failure);
       }
-    }
-    if (loads.isEmpty()) {
-      return;
-    }
-    List<ActorId> actors = loads.stream().map(Task.Load::actor).toList();
-    List<Loaded> loaded = insist(() -> store.load(actors, host.time().now()));
-    List<ActorId> changed =
-        IntStream.range(0, actors.size())
-            .filter(i -> loaded.get(i).revision() > 0)
-            .mapToObj(actors::get)
-            .toList();
-    Map<ActorId, List<StoredFailure>> failures =
-        changed.isEmpty()
-            ? Map.of()
-            : insist(() -> store.failures(changed)).stream()
-                .collect(Collectors.groupingBy(StoredFailure::owner));
-    for (int i = 0; i < loads.size(); i++) {
-      Task.Load load = loads.get(i);
-      loaded.get(i).outbox().forEach(message -> MessageNumbers.stayAbove(message.number()));
-      load.result()
-          .complete(
-              new Data(
-                  loaded.get(i),
-                  failures.getOrDefault(load.actor(), List.of()),
-                  translate(load.type())));
-    }
-  }
-
-  private void check(List<Task.Check> checks) {
-    List<Store.Owned> owned = checks.stream().map(Task.Check::owned).toList();
-    List<Long> revisions = checks.stream().map(Task.Check::revision).toList();
-    List<Boolean> answers = insist(() -> store.isCurrent(owned, revisions));
-    for (int i = 0; i < checks.size(); i++) {
-      checks
-          .get(i)
-          .result()
-          .complete(answers.get(i) ? new Store.Outcome.Stored() : new Store.Outcome.NotOwner());
-    }
-  }
-
-  private void find(List<Task.Find> finds) {
-    List<Store.RequestId> all = new ArrayList<>();
-    finds.forEach(find -> find.ids().forEach(id -> all.add(new Store.RequestId(find.actor(), id))));
-    Map<Store.RequestId, Found> found = new HashMap<>();
-    for (int i = 0; i < all.size(); i += MOST_TASKS) {
-      find(all.subList(i, Math.min(all.size(), i + MOST_TASKS)), found);
-    }
-    for (Task.Find find : finds) {
-      Map<String, Optional<Found>> answer = new HashMap<>();
-      find.ids()
-          .forEach(
-              id ->
-                  answer.put(
-                      id, Optional.ofNullable(found.get(new Store.RequestId(find.actor(), id)))));
-      find.result().complete(answer);
-    }
-  }
-
-  private void find(List<Store.RequestId> requests, Map<Store.RequestId, Found> found) {
-    List<Optional<StoredReply>> replies = insist(() -> store.replies(requests));
-    List<Integer> known =
-        IntStream.range(0, requests.size())
-            .filter(i -> replies.get(i).isPresent())
-            .boxed()
-            .toList();
-    if (!known.isEmpty()) {
-      List<Optional<RequestNote>> notes =
-          insist(() -> store.notes(known.stream().map(requests::get).toList()));
-      for (int i = 0; i < known.size(); i++) {
-        found.put(
-            requests.get(known.get(i)),
-            new Found(replies.get(known.get(i)).orElseThrow(), notes.get(i)));
+      long time = System.nanoTime() - callBegan;
+      if (time > VERY_SLOW && outages.isPresent() && outages.equals(outage.count())) {
+        log.storeWasSlow(store, Duration.ofNanos(time), actors(group.tasks));
       }
+      if (time > SLOW) {
+        outage.wasSlow();
+      }
+      if (group.isRepeated) {
+        outage.served(actors(group.tasks), actors(blocked));
+      }
+      isCalling = false;
+      queue.done(group, blocked);
+      return true;
+    }
+
+    private static List<ActorId> actors(List<? extends StoreTask> tasks) {
+      return tasks.stream()
+          .filter(StoreTask.Shared.class::isInstance)
+          .map(task -> ((StoreTask.Shared) task).actor())
+          .distinct()
+          .toList();
     }
   }
 }

@@ -1,0 +1,101 @@
+package dev.talma.internal.durable;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Store;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+
+/// Lets the store delete old data, until none is left. Its calls take turns with those of the
+/// actors. Before that, it renews the [leases][Store#LEASE] of the running actors.
+///
+/// *Threading*: one background thread at a time.
+final class CleanUp {
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  /// The longest time for which a repeated message can still be on its way after its sender has
+  /// deleted it from the store. No message waits longer than this in the network or in a mailbox.
+  private static final Duration LATEST_REPEAT = Duration.ofHours(1);
+
+  private final DurableSystem system;
+  private Instant next = Instant.MIN;
+  private Instant nextRenewal = Instant.MIN;
+  private boolean hasFailed;
+
+  /// When the leases were last renewed. This is real time, so that only an outage makes it old.
+  private long renewed = System.nanoTime();
+
+  CleanUp(DurableSystem system) {
+    this.system = system;
+  }
+
+  /// Does nothing if the last clean-up was a short time ago.
+  void run() {
+    Instant now = system.host.time().now();
+    if (now.isBefore(next)) {
+      return;
+    }
+    next = now.plus(PAUSE);
+    try {
+      while (step(system.host.time().now()) && !system.host.isClosing()) {
+        // more is left
+      }
+      hasFailed = false;
+    } catch (CompletionException failure) {
+      if (!hasFailed && !system.host.isClosing()) {
+        system.log.notCleaned(failure.getCause());
+      }
+      hasFailed = true;
+    }
+  }
+
+  /// {@return whether there is more to delete}
+  private boolean step(Instant now) {
+    if (system.hasFormat2()) {
+      if (!renewLeases(now)) {
+        return false;
+      }
+      if (call(store -> store.deleteEmpty(now))) {
+        return true;
+      }
+    }
+    Instant oldest = now.minus(system.host.settings().requestRetention());
+    return call(store -> store.clean(oldest, now.minus(LATEST_REPEAT), now));
+  }
+
+  /// {@return false if other nodes need time to renew their leases, too, after an outage}
+  private boolean renewLeases(Instant now) {
+    if (now.isBefore(nextRenewal)) {
+      return true;
+    }
+    List<ActorId> actors = system.actorsWithLease();
+    for (int from = 0; from < actors.size(); from += StoreQueue.MOST_ACTORS) {
+      keep(actors.subList(from, Math.min(actors.size(), from + StoreQueue.MOST_ACTORS)));
+    }
+    if (actors.isEmpty()) {
+      keep(actors); // to notice an outage
+    }
+    boolean isAfterOutage = System.nanoTime() - renewed > Store.LEASE.dividedBy(2).toNanos();
+    renewed = System.nanoTime();
+    nextRenewal = now.plus(PAUSE.multipliedBy(2));
+    if (isAfterOutage) {
+      next = system.host.time().now().plus(PAUSE.multipliedBy(2));
+    }
+    return !isAfterOutage;
+  }
+
+  private void keep(List<ActorId> actors) {
+    boolean _ =
+        call(
+            store -> {
+              store.keep(actors, system.host.time().now());
+              return true;
+            });
+  }
+
+  private boolean call(Function<Store, Boolean> call) {
+    return system.writer.attempt(call).join();
+  }
+}

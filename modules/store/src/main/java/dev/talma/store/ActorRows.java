@@ -1,0 +1,228 @@
+package dev.talma.store;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.Store;
+import dev.talma.durable.Store.Owned;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredTimer;
+import dev.talma.durable.UnreadableStateException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Reads the states, timers and messages of actors.
+final class ActorRows {
+  /// The columns of a message `m`.
+  static final String MESSAGE =
+      "m.type, m.name, m.number, m.target_type, m.target_name, m.sent, m.message";
+
+  private static final String LOAD =
+      """
+      insert into talma_state as s (type, name, epoch, revision, changed, expires)
+      select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r where true $order
+      on conflict (type, name) do update set
+        epoch = $epoch,
+        body = case when s.expires <= excluded.changed then null else s.body end,
+        expires = case when s.expires <= excluded.changed or s.body is null
+          then excluded.expires else s.expires end
+      returning type, name, epoch, revision, body\
+      """;
+  private static final String READ =
+      """
+      select s.type, s.name, s.epoch, s.revision,
+        case when s.expires <= r.now then null else s.body end
+      from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
+      """;
+  private static final String TIMERS =
+      """
+      select t.type, t.name, t.key, t.due, t.period, t.message
+      from $rows as r join talma_timer as t on t.type = r.type and t.name = r.name
+      order by t.due, t.key\
+      """;
+  private static final String OF_SENDER =
+      "select " + MESSAGE + " from talma_message as m where m.type = ? and m.name = ?";
+  private static final String IN_RANGE = " and m.number between ? and ? order by m.number limit ?";
+  private static final String PAGE = OF_SENDER + IN_RANGE;
+  private static final String PAGE_OF_RECEIVER =
+      OF_SENDER + " and m.target_type = ? and m.target_name = ?" + IN_RANGE;
+  private static final String LAST =
+      "select number from talma_message where type = ? and name = ? order by number desc limit 1";
+  private static final String OWNERS =
+      """
+      select s.type, s.name, s.epoch, s.revision from $rows as r join talma_state as s
+      on s.type = r.type and s.name = r.name and s.epoch = r.epoch\
+      """;
+  private static final String DUE =
+      "select type, name from talma_state where type = ? and wake <= ? order by wake limit ?";
+  private static final String KNOWN =
+      """
+      select s.type, s.name
+      from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
+      """;
+
+  private ActorRows() {}
+
+  /// See [Store#load(List, Instant, int)].
+  static List<Loaded> load(Session session, List<ActorId> actors, Instant now, int mostMessages)
+      throws SQLException {
+    session.database.nextEpoch(session);
+    Map<ActorId, Loaded> loaded = read(session, LOAD, actors, now, mostMessages);
+    return actors.stream().map(loaded::get).toList();
+  }
+
+  /// See [Store#read].
+  static Optional<Loaded> read(Session session, ActorId actor) throws SQLException {
+    return Optional.ofNullable(
+        read(session, READ, List.of(actor), Instant.now(), Integer.MAX_VALUE).get(actor));
+  }
+
+  /// {@return the data of the actors that the store knows}
+  ///
+  /// @param states the statement that returns the states
+  private static Map<ActorId, Loaded> read(
+      Session session, String states, List<ActorId> actors, Instant now, int mostMessages)
+      throws SQLException {
+    Rows rows = new Rows("type text", "name text", "now timestamptz", "lease timestamptz");
+    Instant lease = Texts.kept(now).plus(Store.LEASE);
+    actors.forEach(actor -> rows.add(actor.type(), Texts.write(actor.name()), now, lease));
+    Map<ActorId, Loaded> loaded = HashMap.newHashMap(actors.size());
+    session.read(
+        states,
+        rows,
+        row ->
+            loaded.put(
+                actor(row),
+                new Loaded(
+                    row.getLong(3),
+                    row.getLong(4),
+                    Optional.ofNullable(row.getString(5)),
+                    new ArrayList<>(),
+                    new ArrayList<>())));
+    if (!loaded.isEmpty()) {
+      Database database = session.database;
+      Rows names = names(actors);
+      session.read(TIMERS, names, row -> find(loaded, row).timers().add(timer(database, row)));
+      session.read(
+          database.firstMessages(mostMessages),
+          names,
+          row -> find(loaded, row).outbox().add(message(database, row)));
+    }
+    return loaded;
+  }
+
+  private static Loaded find(Map<ActorId, Loaded> loaded, ResultSet row) throws SQLException {
+    return requireNonNull(loaded.get(actor(row)), "an actor that was not asked for");
+  }
+
+  /// See [Store#messages].
+  static List<StoredMessage> messages(
+      Session session, ActorId sender, Optional<ActorId> receiver, long first, long last, int limit)
+      throws SQLException {
+    List<Object> parameters = new ArrayList<>(List.of(sender.type(), Texts.write(sender.name())));
+    receiver.ifPresent(to -> parameters.addAll(List.of(to.type(), Texts.write(to.name()))));
+    parameters.addAll(List.of(first, last, limit));
+    List<StoredMessage> page = new ArrayList<>();
+    session.read(
+        receiver.isPresent() ? PAGE_OF_RECEIVER : PAGE,
+        row -> page.add(message(session.database, row)),
+        parameters.toArray());
+    return page;
+  }
+
+  /// See [Store#lastMessage].
+  static long lastMessage(Session session, ActorId sender) throws SQLException {
+    long[] last = {0};
+    session.read(LAST, row -> last[0] = row.getLong(1), sender.type(), Texts.write(sender.name()));
+    return last[0];
+  }
+
+  /// {@return the revisions of the actors that have the given epochs}
+  static Map<Owned, Long> revisions(Session session, List<Owned> owned) throws SQLException {
+    Rows rows = new Rows("type text", "name text", "epoch bigint");
+    for (Owned each : owned) {
+      rows.add(each.actor().type(), Texts.write(each.actor().name()), each.epoch());
+    }
+    Map<Owned, Long> owners = HashMap.newHashMap(owned.size());
+    session.read(
+        OWNERS, rows, row -> owners.put(new Owned(actor(row), row.getLong(3)), row.getLong(4)));
+    return owners;
+  }
+
+  /// See [Store#due].
+  static List<ActorId> due(Session session, String type, Instant until, int limit)
+      throws SQLException {
+    List<ActorId> due = new ArrayList<>();
+    session.read(DUE, row -> due.add(actor(row)), type, until, limit);
+    return due;
+  }
+
+  /// {@return the actors whose states another transaction has locked} Fails if a whole table is
+  /// locked.
+  static Set<ActorId> locked(Session session, List<ActorId> actors) throws SQLException {
+    session.read("$impatient", _ -> {});
+    session.read("$writable", _ -> {});
+    Set<ActorId> locked = new HashSet<>();
+    session.read(KNOWN, names(actors), row -> locked.add(actor(row)));
+    session.read(KNOWN + " $skip", names(actors), row -> locked.remove(actor(row)));
+    return locked;
+  }
+
+  static Rows names(List<ActorId> actors) {
+    Rows rows = new Rows("type text", "name text");
+    actors.forEach(actor -> rows.add(actor.type(), Texts.write(actor.name())));
+    return rows;
+  }
+
+  /// {@return the actor in the first two columns of a row}
+  static ActorId actor(ResultSet row) throws SQLException {
+    return new ActorId(row.getString(1), Texts.read(row.getString(2)));
+  }
+
+  /// {@return the exception for a row with a value that the store would not have written}
+  static UnreadableStateException unreadable(String table, ResultSet row, RuntimeException cause)
+      throws SQLException {
+    return new UnreadableStateException(
+        """
+        A row of %s in the table %s cannot be read: %s. Correct or delete the row. \
+        In SQLite, a time has the form 2026-01-31T12:00:00.000000Z\
+        """
+            .formatted(actor(row), table, cause.getMessage()),
+        cause);
+  }
+
+  private static StoredTimer timer(Database database, ResultSet row) throws SQLException {
+    try {
+      return new StoredTimer(
+          Texts.read(row.getString(3)),
+          database.instant(row, 4),
+          Optional.ofNullable(row.getString(5)).map(Duration::parse),
+          row.getString(6));
+    } catch (DateTimeException e) {
+      throw unreadable("talma_timer", row, e);
+    }
+  }
+
+  private static StoredMessage message(Database database, ResultSet row) throws SQLException {
+    try {
+      return new StoredMessage(
+          row.getLong(3),
+          new ActorId(row.getString(4), Texts.read(row.getString(5))),
+          database.instant(row, 6),
+          row.getString(7));
+    } catch (DateTimeException e) {
+      throw unreadable("talma_message", row, e);
+    }
+  }
+}

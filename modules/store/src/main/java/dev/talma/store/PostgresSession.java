@@ -1,0 +1,153 @@
+package dev.talma.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to PostgreSQL. A statement gets the parameters of a whole group as arrays.
+///
+/// The connection may belong to a pool of the program, and behind PgBouncer each transaction may
+/// reach another session of the server. So this class changes no setting of the session. Each
+/// transaction makes its own settings, in the round trip of its first statement.
+final class PostgresSession extends Session {
+  /// How much longer than for a statement the connection may be silent.
+  private static final Duration LATE_ANSWER = Duration.ofSeconds(5);
+
+  private static final int ALIVE_WITHIN_SECONDS = 2;
+
+  private final Postgres postgres;
+  private final PostgresSettings settings;
+  private final Optional<PostgresDriver> driver;
+
+  // The properties of the connection as the program has set them.
+  private final boolean hadAutoCommit;
+  private final int networkTimeout;
+  private final int prepareThreshold;
+
+  private Mode mode = Mode.READ;
+  private String opening = "";
+  private boolean isInTransaction;
+
+  PostgresSession(
+      Connection connection,
+      Postgres postgres,
+      PostgresSettings settings,
+      Optional<PostgresDriver> driver)
+      throws SQLException {
+    super(connection, postgres);
+    this.postgres = postgres;
+    this.settings = settings;
+    this.driver = driver;
+    this.hadAutoCommit = connection.getAutoCommit();
+    this.networkTimeout = connection.getNetworkTimeout();
+    this.prepareThreshold = driver.map(PostgresDriver::prepareThreshold).orElse(0);
+    connection.setAutoCommit(true);
+    if (settings.isBehindPooler()) { // another session would not know a prepared statement
+      driver.ifPresent(known -> known.setPrepareThreshold(0));
+    }
+  }
+
+  @Override
+  void begin(Mode next, Duration limit) throws SQLException {
+    mode = next;
+    opening = settings.opening(next != Mode.READ, limit, postgres.searchPath.chosen());
+    if (networkTimeout == 0) {
+      Duration silence = settings.statementLimit(limit).plus(LATE_ANSWER);
+      connection.setNetworkTimeout(
+          Runnable::run, Math.clamp(silence.toMillis(), 1, Integer.MAX_VALUE));
+    }
+  }
+
+  @Override
+  int run(String sql, @Nullable Object[] parameters, @Nullable RowReader reader)
+      throws SQLException {
+    boolean isFirst = !isInTransaction;
+    boolean isLast = mode != Mode.WRITE;
+    PreparedStatement statement =
+        prepared(isFirst ? opening + sql + (isLast ? "; commit" : "") : sql);
+    bind(statement, parameters);
+    isInTransaction = true;
+    boolean hasRows = statement.execute();
+    isInTransaction = !isLast;
+    for (int i = 0; isFirst && i < PostgresSettings.OPENING_STATEMENTS; i++) {
+      hasRows = statement.getMoreResults();
+    }
+    int changed = hasRows ? 0 : statement.getUpdateCount();
+    if (hasRows) {
+      readAll(statement.getResultSet(), reader);
+    }
+    statement.clearParameters(); // so that large parameters do not stay in memory
+    return changed;
+  }
+
+  @Override
+  void commit() throws SQLException {
+    end("commit");
+  }
+
+  @Override
+  void rollBack() throws SQLException {
+    end("rollback");
+  }
+
+  private void end(String sql) throws SQLException {
+    if (isInTransaction) {
+      prepared(sql).execute();
+      isInTransaction = false;
+    }
+  }
+
+  @Override
+  List<@Nullable Object[]> parameters(Rows rows) throws SQLException {
+    @Nullable Object[] arrays = new Object[rows.columns.size()];
+    for (int i = 0; i < arrays.length; i++) {
+      int column = i;
+      boolean text = Postgres.isText(rows.columns.get(i));
+      @Nullable Object[] values =
+          rows.values.stream()
+              .map(row -> row[column])
+              .toArray(size -> text ? new String[size] : new Object[size]);
+      arrays[i] = connection.createArrayOf(text ? "text" : rows.columns.get(i).type(), values);
+    }
+    return List.<@Nullable Object[]>of(arrays);
+  }
+
+  @Override
+  boolean isAlive() {
+    try {
+      return connection.isValid(ALIVE_WITHIN_SECONDS);
+    } catch (SQLException _) {
+      return false;
+    }
+  }
+
+  @Override
+  boolean isBorrowed() {
+    return driver.filter(known -> known.isWrappedBy(connection)).isPresent()
+        && postgres.mayBePool();
+  }
+
+  /// A pool must never get a connection with an open transaction, because the pool does not know of
+  /// it. Such a connection is ended, and the pool replaces it.
+  @Override
+  void close() throws SQLException {
+    try (connection) {
+      if (isInTransaction) {
+        postgres.forgetSettings();
+        connection.abort(Runnable::run);
+        return;
+      }
+      closeStatements();
+      driver.ifPresent(known -> known.setPrepareThreshold(prepareThreshold));
+      connection.setNetworkTimeout(Runnable::run, networkTimeout);
+      connection.setAutoCommit(hadAutoCommit);
+    }
+    if (driver.isPresent()) {
+      postgres.gaveBack(driver.get().isClosed());
+    }
+  }
+}

@@ -1,0 +1,87 @@
+package dev.talma.store;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Optional;
+
+/// What a transaction of the store sets, given the user's settings on the server.
+///
+/// @param isBehindPooler whether a program such as PgBouncer stands before the server
+/// @param lock the user's `lock_timeout`; zero for none
+/// @param statement the user's `statement_timeout`; zero for none
+/// @param idle the user's `idle_in_transaction_session_timeout`; zero for none
+record PostgresSettings(boolean isBehindPooler, Duration lock, Duration statement, Duration idle) {
+  /// The number of statements in an [#opening].
+  static final int OPENING_STATEMENTS = 2;
+
+  /// How long a write waits for a lock. All actors of its group wait as long.
+  private static final Duration LOCK = Duration.ofMillis(250);
+
+  private static final String QUERY =
+      "select pg_backend_pid(), %s, %s, %s"
+          .formatted(
+              millis("lock_timeout"),
+              millis("statement_timeout"),
+              millis("idle_in_transaction_session_timeout"));
+
+  /// The server may be set up to confirm a commit before the data are on disk.
+  private static final String WAIT_FOR_DISK =
+      ", case when current_setting('synchronous_commit') = 'off'"
+          + " then set_config('synchronous_commit', 'on', true) end";
+
+  private static String millis(String setting) {
+    return "(extract(epoch from current_setting('" + setting + "')::interval) * 1000)::bigint";
+  }
+
+  /// Asks the server. A pooler makes up the process id that it tells at the login.
+  static PostgresSettings read(Connection connection, Optional<PostgresDriver> driver)
+      throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(QUERY)) {
+      row.next();
+      int process = row.getInt(1);
+      return new PostgresSettings(
+          driver.filter(known -> known.backendPid() != process).isPresent(),
+          Duration.ofMillis(row.getLong(2)),
+          Duration.ofMillis(row.getLong(3)),
+          Duration.ofMillis(row.getLong(4)));
+    }
+  }
+
+  /// {@return the user's limit for a statement, or else the given one}
+  Duration statementLimit(Duration limit) {
+    return statement.isZero() ? limit : statement;
+  }
+
+  /// {@return the statements that begin a transaction} A shorter limit of the user stays.
+  ///
+  /// @param limit how long a statement may take, and how long the server waits for the next one
+  /// @param schema an SQL literal with the schema of the tables; empty for the first one in the
+  ///   path
+  String opening(boolean writes, Duration limit, Optional<String> schema) {
+    StringBuilder sql = new StringBuilder("begin isolation level read committed; select ");
+    sql.append(set("statement_timeout", statementLimit(limit)));
+    if (writes) {
+      sql.append(", ").append(set("lock_timeout", shorter(lock, LOCK)));
+      sql.append(", ").append(set("idle_in_transaction_session_timeout", shorter(idle, limit)));
+      sql.append(WAIT_FOR_DISK);
+    }
+    schema.ifPresent(
+        literal ->
+            sql.append(", set_config('search_path', ")
+                .append(literal)
+                .append(" || ',' || current_setting('search_path'), true)"));
+    return sql.append("; ").toString();
+  }
+
+  private static Duration shorter(Duration users, Duration own) {
+    return users.isZero() || users.compareTo(own) > 0 ? own : users;
+  }
+
+  private static String set(String setting, Duration value) {
+    return "set_config('" + setting + "', '" + value.toMillis() + "', true)";
+  }
+}

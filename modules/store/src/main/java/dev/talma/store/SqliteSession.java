@@ -1,0 +1,76 @@
+package dev.talma.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A connection to a file of SQLite. A statement for a group runs once for each row, which is fast,
+/// because SQLite runs in the same process.
+final class SqliteSession extends Session {
+  SqliteSession(Connection connection, Sqlite database) {
+    super(connection, database);
+  }
+
+  @Override
+  void begin(Mode mode, Duration limit) throws SQLException {
+    connection.setAutoCommit(mode == Mode.READ);
+  }
+
+  @Override
+  void commit() throws SQLException {
+    connection.setAutoCommit(true); // commits, and unlike commit() begins no new transaction
+  }
+
+  @Override
+  void rollBack() throws SQLException {
+    closeStatements();
+    if (!connection.getAutoCommit()) {
+      connection.rollback();
+      connection.setAutoCommit(true);
+    }
+  }
+
+  @Override
+  int run(String sql, @Nullable Object[] parameters, @Nullable RowReader reader)
+      throws SQLException {
+    PreparedStatement statement = prepared(sql);
+    bind(statement, parameters);
+    int changed = 0;
+    if (reader == null) {
+      changed = statement.executeUpdate();
+    } else {
+      readAll(statement.executeQuery(), reader);
+    }
+    statement.clearParameters(); // so that large parameters do not stay in memory
+    return changed;
+  }
+
+  @Override
+  void runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+    PreparedStatement statement = prepared(sql);
+    for (@Nullable Object[] each : parameters) {
+      bind(statement, each);
+      statement.addBatch();
+    }
+    statement.executeBatch();
+    statement.clearParameters();
+  }
+
+  @Override
+  List<@Nullable Object[]> parameters(Rows rows) {
+    return rows.values;
+  }
+
+  @Override
+  boolean isAlive() {
+    return true;
+  }
+
+  @Override
+  void close() throws SQLException {
+    connection.close();
+  }
+}
