@@ -102,6 +102,7 @@
     <preact.version>10.28.0</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <hikari.version>7.1.0</hikari.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <!-- Every warning of Error Prone fails the build too. Off for all is only what argues with the kind

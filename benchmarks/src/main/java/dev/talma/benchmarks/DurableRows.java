@@ -7,7 +7,9 @@ import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 import static dev.talma.benchmarks.Side.SINGLE;
 
 import dev.talma.benchmarks.durable.DurableProbe;
+import dev.talma.benchmarks.durable.SizeProbe;
 import dev.talma.benchmarks.durable.StoredWorkProbe;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -30,7 +32,37 @@ final class DurableRows {
             HALF_OF_GROUPS,
             new Target.AtLeastRatio(PEKKO, 5)),
         work("sqlite", "SQLite"),
-        work("postgres", "PostgreSQL"));
+        work("postgres", "PostgreSQL"),
+        size("sqlite", "SQLite"),
+        size("postgres", "PostgreSQL"));
+  }
+
+  private static Row size(String database, String title) {
+    var name = "durable-size-" + database;
+    return new Row(
+        name,
+        "100,000 and 1,000,000 actors, due reminders and waiting messages on %s, with 256 MB"
+            .formatted(title),
+        Row.Group.DURABLE_SIZE,
+        Row.Processes.ONE,
+        Stream.of("actors", "reminders", "messages")
+            .flatMap(work -> size(name + "-" + work, title + ", " + work, database, work))
+            .toList());
+  }
+
+  private static Stream<Line> size(String name, String title, String database, String work) {
+    var options = Stream.concat(NATIVE.stream(), Stream.of("-Xms256m", "-Xmx256m")).toList();
+    var job =
+        new Job.Probe(
+            SizeProbe.class.getName(), List.of(database, work), options, Duration.ofMinutes(15));
+    var cost = line(name, job, "cost", "  time of one, in plain changes", "x");
+    return Stream.of(
+        line(name, job, "small", title + ": 100,000", "1/s"),
+        line(name, job, "large", "  1,000,000", "1/s"),
+        line(name, job, "growth", "  time for ten times as many", "x")
+            .target(EVENTS, new Target.AtMost(12)),
+        work.equals("reminders") ? cost.target(EVENTS, new Target.AtMost(5)) : cost,
+        line(name, job, "wait", "  longest wait for another actor", "ms"));
   }
 
   private static Row work(String database, String title) {

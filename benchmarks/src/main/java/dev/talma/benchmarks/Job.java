@@ -1,5 +1,6 @@
 package dev.talma.benchmarks;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -32,7 +33,13 @@ sealed interface Job {
   /// @param mainClass the name of the class
   /// @param arguments the arguments; the number of rounds is added at the end
   /// @param options further options of the JVM
-  record Probe(String mainClass, List<String> arguments, List<String> options) implements Job {}
+  /// @param limit the time after which the process counts as hanging
+  record Probe(String mainClass, List<String> arguments, List<String> options, Duration limit)
+      implements Job {
+    Probe(String mainClass, List<String> arguments, List<String> options) {
+      this(mainClass, arguments, options, JobRunner.TIMEOUT);
+    }
+  }
 
   /// A measurement with the Erlang script `bench.erl`.
   ///

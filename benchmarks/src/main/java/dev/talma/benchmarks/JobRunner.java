@@ -19,7 +19,7 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /// Runs a job once, in a new process.
 final class JobRunner implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final Effort effort;
   private final ForkOptions forkOptions;
@@ -113,7 +113,7 @@ final class JobRunner implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), job.mainClass()));
     command.addAll(job.arguments());
     command.add(Integer.toString(effort.rounds()));
-    return parse(ChildProcess.run(directory, TIMEOUT, command));
+    return parse(ChildProcess.run(directory, job.limit(), command));
   }
 
   private List<Sample.Named> beam(Job.Beam job) throws JobFailedException, InterruptedException {

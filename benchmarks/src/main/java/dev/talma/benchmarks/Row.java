@@ -23,6 +23,9 @@ record Row(String name, String description, Group group, Processes processes, Li
     CLUSTER_LOSS("of clusters that lose a node, a minute or two each:"),
     /// Rows about durable actors, which the user selects with the name `durable`.
     DURABLE("of durable actors, all of them with 'durable':"),
+    /// Rows about a million durable actors, reminders or messages. They run only if the user names
+    /// them.
+    DURABLE_SIZE("of large stores, about ten minutes each:"),
     /// Rows without targets, which run only if the user names them.
     CLASSIC("without targets:");
 

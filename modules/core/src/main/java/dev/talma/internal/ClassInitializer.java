@@ -21,6 +21,7 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef
       internal.ActorCell
@@ -68,10 +69,11 @@ final class ClassInitializer implements Runnable {
       internal.Undeliverable$1
       internal.Wait
       internal.Worker
+      internal.durable.CleanUp
       internal.durable.Commits
       internal.durable.Commits$1
       internal.durable.DueActors
-      internal.durable.DueActors$Found
+      internal.durable.DueSearch
       internal.durable.DurableLog
       internal.durable.DurableSystem
       internal.durable.Fate$Cause
@@ -80,6 +82,7 @@ final class ClassInitializer implements Runnable {
       internal.durable.Outbox
       internal.durable.Step
       internal.durable.StoreOutage
+      internal.durable.StoreQueue
       internal.durable.StoreWriter
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style

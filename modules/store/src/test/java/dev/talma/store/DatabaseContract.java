@@ -11,10 +11,14 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.StoreException;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.UnreadableStateException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,8 +27,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Tests for stores in a database, in addition to [StoreContract].
-abstract class DatabaseContract extends StoreContract {
+/// Tests for stores in a database, in addition to those [on each store][OnEachStore].
+abstract class DatabaseContract extends StoreFixture {
 
   /// {@return a connection to the database that does not belong to the store}
   abstract Connection connect() throws SQLException;
@@ -92,6 +96,82 @@ abstract class DatabaseContract extends StoreContract {
               load(ANN);
             });
     assertTrue(refusal.getMessage().contains("99"), refusal.getMessage());
+  }
+
+  @Test
+  @Tag("DU-37")
+  void cleaningLeavesTypesOfOtherSystems() throws SQLException {
+    ActorId score = new ActorId("count", "x"); // a part of the name "account"
+    for (ActorId actor : List.of(ANN, score)) {
+      var message = Optional.of(new StoredReply.MessageId(BOB, Long.MAX_VALUE));
+      commit(
+          Draft.after(actor, load(actor), 1)
+              .state("1")
+              .expires(NOW)
+              .reply(new StoredReply("request", "1", NOW))
+              .reply(new StoredReply("message", "", NOW, message)));
+    }
+    store.close();
+    store = open();
+    store.serves("account");
+    Instant later = NOW.plus(Duration.ofDays(1));
+    deleteEmpty(later);
+    clean(later, later, later);
+    assertEquals("2", query("select count(*) from talma_reply where type = 'count'"));
+    assertEquals("2", query("select count(*) from talma_reply"));
+    assertEquals("count", query("select min(type) from talma_state"));
+    assertEquals("1", query("select body from talma_state"));
+  }
+
+  @Test
+  @Tag("DU-38")
+  void emptyRowsOfFormat1GetLeaseAndAreDeletedAfterIt() throws SQLException {
+    commit(Draft.after(ANN, load(ANN), 1).state("1"));
+    execute(
+        """
+        insert into talma_state (type, name, epoch, revision, changed)
+        with recursive numbers(n) as (select 1 union all select n + 1 from numbers where n < 60000)
+        select 'account', 'n' || n, 1, 0, changed from numbers, talma_state\
+        """);
+    deleteEmpty(NOW);
+    assertEquals("60001", query("select count(*) from talma_state"), "their actors may run");
+    deleteEmpty(NOW.plus(Store.LEASE));
+    assertEquals("1", query("select count(*) from talma_state"));
+    assertEquals(Optional.of("1"), load(ANN).state());
+  }
+
+  /// Format 1 numbers messages by the revision of their sender.
+  @Test
+  @Tag("DU-38")
+  void revisionsStayWhileMessageOfFormat1IsRemembered() {
+    var first = new StoredReply("1", "", NOW, Optional.of(new StoredReply.MessageId(ANN, 1)));
+    commit(Draft.after(ANN, load(ANN), 1).expires(NOW));
+    commit(Draft.after(BOB, load(BOB), 1).state("1").reply(first));
+    deleteEmpty(NOW.plus(Duration.ofHours(1)));
+    assertEquals(1, store.read(ANN).orElseThrow().revision());
+    deleteEmpty(NOW.plus(Duration.ofHours(3)));
+    assertEquals(Optional.empty(), store.read(ANN));
+  }
+
+  @Test
+  @Tag("DU-35")
+  void badRowIsNamedWithItsActorAndTable() throws SQLException {
+    commit(Draft.after(ANN, load(ANN), 1).timer(timer("a", NOW)));
+    execute("update talma_timer set period = 'daily'");
+    String message = assertThrows(UnreadableStateException.class, () -> load(ANN)).getMessage();
+    assertTrue(message.contains("account:ann in the table talma_timer"), message);
+    assertEquals(0, load(BOB).revision());
+  }
+
+  @Test
+  @Tag("DU-35")
+  void nameWithLoneBackslashDoesNotStopSearch() throws SQLException {
+    commit(Draft.after(ANN, load(ANN), 1).wake(NOW));
+    commit(Draft.after(BOB, load(BOB), 1).wake(NOW.plusSeconds(1)));
+    execute("update talma_state set name = 'a\\user\\' where name = 'ann'");
+    assertEquals(
+        List.of(new ActorId("account", "a\\user\\"), BOB),
+        store.due("account", NOW.plusSeconds(1), 5));
   }
 
   /// Takes the tables back to those of the first migration, as format 1 has them.

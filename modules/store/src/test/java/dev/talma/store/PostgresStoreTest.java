@@ -55,13 +55,15 @@ class PostgresStoreTest extends DatabaseContract {
     assertEquals("1", query("select count(*) " + CONNECTIONS));
     execute("select pg_terminate_backend(pid) " + CONNECTIONS);
     Draft change = Draft.after(ANN, loaded, 1).state("1");
-    StoreException failure = assertThrows(StoreException.class, () -> commit(change));
-    assertTrue(failure.getMessage().contains("jdbc:postgresql://"), failure.getMessage());
+    try {
+      commit(change);
+    } catch (StoreException failure) { // unless the store has tested the connection before
+      assertTrue(failure.getMessage().contains("jdbc:postgresql://"), failure.getMessage());
+    }
     assertEquals(new Store.Outcome.Stored(), commit(change));
   }
 
-  /// Another transaction locks the same rows in another order. PostgreSQL ends the transaction that
-  /// has waited for a second: almost always that of the store.
+  /// Another transaction locks the same rows in another order.
   @Test
   void changesAreStoredInSpiteOfDeadlock() throws Exception {
     List<Change> changes = changes("1", "1");
@@ -69,7 +71,7 @@ class PostgresStoreTest extends DatabaseContract {
         Statement statement = other.createStatement()) {
       other.setAutoCommit(false);
       lock(statement, BOB);
-      var outcomes = CompletableFuture.supplyAsync(() -> store.commit(changes));
+      var outcomes = CompletableFuture.supplyAsync(() -> unblocked(() -> store.commit(changes)));
       Await.until(
           "the store waits for the row of Bob",
           () ->

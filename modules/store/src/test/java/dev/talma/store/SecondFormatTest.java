@@ -13,57 +13,29 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredFailure.Status;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.support.TestPostgres;
-import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the methods of format 2 in all three stores.
-@ParameterizedClass
-@ValueSource(strings = {"memory", "sqlite", "postgres"})
-class SecondFormatTest {
-  private static final ActorId ANN = new ActorId("account", "ann\\\0");
-  private static final ActorId BOB = new ActorId("account", "bob");
-  private static final Instant NOW = Instant.parse("2026-01-31T12:00:00.123456Z");
+class SecondFormatTest extends OnEachStore {
+  private static final ActorId ODD = new ActorId("account", "ann\\\0");
 
-  @Parameter String kind;
-  @TempDir Path folder;
-  private Store store;
   private Loaded ann;
 
   @BeforeEach
-  void open() throws SQLException {
-    store =
-        switch (kind) {
-          case "sqlite" -> Stores.sqlite(folder.resolve("store.db"));
-          case "postgres" -> Stores.postgres(TestPostgres.newSchema());
-          default -> new MemoryStore();
-        };
-    ann = store.load(List.of(ANN), NOW).getFirst();
-  }
-
-  @AfterEach
-  void close() {
-    if (store != null) {
-      store.close();
-    }
+  void loadAnn() {
+    ann = load(ODD);
   }
 
   private static StoredFailure failure(String id, Status status, Instant time) {
     return new StoredFailure(
         id,
-        ANN,
+        ODD,
         BOB,
         Optional.empty(),
         7,
@@ -82,7 +54,7 @@ class SecondFormatTest {
 
   private Store.Outcome put(int revision, StoredFailure... failures) {
     return commit(
-        Draft.after(ANN, ann, revision), new Remarks(List.of(failures), List.of(), Map.of()));
+        Draft.after(ODD, ann, revision), new Remarks(List.of(failures), List.of(), Map.of()));
   }
 
   @Test
@@ -90,18 +62,18 @@ class SecondFormatTest {
     StoredFailure failing = failure("1", Status.FAILING, NOW);
     StoredFailure parked = failure("1", Status.PARKED, NOW.plusSeconds(1));
     put(1, failing);
-    assertEquals(List.of(failing), store.failures(List.of(ANN, BOB)));
+    assertEquals(List.of(failing), store.failures(List.of(ODD, BOB)));
     assertFalse(store.discard("1"), "only parked work can be discarded");
     put(2, parked);
-    assertEquals(List.of(), store.failures(List.of(ANN)));
+    assertEquals(List.of(), store.failures(List.of(ODD)));
     assertEquals(Optional.of(parked), store.parked("1"));
-    commit(Draft.after(ANN, ann, 3), new Remarks(List.of(), List.of("1"), Map.of()));
+    commit(Draft.after(ODD, ann, 3), new Remarks(List.of(), List.of("1"), Map.of()));
     assertEquals(0, store.countParked());
   }
 
   @Test
   void formerOwnerCannotPark() {
-    var _ = store.load(List.of(ANN), NOW);
+    var _ = store.load(List.of(ODD), NOW);
     assertEquals(new Store.Outcome.NotOwner(), put(1, failure("1", Status.PARKED, NOW)));
     assertEquals(0, store.countParked());
   }
@@ -123,13 +95,13 @@ class SecondFormatTest {
     var begun = new RequestNote("Pay", Optional.of("{}"), Optional.empty());
     var failed = new RequestNote("Pay", Optional.of("{}"), Optional.of("declined \0"));
     var reply = new StoredReply("1", "", NOW);
-    var ids = List.of(new Store.RequestId(ANN, "1"), new Store.RequestId(ANN, "2"));
+    var ids = List.of(new Store.RequestId(ODD, "1"), new Store.RequestId(ODD, "2"));
     commit(
-        Draft.after(ANN, ann, 1).reply(reply).reply(new StoredReply("2", "5", NOW)),
+        Draft.after(ODD, ann, 1).reply(reply).reply(new StoredReply("2", "5", NOW)),
         new Remarks(List.of(), List.of(), Map.of("1", begun)));
     assertEquals(List.of(Optional.of(begun), Optional.empty()), store.notes(ids));
     commit(
-        Draft.after(ANN, ann, 2).lateReply(reply),
+        Draft.after(ODD, ann, 2).lateReply(reply),
         new Remarks(List.of(), List.of(), Map.of("1", failed)));
     assertEquals(List.of(Optional.of(failed), Optional.empty()), store.notes(ids));
   }
@@ -139,7 +111,7 @@ class SecondFormatTest {
     Loaded bob = store.load(List.of(BOB), NOW).getFirst();
     commit(
         Draft.after(BOB, bob, 1)
-            .reply(new StoredReply("7", "0", NOW, Optional.of(new MessageId(ANN, 7)))),
+            .reply(new StoredReply("7", "0", NOW, Optional.of(new MessageId(ODD, 7)))),
         Remarks.none());
     put(1, failure("1", Status.PARTLY_DONE, NOW));
     Instant later = NOW.plus(Duration.ofDays(400));
@@ -154,7 +126,7 @@ class SecondFormatTest {
   @Test
   void actorIsCurrentOnlyWithStoredRevision() {
     put(1);
-    var owned = new Store.Owned(ANN, ann.epoch());
+    var owned = new Store.Owned(ODD, ann.epoch());
     assertEquals(List.of(true, false), store.isCurrent(List.of(owned, owned), List.of(1L, 2L)));
   }
 }

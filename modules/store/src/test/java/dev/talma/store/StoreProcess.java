@@ -48,7 +48,7 @@ final class StoreProcess implements AutoCloseable {
   /// @param args the file
   public static void main(String... args) {
     try (Store store = Stores.sqlite(Path.of(args[0]))) {
-      List<Loaded> loaded = store.load(ACTORS, StoreContract.NOW);
+      List<Loaded> loaded = store.load(ACTORS, StoreFixture.NOW);
       for (int step = 1; ; step++) {
         List<Change> changes = new ArrayList<>();
         for (int i = 0; i < ACTORS.size(); i++) {

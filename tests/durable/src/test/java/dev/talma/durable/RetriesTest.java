@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.Restart;
@@ -98,6 +99,18 @@ class RetriesTest extends AtDesk {
     assertFalse(parked.retry(all.getFirst().id()));
     assertEquals(all.subList(1, 3), parked.list(5));
     assertThrows(IllegalArgumentException.class, () -> parked.list(0));
+  }
+
+  @Test
+  @Tag("DU-37")
+  void systemWithoutTheTypeCannotDiscardItsWork() {
+    desk.fail("bad", 5);
+    desk.send("b", "bad");
+    String id = desk.awaitParked().id();
+    try (ActorSystem other = ActorSystem.create("other", s -> s.withStore(desk.store))) {
+      assertThrows(IllegalStateException.class, () -> other.parkedWork().discard(id));
+    }
+    assertEquals(1, desk.system().parkedWork().count());
   }
 
   @Test

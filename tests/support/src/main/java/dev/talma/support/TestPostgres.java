@@ -2,6 +2,7 @@ package dev.talma.support;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.talma.postgres.PgBouncer;
 import dev.talma.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -68,6 +69,17 @@ public final class TestPostgres {
     source.setDatabaseName(database);
     execute(source, script);
     return source;
+  }
+
+  /// {@return a new PgBouncer before the server of a data source}
+  ///
+  /// @param source from [#newDatabase]
+  /// @throws IOException if PgBouncer does not start
+  public static PgBouncer pgBouncerBefore(PGSimpleDataSource source) throws IOException {
+    assumeTrue(
+        PgBouncer.program().isPresent(),
+        "PgBouncer is not installed. Install it, for example with `apt install pgbouncer`");
+    return PgBouncer.start(source.getPortNumbers()[0]);
   }
 
   private static void execute(PGSimpleDataSource source, String sql) throws SQLException {

@@ -1,0 +1,208 @@
+package dev.talma.durable;
+
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedClass;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Request;
+import dev.talma.testkit.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests senders with more stored messages than they keep in memory.
+@Tag("DU-39")
+@ParameterizedClass
+@EnumSource
+class BacklogTest extends AtDesk {
+  private static final int MANY = 2_500;
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /// The state of a receiver is the number of its messages, which have to come in their order.
+  private final Map<String, Integer> counts = new ConcurrentHashMap<>();
+
+  private final AtomicInteger largestPage = new AtomicInteger();
+  private final Semaphore gate = new Semaphore(0);
+  private final AtomicBoolean isStuck = new AtomicBoolean(true);
+  private ActorType<Counted> receiver;
+
+  sealed interface Counted {
+    record Next(int number) implements Counted {}
+
+    record Count() implements Counted, Request<Counted, Integer> {}
+  }
+
+  @BeforeEach
+  void addReceivers() {
+    receiver =
+        ActorType.<Counted>of("receiver", Counted.class, this::counter)
+            .withState(Integer.class)
+            .durable();
+    desk.addType(receiver);
+    desk.useStore(
+        Spy.on(
+            desk.store,
+            (_, _, call) -> {
+              Object result = call.run();
+              if (result instanceof List<?> list) {
+                largestPage.accumulateAndGet(messagesIn(list), Math::max);
+              }
+              return result;
+            }));
+  }
+
+  private static int messagesIn(List<?> result) {
+    return result.stream()
+        .mapToInt(
+            each ->
+                switch (each) {
+                  case Loaded loaded -> loaded.outbox().size();
+                  case StoredMessage _ -> 1;
+                  default -> 0;
+                })
+        .sum();
+  }
+
+  private Actor<Counted> counter(String name) {
+    return Actor.stateful(
+        () -> 0,
+        (count, message, ctx) -> {
+          if (name.equals("stuck") && isStuck.get()) {
+            gate.acquire();
+          }
+          if (message instanceof Counted.Count request) {
+            ctx.reply(request, count);
+            return count;
+          }
+          assertEquals(new Counted.Next(count), message);
+          counts.put(name, count + 1);
+          return count + 1;
+        });
+  }
+
+  private void send(Context<?> ctx, String to, int count) {
+    ActorRef<Counted> target = ctx.system().actor(receiver, to);
+    IntStream.range(0, count).forEach(number -> target.send(new Counted.Next(number)));
+  }
+
+  private void free() {
+    isStuck.set(false);
+    gate.release();
+  }
+
+  @AfterEach
+  void freeAtLast() {
+    free();
+  }
+
+  private void awaitAll(String name, int count) {
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          desk.time.advance(Duration.ofMillis(100));
+          assertEquals(count, counts.get(name));
+          assertEquals(0, desk.store.lastMessage(new ActorId("desk", "sender")));
+        });
+    assertEquals(0, desk.system().parkedWork().count());
+    assertTrue(largestPage.get() <= 1_000, largestPage + " messages were read at once");
+  }
+
+  @Test
+  void stuckReceiverHoldsBackNoOtherReceiver() {
+    desk.run("sender", ctx -> send(ctx, "stuck", MANY));
+    desk.run("sender", ctx -> send(ctx, "free", MANY));
+    Await.until("the other has all", PATIENCE, () -> counts.getOrDefault("free", 0) == MANY);
+    free();
+    awaitAll("stuck", MANY);
+  }
+
+  @Test
+  void askComesAfterAllEarlierMessages() {
+    desk.run(
+        "sender",
+        ctx -> {
+          send(ctx, "free", MANY);
+          var count = ctx.system().actor(receiver, "free").ask(new Counted.Count(), PATIENCE);
+          assertEquals(MANY, count);
+        });
+    awaitAll("free", MANY);
+  }
+
+  @Test
+  void senderThatHasEndedDeliversAll() {
+    desk.run(
+        "sender",
+        ctx -> {
+          send(ctx, "stuck", MANY);
+          ctx.stopNow();
+        });
+    free();
+    awaitAll("stuck", MANY);
+  }
+
+  @Test
+  void nextActorOfSenderGoesOnWithMessagesOnTheirWay() {
+    desk.run(
+        "sender",
+        ctx -> {
+          send(ctx, "stuck", MANY);
+          ctx.stopNow();
+        });
+    desk.run("sender", _ -> {});
+    free();
+    awaitAll("stuck", MANY);
+  }
+
+  @Test
+  void backlogIsLoadedInPagesAfterRestart() {
+    desk.run("sender", ctx -> send(ctx, "stuck", MANY));
+    Await.until("the receiver hangs", gate::hasQueuedThreads);
+    ActorSystem first = desk.system();
+    Thread closing = Thread.ofPlatform().start(desk::close);
+    Await.until(
+        "the system has closed",
+        PATIENCE,
+        () -> {
+          desk.time.advance(Duration.ofSeconds(1));
+          return !closing.isAlive();
+        });
+    assertEquals(null, counts.get("stuck"));
+    free();
+    assertTrue(desk.system() != first);
+    awaitAll("stuck", MANY);
+  }
+
+  @Test
+  void backlogSurvivesOutageAndChangeOfOwner() {
+    desk.run("sender", ctx -> send(ctx, "stuck", MANY));
+    desk.store.takeOver(new ActorId("desk", "sender"));
+    desk.store.disconnect();
+    free();
+    Await.until("the receiver works", () -> counts.containsKey("stuck"));
+    desk.store.reconnect();
+    Await.until(
+        "a search has started the sender again",
+        PATIENCE,
+        () -> {
+          desk.time.advance(Duration.ofSeconds(1));
+          return counts.get("stuck") == MANY;
+        });
+    awaitAll("stuck", MANY);
+  }
+}

@@ -1,0 +1,96 @@
+package dev.talma.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests that due actors start as fast as they work, while the clock stands still.
+@Tag("DU-39")
+class ManyDueTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private final MemoryStore store = new MemoryStore();
+  private final VirtualTime time = new VirtualTime();
+  private final Set<String> rung = ConcurrentHashMap.newKeySet();
+
+  private final ActorType<String> type =
+      ActorType.<String>of(
+              "alarm",
+              String.class,
+              name -> {
+                if (name.startsWith("broken")) {
+                  throw new IllegalStateException("this actor cannot start");
+                }
+                return (mailbox, _) -> assertTrue(rung.add(mailbox.iterator().next()));
+              })
+          .withState(Integer.class)
+          .durable()
+          .withConstantInitialState();
+
+  private void plan(String prefix, int count, Instant due) {
+    for (int i = 0; i < count; i++) {
+      ActorId actor = new ActorId("alarm", prefix + i);
+      var timer = new StoredTimer("ring", due, Optional.empty(), "\"" + actor.name() + "\"");
+      var change =
+          new Change(
+              actor,
+              store.load(List.of(actor), due).getFirst().epoch(),
+              1,
+              new Change.StateChange.Kept(),
+              Optional.of(due),
+              Optional.empty(),
+              List.of(timer),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of());
+      assertEquals(List.of(new Store.Outcome.Stored()), store.commit(List.of(change)));
+    }
+  }
+
+  private ActorSystem start() {
+    return ActorSystem.create("due", s -> s.withStore(store).withTimeSource(time).withTypes(type));
+  }
+
+  @Test
+  void allOverdueRemindersCome() {
+    plan("a", 7_000, time.now());
+    try (ActorSystem _ = start()) {
+      Await.until("all have rung", PATIENCE, () -> rung.size() == 7_000);
+    }
+  }
+
+  @Test
+  void actorsThatCannotStartHoldBackNoLaterReminder() {
+    plan("broken", 2_500, time.now().minusSeconds(1));
+    plan("a", 500, time.now());
+    try (ActorSystem _ = start()) {
+      Await.until("all others have rung", PATIENCE, () -> rung.size() == 500);
+    }
+  }
+
+  @Test
+  void onlySomeActorsStartBeforeTheirTime() {
+    plan("a", 3_000, time.now().plusSeconds(3));
+    try (ActorSystem system = start()) {
+      Await.until("some have started", PATIENCE, () -> system.counters().live() >= 1_000);
+      assertEquals(1_000, system.counters().live());
+      time.advance(Duration.ofSeconds(3));
+      Await.until("all have rung", PATIENCE, () -> rung.size() == 3_000);
+    }
+  }
+}
