@@ -155,6 +155,13 @@ final class ActorContext<M> implements BehaviourContext<M> {
     return ref instanceof ViaRef<T> via ? via.target() : ref;
   }
 
+  @Override
+  public Optional<ExitReason> endingReason(ActorRef<?> ref) {
+    cell.requireSelf("Context.endingReason");
+    ActorCell<?> other = AbstractActorRef.here(ref);
+    return other == null ? ref.exitReason() : Optional.ofNullable(other.life.endingReason());
+  }
+
   // --- asks and adapters
 
   @Override

@@ -153,6 +153,11 @@ record Life(
     return leftMessages != null || order instanceof Order.Leave;
   }
 
+  /// {@return why the actor ends, as far as that is known now; null if it is not ending}
+  @Nullable ExitReason endingReason() {
+    return stage == Stage.ENDING && isKilled() ? ExitReason.killed() : reason;
+  }
+
   boolean isEnding() {
     return stage.compareTo(Stage.ENDING) >= 0;
   }

@@ -3,11 +3,13 @@ package dev.talma.spi;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Context;
+import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.Signal;
 import dev.talma.internal.Blueprint;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -120,4 +122,14 @@ public interface BehaviourContext<M> extends Context<M> {
   /// @param ref the reference
   /// @param <T> the type of the messages
   <T> ActorRef<T> resolve(ActorRef<T> ref);
+
+  /// {@return why another actor ends or has ended; empty if it is not
+  /// [ending][ActorRef#isEnding()]} Unlike [ActorRef#exitReason()], this method has a result while
+  /// the clean-up of an actor in this JVM still runs. A kill or an exception can then still change
+  /// the reason.
+  ///
+  /// @param ref the other actor
+  default Optional<ExitReason> endingReason(ActorRef<?> ref) {
+    return ref.exitReason();
+  }
 }

@@ -2,7 +2,6 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.Backoff;
-import dev.talma.ExitReason;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -120,26 +119,6 @@ final class Child {
     }
     ageAtLastCrash = age(now);
     return backoff.get().delay(crashesInARow++, ThreadLocalRandom.current());
-  }
-
-  ChildInfo info() {
-    ActorRef<?> last = ref;
-    if (last == null || !last.isEnding()) {
-      ChildInfo.State state =
-          last != null
-              ? ChildInfo.State.RUNNING
-              : ticket != null ? ChildInfo.State.RESTARTING : ChildInfo.State.STOPPED;
-      return info(state, last);
-    }
-    // the actor has ended, but the supervisor has not yet handled the signal of this end
-    ExitReason reason = last.exitReason().orElse(ExitReason.killed());
-    return info(
-        spec.restart().restartsAfter(reason) ? ChildInfo.State.RESTARTING : ChildInfo.State.STOPPED,
-        null);
-  }
-
-  private ChildInfo info(ChildInfo.State state, @Nullable ActorRef<?> running) {
-    return new ChildInfo(spec.id(), spec.type(), state, Optional.ofNullable(running));
   }
 
   /// {@return the id in quotes}

@@ -21,7 +21,7 @@ public final class ChildInfo {
   public enum State {
     /// The child runs.
     RUNNING,
-    /// The child has ended, and its supervisor is going to restart it.
+    /// The supervisor is going to restart the child, because of the end of this child or a sibling.
     RESTARTING,
     /// The child has no actor: it has ended and is not restarted, it was terminated, or its `init`
     /// returned `ignore()`.

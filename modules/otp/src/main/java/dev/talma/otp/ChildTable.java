@@ -7,6 +7,7 @@ import dev.talma.Context;
 import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
+import dev.talma.spi.BehaviourContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -95,15 +96,9 @@ final class ChildTable<M> {
     return count;
   }
 
-  List<ChildInfo> infos() {
-    return all.stream().map(Child::info).toList();
-  }
-
-  ChildCounts counts() {
-    int supervisors =
-        (int) all.stream().filter(child -> child.spec.type() == ChildType.SUPERVISOR).count();
-    int active = (int) running.keySet().stream().filter(ref -> !ref.isEnding()).count();
-    return new ChildCounts(active, supervisors, all.size() - supervisors);
+  /// @param strategy says which siblings restart together with a child
+  ChildStates states(Strategy strategy) {
+    return new ChildStates(all(), strategy, BehaviourContext.of(ctx));
   }
 
   // --- start and stop

@@ -35,9 +35,10 @@ final class DynamicSupervisorServer extends GenServer<Message, ChildTable<Messag
   protected CallResult<ChildTable<Message>> handleCall(
       Request<Message, ?> request, ChildTable<Message> children) throws InterruptedException {
     return switch (request) {
-      case DynamicSupervisorMessage.WhichChildren which -> reply(which, children.infos(), children);
+      case DynamicSupervisorMessage.WhichChildren which ->
+          reply(which, children.states(Strategy.ONE_FOR_ONE).infos(), children);
       case DynamicSupervisorMessage.CountChildren count ->
-          reply(count, children.counts(), children);
+          reply(count, children.states(Strategy.ONE_FOR_ONE).counts(), children);
       case DynamicSupervisorMessage.StartChild start ->
           reply(start, startChild(start.spec(), children), children);
       case DynamicSupervisorMessage.TerminateChild terminate -> terminateChild(terminate, children);

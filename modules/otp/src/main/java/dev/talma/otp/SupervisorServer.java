@@ -47,16 +47,18 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
   protected CallResult<ChildTable<Message>> handleCall(
       Request<Message, ?> request, ChildTable<Message> children) throws InterruptedException {
     return switch (request) {
-      case SupervisorMessage.WhichChildren which -> reply(which, children.infos(), children);
-      case SupervisorMessage.CountChildren count -> reply(count, children.counts(), children);
+      case SupervisorMessage.WhichChildren which ->
+          reply(which, states(children).infos(), children);
+      case SupervisorMessage.CountChildren count ->
+          reply(count, states(children).counts(), children);
       case SupervisorMessage.GetChildSpec get -> reply(get, find(get.id(), children), children);
       case SupervisorMessage.StartChild start ->
           reply(start, startChild(start.spec(), children), children);
       case SupervisorMessage.TerminateChild terminate -> terminateChild(terminate, children);
       case SupervisorMessage.RestartChild restart ->
-          reply(restart, restartChild(restart.id(), children), children);
+          ifStopped(restart, restart.id(), children, child -> restartChild(child, children));
       case SupervisorMessage.DeleteChild delete ->
-          reply(delete, deleteChild(delete.id(), children), children);
+          ifStopped(delete, delete.id(), children, child -> deleteChild(child, children));
       default -> unexpected(request);
     };
   }
@@ -85,6 +87,10 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
 
   // --- calls
 
+  private ChildStates states(ChildTable<Message> children) {
+    return children.states(spec.strategy());
+  }
+
   private SupervisorReply find(String id, ChildTable<Message> children) {
     Child child = children.byId(id);
     return child == null
@@ -101,11 +107,13 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
     }
     Child present = children.byId(wanted.id());
     if (present != null) {
+      ChildInfo.State state = states(children).of(present);
       return refused(
           present,
-          present.isActive()
-              ? ChildException.Problem.ALREADY_STARTED
-              : ChildException.Problem.ALREADY_PRESENT);
+          state,
+          state == ChildInfo.State.STOPPED
+              ? ChildException.Problem.ALREADY_PRESENT
+              : ChildException.Problem.ALREADY_STARTED);
     }
     Child child = children.add(wanted);
     StartResult<?> result = children.start(child);
@@ -132,47 +140,73 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
     return noReply(children);
   }
 
-  private SupervisorReply restartChild(String id, ChildTable<Message> children)
+  /// A change that needs a stopped child.
+  private interface Change {
+    SupervisorReply apply(Child child) throws InterruptedException;
+  }
+
+  /// Makes a change if the child is stopped. If the clean-up of the child still runs, this method
+  /// first waits for its end, so that the name of the child is free.
+  private CallResult<ChildTable<Message>> ifStopped(
+      Request<Message, SupervisorReply> request,
+      String id,
+      ChildTable<Message> children,
+      Change change)
       throws InterruptedException {
     Child child = children.byId(id);
     if (child == null) {
-      return SupervisorReply.unknown(self(), id);
-    } else if (child.isActive()) {
-      return refusedAsActive(child);
+      return reply(request, SupervisorReply.unknown(self(), id), children);
     }
+    ChildInfo.State state = states(children).of(child);
+    if (state != ChildInfo.State.STOPPED) {
+      ChildException.Problem problem =
+          state == ChildInfo.State.RUNNING
+              ? ChildException.Problem.RUNNING
+              : ChildException.Problem.RESTARTING;
+      return reply(request, refused(child, state, problem), children);
+    }
+    if (child.ref() != null) {
+      children.stop(child);
+      if (isAutoShutdownAfter(child, children)) {
+        SupervisorLog.autoShutdown(self(), child);
+        return stop(ExitReason.shutdown(), children);
+      }
+      if (ctx().timeLeft().filter(Duration::isZero).isPresent()) {
+        // the caller has withdrawn its call, as the child itself does: see SupervisorWait
+        children.removeIfTemporary(child);
+        return noReply(children);
+      }
+    }
+    return reply(request, change.apply(child), children);
+  }
+
+  private SupervisorReply restartChild(Child child, ChildTable<Message> children)
+      throws InterruptedException {
     StartResult<?> result = children.start(child);
     if (result instanceof StartResult.Failed<?>(ExitReason reason)) {
       SupervisorLog.startFailed(self(), child, reason);
     }
+    if (!(result instanceof StartResult.Started<?>)) {
+      children.removeIfTemporary(child);
+    }
     return new SupervisorReply.Tried(result);
   }
 
-  private SupervisorReply deleteChild(String id, ChildTable<Message> children) {
-    Child child = children.byId(id);
-    if (child == null) {
-      return SupervisorReply.unknown(self(), id);
-    } else if (child.isActive()) {
-      return refusedAsActive(child);
-    }
+  private SupervisorReply deleteChild(Child child, ChildTable<Message> children) {
     children.remove(child);
     return SupervisorReply.Done.INSTANCE;
   }
 
-  private SupervisorReply refusedAsActive(Child child) {
-    return refused(
-        child,
-        child.ref() != null ? ChildException.Problem.RUNNING : ChildException.Problem.RESTARTING);
-  }
-
-  private SupervisorReply refused(Child child, ChildException.Problem problem) {
-    String state =
-        switch (child.info().state()) {
+  private SupervisorReply refused(
+      Child child, ChildInfo.State state, ChildException.Problem problem) {
+    String text =
+        switch (state) {
           case RUNNING -> "runs";
           case RESTARTING -> "waits for its restart";
           case STOPPED -> "exists and does not run";
         };
     return new SupervisorReply.Refused(
-        problem, "The child " + child + " of " + self() + " " + state + "; nothing was done");
+        problem, "The child " + child + " of " + self() + " " + text + "; nothing was done");
   }
 
   // --- restarts
