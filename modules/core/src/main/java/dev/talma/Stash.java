@@ -40,9 +40,10 @@ import java.util.Deque;
 /// *Threading*: only the actor whose context made the stash may use it.
 ///
 /// *Failure*: when the actor restarts, the stashed messages go back to the front of the mailbox, in
-/// their order. When the actor ends, the stashed messages become dead letters. Each run of the
-/// actor needs a new stash, so keep the stash in a local variable of the actor's function, or in a
-/// field of its handler.
+/// their order. Stashed ticks, results of [Context#async] and [Context#ask], and messages of
+/// monitors belong to the run that has crashed, and are dropped. When the actor ends, the stashed
+/// messages become dead letters. Each run of the actor needs a new stash, so keep the stash in a
+/// local variable of the actor's function, or in a field of its handler.
 ///
 /// @param <M> the type of the messages
 public final class Stash<M> {

@@ -415,6 +415,11 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
 
   // --- identity
 
+  /// Whether another actor is or was a child of this actor.
+  final boolean owns(AbstractActorRef<?> other) {
+    return other instanceof ActorCell<?> cell && cell.owner == this;
+  }
+
   final void requireSelf(String what) {
     if (Runner.currentCell() != this && !reclaimThread()) {
       throw new IllegalStateException(

@@ -143,11 +143,8 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       case DeliveryProbe.InMailbox probe -> StoredWork.answer(this, probe);
       case IdempotentAsk _, Delivered _, ReminderTick _ ->
           StoredWork.admit(this, envelope) ? envelope : null;
-      case AskEnvelope ask -> ask;
-      case Timer.Tick tick -> tick.isWanted() ? tick : null;
-      case Notice.OfEvent event -> event.isWanted() ? event : null;
       case SystemSignal signal -> Signals.apply(this, signal);
-      default -> envelope;
+      default -> envelope.isWanted() ? envelope : null;
     };
   }
 

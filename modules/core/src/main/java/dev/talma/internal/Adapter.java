@@ -104,8 +104,7 @@ final class Adapter<T> extends HandlerCell<T> {
   static @Nullable Envelope admit(ActorRuntime<?> cell, Adapted adapted) {
     Envelope envelope = adapted.envelope();
     Adapter<?> adapter = adapted.adapter();
-    if (adapted.isRefused()
-        || (adapted.origin() instanceof Notice.OfEvent event && !event.isWanted())) {
+    if (adapted.isRefused() || !envelope.isWanted()) {
       return null;
     }
     if (envelope instanceof AskEnvelope ask && ask.pending.isGivenUp()) {
@@ -197,6 +196,11 @@ final class Adapter<T> extends HandlerCell<T> {
     @Override
     boolean isCounted() {
       return origin.isCounted();
+    }
+
+    @Override
+    final boolean isWanted() {
+      return origin.isWanted();
     }
 
     @Override

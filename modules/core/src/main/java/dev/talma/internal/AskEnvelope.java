@@ -74,6 +74,11 @@ class AskEnvelope extends Envelope {
     }
 
     @Override
+    boolean isWanted() {
+      return timer.isOfPresentRun();
+    }
+
+    @Override
     boolean isCounted() {
       return false;
     }

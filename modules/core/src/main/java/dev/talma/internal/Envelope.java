@@ -172,6 +172,12 @@ class Envelope implements Parcel {
     }
   }
 
+  /// Whether the receiver still wants this envelope. False for a message of the runtime whose
+  /// timer, subscription or run has ended. Only the receiver calls this.
+  boolean isWanted() {
+    return true;
+  }
+
   /// Whether even a full mailbox accepts this envelope.
   boolean isExempt() {
     return false;

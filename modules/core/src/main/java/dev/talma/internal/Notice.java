@@ -29,6 +29,25 @@ class Notice extends Envelope {
     return true;
   }
 
+  /// A notice that only one run of the receiver may get: the outcome of an ask, the end of a
+  /// monitored actor, or the exit of a child. After a restart, such a notice can still be in the
+  /// mailbox if the former run has put it on hold, or has skipped it in a selective receive.
+  static final class OfRun extends Notice {
+    private final ActorCell<?> receiver;
+    private final int run;
+
+    OfRun(ActorCell<?> receiver, Object message, ActorRef<?> sender, Trace trace) {
+      super(message, sender, trace);
+      this.receiver = receiver;
+      this.run = receiver.restarts();
+    }
+
+    @Override
+    boolean isWanted() {
+      return run == receiver.restarts();
+    }
+  }
+
   /// An event for a subscriber. The counters ignore events, because otherwise an event about a dead
   /// letter could cause the next dead letter. A full mailbox does not accept events, so a slow
   /// subscriber can use a bounded mailbox to limit the number of waiting events.
@@ -42,6 +61,7 @@ class Notice extends Envelope {
       this.trail = trail;
     }
 
+    @Override
     boolean isWanted() {
       return !subscription.isOver();
     }

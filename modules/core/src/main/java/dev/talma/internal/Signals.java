@@ -26,7 +26,7 @@ final class Signals {
           cell.relations().unlink(exit.from) ? linkExit(cell, exit) : null;
       case SystemSignal.WatchDown down -> down.watch.over ? null : watchDown(cell, down);
       case SystemSignal.AskEnded ended ->
-          cell.resources().settled(ended.ask) ? askEnded(ended.ask) : null;
+          cell.resources().settled(ended.ask) ? askEnded(cell, ended.ask) : null;
       case SystemSignal.Escalation escalation -> {
         cell.escalated(escalation.child, escalation.cause);
         yield null;
@@ -66,7 +66,10 @@ final class Signals {
     if (has != null && has.trapsExits) {
       Exit notice = new Exit(AbstractActorRef.shown(exit.from), exit.reason);
       if (has.exitMapping != null) {
-        return notice(has.exitMapping.apply(notice), exit.from, Trace.NONE);
+        Object message = made(has.exitMapping.apply(notice));
+        return cell.owns(exit.from) // links to other actors survive a restart
+            ? new Notice.OfRun(cell, message, exit.from, Trace.NONE)
+            : new Notice(message, exit.from, Trace.NONE);
       }
       if (has.signalHandler != null) {
         has.signalHandler.accept(notice);
@@ -85,7 +88,7 @@ final class Signals {
     cell.resources().watches.remove(watch);
     Down notice = new Down(AbstractActorRef.shown(watch.watched), signal.reason);
     if (watch.mapping != null) {
-      return notice(watch.mapping.apply(notice), watch.watched, watch.trace);
+      return new Notice.OfRun(cell, made(watch.mapping.apply(notice)), watch.watched, watch.trace);
     }
     var handler = cell.resources().signalHandler;
     if (handler != null) {
@@ -94,14 +97,11 @@ final class Signals {
     return null;
   }
 
-  private static Notice askEnded(ContextAsk<?> ask) {
-    return notice(ask.message(), (AbstractActorRef<?>) ask.asked, ask.origin);
+  private static Notice askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
+    return new Notice.OfRun(cell, made(ask.message()), (AbstractActorRef<?>) ask.asked, ask.origin);
   }
 
-  private static Notice notice(@Nullable Object message, AbstractActorRef<?> about, Trace trace) {
-    return new Notice(
-        Objects.requireNonNull(message, "the message that a function of the actor makes"),
-        about,
-        trace);
+  private static Object made(@Nullable Object message) {
+    return Objects.requireNonNull(message, "the message that a function of the actor makes");
   }
 }

@@ -28,6 +28,9 @@ final class Timer implements Cancellable {
   private final Repeat repeat;
   private final long periodNanos;
 
+  /// How many times the actor had restarted when it set this timer.
+  private final int run;
+
   /// The key of the timer in [KeyedTimers]; null if it has none.
   private final @Nullable Object key;
 
@@ -69,6 +72,7 @@ final class Timer implements Cancellable {
     this.message = message;
     this.repeat = repeat;
     this.periodNanos = periodNanos;
+    this.run = cell.restarts();
     this.key = key;
     this.replies = replies;
     this.trail = EventTrail.onward(cell);
@@ -170,6 +174,12 @@ final class Timer implements Cancellable {
         repeat == Repeat.NONE ? Optional.empty() : Optional.of(Duration.ofNanos(periodNanos)));
   }
 
+  /// Whether the run that has set this timer still lasts. The end of a run cannot cancel a timer
+  /// whose only message is on hold, because the actor has forgotten that timer.
+  boolean isOfPresentRun() {
+    return run == cell.restarts();
+  }
+
   /// Called when the receiver has taken the request out of the mailbox. This ends the timer.
   void requestTaken() {
     cell.resources().timers.remove(this);
@@ -203,10 +213,9 @@ final class Timer implements Cancellable {
       return trail;
     }
 
-    /// Returns false if the timer was cancelled after it had sent the message. Only the receiver
-    /// calls this.
+    @Override
     boolean isWanted() {
-      return !cancelled;
+      return !cancelled && isOfPresentRun();
     }
 
     @Override

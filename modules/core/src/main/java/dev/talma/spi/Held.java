@@ -2,7 +2,8 @@ package dev.talma.spi;
 
 /// A message on hold: its actor has taken it out of the mailbox, and has not handled it yet. The
 /// message keeps its sender and its pending reply. If the actor restarts, the message goes back to
-/// the front of the mailbox. If the actor ends, the message becomes a dead letter.
+/// the front of the mailbox, unless it came from a timer, an ask, a monitor or a subscription of
+/// the former run. If the actor ends, the message becomes a dead letter.
 ///
 /// *Threading*: only the actor that has put the message on hold may use this object.
 ///
