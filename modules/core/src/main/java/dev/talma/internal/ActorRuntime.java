@@ -192,6 +192,13 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
             child + " crashed and escalated the crash to its owner: " + Texts.of(first), first);
   }
 
+  /// Whether a monitor or a link has still to report the end of a child. An ended child first
+  /// leaves its owner, and then tells its monitors and links: see [Ending].
+  final boolean awaitsEndOfChild() {
+    return resources().watches.stream().anyMatch(watch -> owns(watch.watched))
+        || relations().hasLink(this::owns);
+  }
+
   final void throwEscalation() {
     if (escalation != null) {
       throw escalation;

@@ -138,9 +138,10 @@ final class Idleness {
   private boolean isIdle(ActorRuntime<?> self) {
     return !self.hasHandled()
         && self.latest() == null
+        && !self.hasChildren() // before the mailbox: a child escalates its crash, and then goes
+        && !self.awaitsEndOfChild()
         && !hasMessage(self.front)
         && self.inbox.count(1) == 0
-        && !self.hasChildren()
         && self.resources().isAtRest()
         && (!self.isDurable || self.durability().isAtRest())
         && !asked.isOpen();

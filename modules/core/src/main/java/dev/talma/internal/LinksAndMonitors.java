@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /// The linked actors, monitors and callbacks that the runtime tells about the end of one actor. The
 /// object is created for the first link, monitor or callback. Any thread may use the object, so the
@@ -89,6 +90,10 @@ final class LinksAndMonitors {
 
   synchronized boolean isLinked(AbstractActorRef<?> other) {
     return links.containsKey(other);
+  }
+
+  synchronized boolean hasLink(Predicate<AbstractActorRef<?>> to) {
+    return links.keySet().stream().anyMatch(to);
   }
 
   /// Removes a link. Returns false if there was no such link.
