@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import java.time.Duration;
+import java.util.List;
 
 /// Starts the [actors of a type that always run][ActorType#withAlwaysRunning(String...)], and
 /// starts them again when they have ended.
@@ -13,12 +14,16 @@ final class AlwaysRunning {
   private final LocalSystem system;
   private final ActorType<?> type;
 
+  /// The [steps][Names#step(String, String)] of the actors.
+  private final List<String> steps;
+
   /// The thread that has most recently started actors.
   private volatile Thread starter = Thread.ofVirtual().unstarted(() -> {});
 
   private AlwaysRunning(LocalSystem system, ActorType<?> type) {
     this.system = system;
     this.type = type;
+    this.steps = type.alwaysRunning().stream().map(name -> Names.step(type.name(), name)).toList();
   }
 
   /// Called when the system gets to know a type.
@@ -32,22 +37,33 @@ final class AlwaysRunning {
   /// a separate thread, because their start calls code of the user. The first pauses between the
   /// checks are short, because a node may still be joining its cluster.
   private void lookThenWait(Duration pause) {
+    Duration twice = pause.multipliedBy(2);
+    Duration next = twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;
+    Runnable again =
+        () -> {
+          if (system.root().isAlive()) {
+            lookThenWait(next);
+          }
+        };
+    if (allRunHere()) {
+      var _ = system.time().schedulePoll(pause, again);
+      return;
+    }
     if (!starter.isAlive()) { // a slow factory may still run on the last thread
       starter = Threads.virtual("talma-always-running", system.loader, this::look);
       starter.start();
     }
-    Duration twice = pause.multipliedBy(2);
-    Duration next = twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;
-    var _ =
-        system
-            .time()
-            .schedule(
-                pause,
-                () -> {
-                  if (system.root().isAlive()) {
-                    lookThenWait(next);
-                  }
-                });
+    var _ = system.time().schedule(pause, again);
+  }
+
+  private boolean allRunHere() {
+    for (String step : steps) {
+      ActorCell<?> actor = system.typedActors().holder(step);
+      if (actor == null || actor.isEnding()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void look() {

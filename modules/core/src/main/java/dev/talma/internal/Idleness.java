@@ -4,6 +4,7 @@ import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.remote.Extension;
+import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -61,12 +62,25 @@ final class Idleness {
 
   private synchronized void lookAfter(long nanos) {
     if (!cancelled) {
-      alarm =
-          cell.system
-              .time()
-              .schedule(
-                  Duration.ofNanos(nanos), () -> cell.deliver(new SystemSignal.IdleQuestion()));
+      alarm = cell.system.time().schedule(Duration.ofNanos(nanos), this::ask);
     }
+  }
+
+  /// Sets the next check of an actor whose idle timeout is over already.
+  private synchronized void poll(long nanos) {
+    if (!cancelled) {
+      Duration period = Duration.ofNanos(nanos);
+      TimeSource time = cell.system.time();
+      // a durable actor can come to rest by the work of its store alone, which no counter shows
+      alarm =
+          cell.isDurable && !cell.durability().isAtRest()
+              ? time.schedule(period, this::ask)
+              : time.schedulePoll(period, this::ask);
+    }
+  }
+
+  private void ask() {
+    cell.deliver(new SystemSignal.IdleQuestion());
   }
 
   /// Any thread may call this when the actor has ended.
@@ -114,7 +128,7 @@ final class Idleness {
       lookAfter(rest);
       return;
     }
-    lookAfter(Math.max(limit, SHORTEST_WAIT));
+    poll(Math.max(limit, SHORTEST_WAIT));
     if (!isIdle(self)) {
       return;
     }

@@ -32,6 +32,17 @@ public interface TimeSource {
   /// @return cancels the task
   Cancellable schedule(Duration delay, Runnable task);
 
+  /// As [#schedule(Duration, Runnable)], for a *poll*: a task that checks whether actors have
+  /// changed, and sets itself again if they have not. While no actor does anything, a clock that a
+  /// test moves by hand may postpone a poll by whole periods.
+  ///
+  /// @param period the time until the next check; positive
+  /// @param task the task; it is quick and does not throw
+  /// @return cancels the task
+  default Cancellable schedulePoll(Duration period, Runnable task) {
+    return schedule(period, task);
+  }
+
   /// Tells the clock that the current thread begins to wait for a reply. The clock may end this
   /// wait before the timeout. A clock that a test moves by hand ends the wait if the test itself
   /// waits, because then nothing would move the clock to the timeout. This method does nothing by

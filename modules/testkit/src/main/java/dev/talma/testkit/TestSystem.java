@@ -194,7 +194,8 @@ public final class TestSystem implements ActorSystem {
   /// Moves the virtual clock, and waits until all actors [are idle][#settle]: before the move, at
   /// each instant at which a timer is due, and at the end. If an actor sets a new timer during the
   /// move, this timer runs at its due time. An actor handles the message of one timer before the
-  /// next timer runs.
+  /// next timer runs. While no actor does anything, the clock does not stop for the runtime's own
+  /// [polls][VirtualTime#schedulePoll].
   ///
   /// An actor that blocks until the clock moves, as in an ask with a timeout, never gets idle. Pass
   /// this actor as `busy`.
@@ -212,15 +213,22 @@ public final class TestSystem implements ActorSystem {
     }
     Duration target = time.elapsed().plus(by);
     settle(busy);
+    long quietSince = time.timersSet();
     while (true) {
+      time.skipPolls(quietSince, target);
       Optional<Duration> next = time.untilNext().map(time.elapsed()::plus);
       if (next.isEmpty() || next.get().compareTo(target) > 0) {
         time.advanceTo(target);
         settle(busy);
         return;
       }
+      boolean onlyPolls = time.arePollsNext();
+      Counters before = counters();
       time.advanceTo(next.get());
       settle(busy);
+      if (!onlyPolls || !before.equals(counters())) {
+        quietSince = time.timersSet();
+      }
     }
   }
 

@@ -6,8 +6,10 @@ import dev.talma.Cancellable;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +68,7 @@ public final class VirtualTime implements TimeSource {
 
   /// The pending timers, sorted by due time. `lock` guards this field and `sequence`.
   private final TreeSet<Timer> timers =
-      new TreeSet<>(Comparator.comparingLong(Timer::due).thenComparingLong(Timer::sequence));
+      new TreeSet<>(Comparator.<Timer>comparingLong(t -> t.due).thenComparingLong(t -> t.sequence));
 
   private long sequence;
 
@@ -79,7 +81,24 @@ public final class VirtualTime implements TimeSource {
 
   private final ReplyWaits replyWaits = new ReplyWaits(this);
 
-  private record Timer(long due, long sequence, Runnable task, Thread setBy) {}
+  private static final class Timer {
+    private final long sequence;
+    private final Runnable task;
+    private final Thread setBy = Thread.currentThread();
+
+    /// The period of a [poll][#schedulePoll] in nanoseconds; zero for another timer.
+    private final long period;
+
+    /// Changes only while the timer is not in `timers`.
+    private long due;
+
+    Timer(long due, long sequence, Runnable task, long period) {
+      this.due = due;
+      this.sequence = sequence;
+      this.task = task;
+      this.period = period;
+    }
+  }
 
   /// Makes a clock that stands at zero.
   public VirtualTime() {}
@@ -97,10 +116,21 @@ public final class VirtualTime implements TimeSource {
 
   @Override
   public Cancellable schedule(Duration delay, Runnable task) {
+    return add(delay, task, 0);
+  }
+
+  /// Sets a timer that [TestSystem#advance] postpones while no actor does anything. The methods of
+  /// this class run it like any other timer.
+  @Override
+  public Cancellable schedulePoll(Duration period, Runnable task) {
+    return add(period, task, after(0, period));
+  }
+
+  private Cancellable add(Duration delay, Runnable task, long period) {
     Objects.requireNonNull(task, "task");
     lock.lock();
     try {
-      Timer timer = new Timer(after(elapsed, delay), sequence++, task, Thread.currentThread());
+      Timer timer = new Timer(after(elapsed, delay), sequence++, task, period);
       timers.add(timer);
       added.signalAll();
       return () -> cancel(timer);
@@ -227,6 +257,54 @@ public final class VirtualTime implements TimeSource {
   /// @return the number of timers that have run
   long advanceTo(Duration instant) {
     return move(() -> Math.max(elapsed, instant.toNanos()));
+  }
+
+  /// {@return how many timers have been set so far}
+  long timersSet() {
+    lock.lock();
+    try {
+      return sequence;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// {@return whether only polls are due at the next instant}
+  boolean arePollsNext() {
+    lock.lock();
+    try {
+      return timers.stream().takeWhile(this::isNext).allMatch(timer -> timer.period > 0);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Postpones the polls that would find nothing new: by whole periods, until another timer is due.
+  ///
+  /// @param quietSince the value of [#timersSet()] after the last work of an actor. An older poll
+  ///   has not seen the result of that work yet
+  /// @param limit the end of the move; after it, the test may give the actors work
+  void skipPolls(long quietSince, Duration limit) {
+    lock.lock();
+    try {
+      long until = after(0, limit);
+      List<Timer> skipped = new ArrayList<>();
+      for (Timer timer : timers) {
+        if (timer.due >= until || timer.period == 0 || timer.sequence < quietSince) {
+          until = Math.min(until, timer.due);
+          break;
+        }
+        skipped.add(timer);
+      }
+      for (Timer poll : skipped) {
+        timers.remove(poll);
+        poll.due =
+            Math.min(END, poll.due + Math.ceilDiv(until - poll.due, poll.period) * poll.period);
+        timers.add(poll);
+      }
+    } finally {
+      lock.unlock();
+    }
   }
 
   /// {@return whether a thread is just waking up or falling asleep} The result is true if a timer
