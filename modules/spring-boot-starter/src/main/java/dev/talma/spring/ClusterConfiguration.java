@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
@@ -18,13 +17,18 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindin
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /// Makes the actor system of the application a cluster node.
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = ClusterConfiguration.CLUSTER)
-@ConditionalOnBooleanProperty(name = "talma.cluster.enabled", matchIfMissing = true)
+@Conditional(ClusterConfiguration.Enabled.class)
 @ConditionalOnMissingBean(ActorSystemFactory.class)
 @EnableConfigurationProperties(ClusterProperties.class)
 class ClusterConfiguration {
@@ -32,6 +36,14 @@ class ClusterConfiguration {
 
   /// The name of the bean that creates the cluster node.
   static final String FACTORY = "talmaNodeFactory";
+
+  /// Whether the cluster is switched on. Spring's own condition would read `yes` as false.
+  static final class Enabled implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return new PropertyChecks(context.getEnvironment()).isOn("talma.cluster.enabled");
+    }
+  }
 
   /// Reads the addresses in the properties. If one of them is wrong, Spring Boot names the
   /// property.
@@ -54,12 +66,16 @@ class ClusterConfiguration {
   @Bean(FACTORY)
   ActorSystemFactory talmaNodeFactory(
       ClusterProperties properties,
+      Environment environment,
       ObjectProvider<SslProperties> ssl,
       ObjectProvider<ClusterSettingsCustomizer> customizers) {
     return (_, system) ->
         Cluster.join(
             defaults -> {
-              ClusterSettings settings = properties.applyTo(defaults).withSystem(_ -> system);
+              ClusterSettings settings =
+                  properties
+                      .applyTo(defaults, new PropertyChecks(environment))
+                      .withSystem(_ -> system);
               if (properties.ssl().bundle() != null) {
                 settings = settings.withTls(tls(properties.ssl(), ssl.getObject()));
               }

@@ -45,6 +45,8 @@ record ClusterProperties(
     @DefaultValue("false") boolean insecure,
     @DefaultValue SslProperties ssl) {
 
+  private static final String PREFIX = "talma.cluster.";
+
   /// The properties of the certificates.
   ///
   /// @param bundle Name of the SSL bundle with the certificates. It has to name PEM files.
@@ -52,20 +54,29 @@ record ClusterProperties(
   record SslProperties(@Nullable String bundle, @DefaultValue("false") boolean verifyHostNames) {}
 
   /// {@return the settings with these properties, except the certificates}
-  ClusterSettings applyTo(ClusterSettings settings) {
+  ClusterSettings applyTo(ClusterSettings settings, PropertyChecks checks) {
+    for (String duration : List.of("lease", "leave-timeout", "ready-timeout")) {
+      checks.requireUnit(PREFIX + duration, PropertyChecks.LEAST_TIMEOUT);
+    }
+    Timing leased = checks.apply(Timing.lan(), PREFIX + "lease", t -> t.withLease(lease));
+    Timing timing =
+        checks.apply(leased, PREFIX + "rejoin-interval", t -> t.withRejoinInterval(rejoinInterval));
+    String[] addresses = seeds.stream().map(Address::toString).toArray(String[]::new);
     ClusterSettings changed =
-        settings
-            .withNode(node)
-            .withClusterName(name)
-            .withBind(bind.host(), bind.port())
-            .withSeeds(seeds.stream().map(Address::toString).toArray(String[]::new))
-            .withRoles(roles.toArray(String[]::new))
-            .withWeight(weight)
-            .withMinMembers(minMembers)
-            .withTiming(Timing.lan().withLease(lease).withRejoinInterval(rejoinInterval))
-            .withLeaveTimeout(leaveTimeout);
-    if (advertised != null) {
-      changed = changed.withAdvertised(advertised.host(), advertised.port());
+        settings.withNode(node.strip()).withClusterName(name).withTiming(timing);
+    changed = checks.apply(changed, PREFIX + "bind", s -> s.withBind(bind.host(), bind.port()));
+    changed = checks.apply(changed, PREFIX + "seeds", s -> s.withSeeds(addresses));
+    changed =
+        checks.apply(changed, PREFIX + "roles", s -> s.withRoles(roles.toArray(String[]::new)));
+    changed = checks.apply(changed, PREFIX + "weight", s -> s.withWeight(weight));
+    changed = checks.apply(changed, PREFIX + "min-members", s -> s.withMinMembers(minMembers));
+    changed =
+        checks.apply(changed, PREFIX + "leave-timeout", s -> s.withLeaveTimeout(leaveTimeout));
+    Address outer = advertised;
+    if (outer != null) {
+      changed =
+          checks.apply(
+              changed, PREFIX + "advertised", s -> s.withAdvertised(outer.host(), outer.port()));
     }
     return insecure ? changed.withInsecure() : changed;
   }

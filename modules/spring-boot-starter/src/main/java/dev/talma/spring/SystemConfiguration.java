@@ -31,12 +31,8 @@ class SystemConfiguration {
     return new SystemLifecycle(
         () -> {
           SystemSettings settings =
-              SystemSettings.defaults()
-                  .withAskTimeout(properties.askTimeout())
-                  .withStopTimeout(properties.stopTimeout())
-                  .withShutdownTimeout(properties.shutdownTimeout())
-                  .withLogContext(properties.logContext())
-                  .withRequestRetention(properties.requestRetention())
+              properties
+                  .applyTo(SystemSettings.defaults(), new PropertyChecks(environment))
                   .withTypes(types.orderedStream().toArray(ActorType[]::new));
           Metrics collector = metrics.getIfAvailable();
           if (collector != null) {

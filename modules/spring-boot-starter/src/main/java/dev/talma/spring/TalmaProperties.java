@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.SystemSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,23 @@ record TalmaProperties(
 
   TalmaProperties {
     name = valueOf(name);
+  }
+
+  /// {@return the settings with these properties, except the name and the store}
+  SystemSettings applyTo(SystemSettings settings, PropertyChecks checks) {
+    checks.requireWordTrue("talma.store.enabled");
+    checks.requireUnit("talma.ask-timeout", PropertyChecks.LEAST_ASK_TIMEOUT);
+    checks.requireUnit("talma.stop-timeout", PropertyChecks.LEAST_TIMEOUT);
+    checks.requireUnit("talma.shutdown-timeout", PropertyChecks.LEAST_TIMEOUT);
+    checks.requireUnit("talma.request-retention", PropertyChecks.LEAST_RETENTION);
+    SystemSettings changed = settings.withLogContext(logContext);
+    changed = checks.apply(changed, "talma.ask-timeout", s -> s.withAskTimeout(askTimeout));
+    changed = checks.apply(changed, "talma.stop-timeout", s -> s.withStopTimeout(stopTimeout));
+    changed =
+        checks.apply(
+            changed, "talma.shutdown-timeout", s -> s.withShutdownTimeout(shutdownTimeout));
+    return checks.apply(
+        changed, "talma.request-retention", s -> s.withRequestRetention(requestRetention));
   }
 
   /// {@return the value of a property; null if the value is empty, as in `${NAME:}` without NAME}
