@@ -128,9 +128,10 @@ public interface Actor<M> {
     return Blueprint.of(this).withChildrenStoppedTogether();
   }
 
-  /// {@return the same actor} Tells the compiler the type of the actor's messages. Use this method
-  /// for a lambda that is an argument of `spawn`. Without this method, the compiler takes `Object`
-  /// as the type of the messages, and checks nothing.
+  /// {@return an actor with the same code and settings} Tells the compiler the type of the actor's
+  /// messages. Use this method for a lambda that is an argument of `spawn`. Without this method,
+  /// the compiler takes `Object` as the type of the messages, and checks nothing. The runtime
+  /// learns the type, too, and checks [Context#sender(Class)] against it.
   ///
   /// {@snippet :
   /// var greeter = system.spawn(Actor.of(Greeting.class, (mailbox, ctx) -> {
@@ -145,7 +146,7 @@ public interface Actor<M> {
   /// @param <M> the type of the messages
   static <M> Actor<M> of(Class<M> protocol, Actor<M> actor) {
     Objects.requireNonNull(protocol, "protocol");
-    return Objects.requireNonNull(actor, "actor");
+    return Blueprint.of(actor).withProtocol(protocol);
   }
 
   /// {@return an actor that starts other actors and takes no messages} The actor runs until it is

@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.internal.Protocols;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,9 +31,30 @@ public interface Context<M> extends ActorOwner {
   ActorSystem system();
 
   /// {@return the actor that sent the current message; empty if the sender was no actor} The
-  /// reference has no message type, because the runtime does not know the sender's protocol. Use
-  /// the reference to monitor, link or log the sender. To answer, use [#reply(Request, Object)].
+  /// reference has no message type. Use it to monitor, link or log the sender. To answer a request,
+  /// use [#reply(Request, Object)]. To send other messages to the sender, use [#sender(Class)].
   Optional<ActorRef<?>> sender();
+
+  /// {@return the actor that sent the current message, as a reference that takes messages; empty if
+  /// the sender was no actor} The reference equals that of [#sender()], and stays valid after the
+  /// current message. The sender may be on another node.
+  ///
+  /// {@snippet :
+  /// ctx.sender(Guest.class).ifPresent(guest -> guest.send(new Guest.Welcome()));
+  /// }
+  ///
+  /// *Checks*: the runtime knows the protocol of a named actor, and of an actor that was made with
+  /// the class of its messages, as by [Actor#of(Class, Actor)]. If only the sender's node knows the
+  /// protocol, that node checks each message instead, and makes a dead letter of a wrong message.
+  /// Any other sender is not checked, and a wrong message can crash it with a `ClassCastException`.
+  ///
+  /// @param protocol the class of the sender's messages, or a subtype of this class
+  /// @param <T> the type of the messages that the reference takes
+  /// @throws IllegalArgumentException if the sender has another protocol
+  default <T> Optional<ActorRef<T>> sender(Class<T> protocol) {
+    Objects.requireNonNull(protocol, "protocol");
+    return sender().map(sender -> Protocols.ofSender(sender, protocol, self()));
+  }
 
   // --- requests and replies
 

@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 /// @param together whether the actor stops all its children at the same time
 /// @param place the position of the actor among its siblings; the siblings stop in the reverse
 ///   order of their positions
+/// @param protocol the class of the messages; `Object` if the program has not declared it
 /// @param <M> the type of the messages
 public record Blueprint<M>(
     Body<M> body,
@@ -30,7 +31,8 @@ public record Blueprint<M>(
     Optional<Bound> bound,
     Optional<Duration> stopTimeout,
     boolean together,
-    long place)
+    long place,
+    Class<?> protocol)
     implements Actor<M> {
 
   /// What the actor does.
@@ -88,7 +90,8 @@ public record Blueprint<M>(
   }
 
   private static <M> Blueprint<M> plain(Body<M> body) {
-    return new Blueprint<>(body, UNSUPERVISED, Optional.empty(), Optional.empty(), false, 0);
+    return new Blueprint<>(
+        body, UNSUPERVISED, Optional.empty(), Optional.empty(), false, 0, Object.class);
   }
 
   /// {@return the name of the class that contains the user's code} For a lambda expression, this is
@@ -112,7 +115,13 @@ public record Blueprint<M>(
               + " use a Restart, or make the actor with Actor.handler or Actor.stateful");
     }
     return new Blueprint<>(
-        body, Objects.requireNonNull(value, "supervision"), bound, stopTimeout, together, place);
+        body,
+        Objects.requireNonNull(value, "supervision"),
+        bound,
+        stopTimeout,
+        together,
+        place,
+        protocol);
   }
 
   /// {@return this actor with a bounded mailbox}
@@ -123,24 +132,31 @@ public record Blueprint<M>(
         Optional.of(new Bound(capacity, overflow)),
         stopTimeout,
         together,
-        place);
+        place,
+        protocol);
   }
 
   /// {@return this actor with another stop timeout}
   public Blueprint<M> withStopTimeout(Duration timeout) {
     long _ = Nanos.notNegative(Objects.requireNonNull(timeout, "stop timeout"), "The stop timeout");
-    return new Blueprint<>(body, supervision, bound, Optional.of(timeout), together, place);
+    return new Blueprint<>(
+        body, supervision, bound, Optional.of(timeout), together, place, protocol);
   }
 
   /// {@return this actor with another setting: it stops all its children at the same time} By
   /// default, an actor stops its children one after the other.
   public Blueprint<M> withChildrenStoppedTogether() {
-    return new Blueprint<>(body, supervision, bound, stopTimeout, true, place);
+    return new Blueprint<>(body, supervision, bound, stopTimeout, true, place, protocol);
   }
 
   /// {@return this actor with another place among its siblings}
   public Blueprint<M> withPlace(long value) {
-    return new Blueprint<>(body, supervision, bound, stopTimeout, together, value);
+    return new Blueprint<>(body, supervision, bound, stopTimeout, together, value, protocol);
+  }
+
+  /// {@return this actor with the class of its messages}
+  public Blueprint<M> withProtocol(Class<M> value) {
+    return new Blueprint<>(body, supervision, bound, stopTimeout, together, place, value);
   }
 
   /// Runs the body as a plain function, inside another actor. The supervision and the mailbox bound

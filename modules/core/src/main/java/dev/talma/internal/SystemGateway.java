@@ -105,6 +105,11 @@ public final class SystemGateway implements Gateway {
   }
 
   @Override
+  public Class<?> protocol(ActorRef<?> ref) {
+    return Protocols.of(AbstractActorRef.of(ref));
+  }
+
+  @Override
   public long number(ActorRef<?> ref) {
     return AbstractActorRef.local(ref).id;
   }

@@ -99,6 +99,11 @@ public interface Gateway {
   /// @param ref the reference
   long number(ActorRef<?> ref);
 
+  /// {@return the class of the messages of an actor of this system; `Object` if it is unknown}
+  ///
+  /// @param ref the reference
+  Class<?> protocol(ActorRef<?> ref);
+
   // --- in
 
   /// {@return a message from another node}

@@ -1,9 +1,14 @@
 package dev.talma.contract;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.Actor;
 import dev.talma.ActorRef;
+import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.Restart;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -72,5 +77,49 @@ class SenderTest extends StyledContract {
     tell(watcher, ctx -> ctx.monitor(watched, _ -> askForSender(sender)));
     watched.stop();
     assertEquals(Optional.of(watched), value(sender));
+  }
+
+  @Test
+  @Tag("M-12")
+  void senderWithProtocolTakesMessages() {
+    ActorRef<Cue> to = start("to");
+    ActorType<Cue> type = ActorType.of("guest", Cue.class, () -> puppet("named"));
+    var senders =
+        List.of(
+            start("plain"),
+            start("declared", Actor.of(Cue.class, puppet("declared"))),
+            system.actor(type, "7"));
+    for (ActorRef<Cue> from : senders) {
+      ActorRef<Cue.Note> sender = senderSeenBy(to, from, Cue.Note.class);
+      assertEquals(from, sender);
+      sender.send(new Cue.Note("hello"));
+    }
+    List.of("plain: hello", "declared: hello", "named: hello").forEach(journal::awaitLine);
+  }
+
+  @Test
+  @Tag("M-12")
+  void wrongProtocolOfSenderIsRefused() {
+    ActorRef<Cue> to = start("to");
+    ActorType<Cue> type = ActorType.of("guest", Cue.class, () -> puppet("named"));
+    Actor<Cue> declared = Actor.of(Cue.class, puppet("declared")).supervised(Restart.always());
+    for (ActorRef<Cue> from : List.of(start("declared", declared), system.actor(type, "7"))) {
+      for (Class<?> wrong : List.of(String.class, Object.class)) {
+        var refused =
+            assertThrows(IllegalArgumentException.class, () -> senderSeenBy(to, from, wrong));
+        assertSays(refused, to, from, wrong.getName(), Cue.class.getName());
+      }
+    }
+  }
+
+  @Test
+  @Tag("M-12")
+  void senderWithProtocolIsEmptyForThreadWithoutActor() {
+    assertEquals(Optional.empty(), in(start("to"), ctx -> ctx.sender(Cue.class)));
+  }
+
+  private static <T> ActorRef<T> senderSeenBy(
+      ActorRef<Cue> to, ActorRef<Cue> from, Class<T> protocol) {
+    return in(from, _ -> in(to, ctx -> ctx.sender(protocol).orElseThrow()));
   }
 }

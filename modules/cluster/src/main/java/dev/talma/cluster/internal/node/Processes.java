@@ -81,7 +81,7 @@ final class Processes {
         Runnable _ = gateway.watch(ref, made);
       }
     }
-    there.protocols.add(protocol);
+    there.protocols.add(protocol == Object.class ? gateway.protocol(ref) : protocol);
     return there.target;
   }
 
@@ -93,7 +93,7 @@ final class Processes {
 
   /// {@return whether other nodes may send a message to an actor of this node} If the reference was
   /// sent as an `ActorRef<M>`, the message must be an `M`. If other nodes know the actor only as
-  /// the sender of a message, all messages are allowed.
+  /// the sender of a message, its [declared protocol][Gateway#protocol] decides.
   boolean takes(Target.Single target, Object message) {
     Exported there = exported.get(target.number());
     if (there == null) {

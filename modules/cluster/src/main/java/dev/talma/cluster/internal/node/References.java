@@ -61,8 +61,8 @@ record References(Addresses addresses, NodeId peer, RecentNames recent) implemen
     return new Target.Single(in.varlong(), in.text());
   }
 
-  /// Writes the reference to the sender of a message. This node does not know which messages the
-  /// sender accepts, so other nodes may send all messages to the sender.
+  /// Writes the reference to the sender of a message. No field gives this reference a type, so
+  /// other nodes may send all messages that the sender's own protocol allows.
   void writeSender(ActorRef<?> ref, Output out) {
     write(ref, Object.class, out);
   }

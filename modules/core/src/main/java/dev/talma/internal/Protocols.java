@@ -1,0 +1,43 @@
+package dev.talma.internal;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import java.lang.invoke.MethodType;
+
+/// Finds out which messages an actor takes. Java erases the type of an `ActorRef<M>`, so the
+/// runtime knows only the classes that the program has given to an [ActorType] or to
+/// [dev.talma.Actor#of(Class, dev.talma.Actor)].
+public final class Protocols {
+  private Protocols() {}
+
+  /// {@return the reference to a sender, with a type}
+  ///
+  /// @param receiver the actor that wants the reference
+  /// @throws IllegalArgumentException if the sender is known to take other messages
+  @SuppressWarnings("unchecked") // checked as far as the protocol is known
+  public static <T> ActorRef<T> ofSender(
+      ActorRef<?> sender, Class<T> wanted, ActorRef<?> receiver) {
+    Class<?> known = of(AbstractActorRef.of(sender));
+    if (!known.isAssignableFrom(boxed(wanted))) {
+      throw new IllegalArgumentException(
+          "%s expects a sender that takes %s, but the sender %s takes %s. Pass that class or a subtype to ctx.sender, or put a reference into the message"
+              .formatted(receiver, wanted.getName(), sender, known.getName()));
+    }
+    return (ActorRef<T>) sender;
+  }
+
+  /// {@return the class of the messages of an actor; `Object` if this JVM does not know it}
+  static Class<?> of(AbstractActorRef<?> actor) {
+    ActorId id = actor.id();
+    ActorType<?> type = id == null ? null : actor.system.typedActors().type(id.type());
+    if (type != null) {
+      return boxed(type.protocol());
+    }
+    return actor instanceof ActorCell<?> cell ? boxed(cell.blueprint.protocol()) : Object.class;
+  }
+
+  private static Class<?> boxed(Class<?> type) {
+    return type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
+  }
+}
