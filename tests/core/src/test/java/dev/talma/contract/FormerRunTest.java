@@ -1,5 +1,7 @@
 package dev.talma.contract;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Context;
@@ -9,6 +11,7 @@ import dev.talma.observation.SystemEvent;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.Held;
 import java.time.Duration;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,12 +42,10 @@ class FormerRunTest extends StyledContract {
   }
 
   private ActorRef<Cue> startAndHold(Consumer<Context<Cue>> cause) {
-    ActorRef<Cue> ref =
-        start("a", style().<Cue>of(new Puppet("a", journal)::handle).supervised(AT_ONCE));
+    ActorRef<Cue> ref = start("a", puppet("a").supervised(AT_ONCE));
     tell(ref, cause);
     system.settle();
     system.await("a message is on hold", () -> !held.isEmpty());
-    journal.clear();
     return ref;
   }
 
@@ -53,7 +54,7 @@ class FormerRunTest extends StyledContract {
     ref.send(holding("message"));
     ref.send(Cue.crash("on purpose"));
     settled(ref);
-    journal.expect("got message");
+    assertEquals(List.of("got message"), journal.of("got"));
   }
 
   @Test
@@ -129,7 +130,7 @@ class FormerRunTest extends StyledContract {
             });
     ref.send(Cue.crash("on purpose"));
     settled(ref);
-    journal.expect("got exit");
+    assertEquals(List.of("got exit"), journal.of("got"));
   }
 
   @Test
@@ -142,7 +143,7 @@ class FormerRunTest extends StyledContract {
               throw new IllegalStateException("on purpose");
             }));
     settled(ref);
-    journal.expect();
+    assertEquals(List.of(), journal.of("got"));
   }
 
   @Test

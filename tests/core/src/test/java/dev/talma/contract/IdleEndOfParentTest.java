@@ -23,9 +23,7 @@ class IdleEndOfParentTest extends StyledContract {
 
   private void assertEachParentGetsNotice(Consumer<Context<Cue>> startChild) {
     ActorType<Cue> type =
-        ActorType.of(
-                "parent", Cue.class, () -> style().<Cue>of(new Puppet("parent", journal)::handle))
-            .withIdleTimeout(LIMIT);
+        ActorType.of("parent", Cue.class, () -> puppet("parent")).withIdleTimeout(LIMIT);
     for (int i = 0; i < PARENTS; i++) {
       system.actor(type, "p" + i).send(Cue.act(startChild::accept));
       system.time().advance(LIMIT);
