@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /// Tests `ctx.sender(protocol)` for senders on another node. The host lives on the first node, and
 /// all guests live on the second node.
-@Tag("M-12")
 class RemoteSenderTest {
   private static final Duration LONG = Duration.ofSeconds(40);
 
@@ -74,6 +73,7 @@ class RemoteSenderTest {
   }
 
   @Test
+  @Tag("M-12")
   void namedAndUnnamedSendersGetMessages() {
     try (var cluster = start()) {
       cluster.node(1).actor(guest, "ada").send(new Guest.Visit(Host.JOIN));
@@ -83,6 +83,7 @@ class RemoteSenderTest {
   }
 
   @Test
+  @Tag("M-12")
   void wrongProtocolOfNamedSenderIsRefusedAtOnce() {
     try (var cluster = start()) {
       cluster.node(1).actor(guest, "ada").send(new Guest.Visit(Host.JOIN_AS_HOST));
@@ -91,6 +92,7 @@ class RemoteSenderTest {
   }
 
   @Test
+  @Tag("M-12")
   void nodeOfUnnamedSenderRefusesMessageOfWrongProtocol() {
     try (var cluster = start()) {
       Cluster node = cluster.node(1);

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests what a supervisor answers while the clean-up of its child `a` runs.
-@Tag("SU-18")
 class SupervisorEndingChildTest extends SupervisorFixture {
   private static final Command NORMAL_END = new Command.End(ExitReason.normal());
 
@@ -47,6 +46,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(names = {"SERVER", "HANDLER"})
+  @Tag("SU-18")
   void crashedChildIsRestartingForAllCalls(Kind kind) {
     var sup = supervisor(Strategy.ONE_FOR_ONE);
     var a = Supervisor.startChild(sup, child("a", kind).withRestart(RestartType.TRANSIENT));
@@ -60,6 +60,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SU-18")
   void permanentChildThatStopsIsRestartingForAllCalls(Kind kind) {
     var sup = supervisor(Strategy.ONE_FOR_ONE);
     endSlowly(Supervisor.startChild(sup, child("a", kind)), NORMAL_END);
@@ -69,6 +70,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("SU-18")
   void transientChildThatStopsRunsUntilItsEnd(Kind kind) {
     var sup = supervisor(Strategy.REST_FOR_ONE);
     var a = Supervisor.startChild(sup, child("a", kind).withRestart(RestartType.TRANSIENT));
@@ -84,6 +86,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
 
   @ParameterizedTest
   @EnumSource(names = {"REST_FOR_ONE", "ONE_FOR_ALL"})
+  @Tag("SU-18")
   void siblingsThatRestartWithChildAreRestartingToo(Strategy strategy) {
     var sup = supervisor(strategy);
     var _ = Supervisor.startChild(sup, child("first"));
@@ -100,6 +103,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-18")
   void restartOfEndingTemporaryChildWaitsForItsCleanUp() {
     var sup = supervisor(Strategy.ONE_FOR_ONE);
     var a = Supervisor.startChild(sup, child("a").withRestart(RestartType.TEMPORARY));
@@ -121,6 +125,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-18")
   void childCannotRestartItselfInItsCleanUp() {
     var sup = supervisor(Strategy.ONE_FOR_ONE);
     var a = Supervisor.startChild(sup, child("a").withRestart(RestartType.TEMPORARY));
@@ -137,6 +142,7 @@ class SupervisorEndingChildTest extends SupervisorFixture {
   }
 
   @Test
+  @Tag("SU-18")
   void dynamicSupervisorDoesNotListStoppingChildAsRestarting() {
     var sup = DynamicSupervisor.start(system, "sup", DynamicSupervisor.spec());
     var a = DynamicSupervisor.startChild(sup, child("a").withRestart(RestartType.TRANSIENT));

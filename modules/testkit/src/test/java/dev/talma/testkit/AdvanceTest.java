@@ -13,6 +13,7 @@ import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.Restart;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -269,5 +270,25 @@ class AdvanceTest {
   @Test
   void negativeAdvanceIsRefused() {
     assertThrows(IllegalArgumentException.class, () -> system.advance(Duration.ofNanos(-1)));
+  }
+
+  @Test
+  void pollSeesEachChangeAtItsUsualTime() {
+    List<Duration> polls = new ArrayList<>();
+    poll(polls);
+    system.time().schedule(Duration.ofMillis(100_500), () -> {});
+    system.advance(Duration.ofSeconds(200));
+    assertEquals(List.of(1L, 101L, 200L), polls.stream().map(Duration::toSeconds).toList());
+  }
+
+  private void poll(List<Duration> polls) {
+    system
+        .time()
+        .schedulePoll(
+            SECOND,
+            () -> {
+              polls.add(system.time().elapsed());
+              poll(polls);
+            });
   }
 }

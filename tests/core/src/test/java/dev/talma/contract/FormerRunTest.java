@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /// Tests which messages on hold reach the next run of an actor.
 @BothStyles
-@Tag("H-3")
 class FormerRunTest extends StyledContract {
   private static final Restart AT_ONCE = Restart.always();
 
@@ -59,16 +58,19 @@ class FormerRunTest extends StyledContract {
 
   @Test
   @Tag("S-4")
+  @Tag("H-3")
   void tickIsDropped() {
     assertNextRunGetsOnlyMessage(ctx -> ctx.schedule(holding("tick"), Duration.ZERO));
   }
 
   @Test
+  @Tag("H-3")
   void tickOfKeyedTimerIsDropped() {
     assertNextRunGetsOnlyMessage(ctx -> ctx.timers().start("key", holding("tick"), Duration.ZERO));
   }
 
   @Test
+  @Tag("H-3")
   void requestOfTimerIsDropped() {
     AtomicBoolean isFirst = new AtomicBoolean(true);
     Cue.Question request = Cue.question((_, ctx) -> holdOrNote(isFirst, "request", ctx));
@@ -78,17 +80,20 @@ class FormerRunTest extends StyledContract {
 
   @Test
   @Tag("J-3")
+  @Tag("H-3")
   void resultOfAsyncIsDropped() {
     assertNextRunGetsOnlyMessage(ctx -> ctx.async(() -> 1, _ -> holding("result")));
   }
 
   @Test
+  @Tag("H-3")
   void outcomeOfAskIsDropped() {
     ActorRef<Cue> other = start("other");
     assertNextRunGetsOnlyMessage(ctx -> ctx.ask(other, Cue.echo("hi"), _ -> holding("reply")));
   }
 
   @Test
+  @Tag("H-3")
   void noticeOfMonitorIsDropped() {
     ActorRef<Cue> other = start("other");
     assertNextRunGetsOnlyMessage(
@@ -99,6 +104,7 @@ class FormerRunTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void exitOfChildIsDropped() {
     assertNextRunGetsOnlyMessage(
         ctx -> {
@@ -108,6 +114,7 @@ class FormerRunTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void eventThroughAdapterIsDropped() {
     ActorRef<Cue> other = start("other");
     assertNextRunGetsOnlyMessage(
@@ -119,6 +126,7 @@ class FormerRunTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void exitOfLinkedActorStaysBecauseLinksSurviveRestart() {
     ActorRef<Cue> other = start("other");
     ActorRef<Cue> ref =
@@ -134,6 +142,7 @@ class FormerRunTest extends StyledContract {
   }
 
   @Test
+  @Tag("H-3")
   void tickThatWasPutBackBeforeCrashIsDropped() {
     ActorRef<Cue> ref = startAndHold(ctx -> ctx.schedule(holding("tick"), Duration.ZERO));
     ref.send(
@@ -148,6 +157,7 @@ class FormerRunTest extends StyledContract {
 
   @Test
   @Tag("J-3")
+  @Tag("H-3")
   void resultThatSelectiveReceiveHasSkippedIsDropped() {
     AtomicBoolean isFirstRun = new AtomicBoolean(true);
     Actor<String> actor =

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /// Tests that an idle end loses no notice of a child. The idle timeout expires again and again
 /// while many children end.
 @BothStyles
-@Tag("N-11")
 class IdleEndOfParentTest extends StyledContract {
   private static final int PARENTS = 2_000;
   private static final Duration LIMIT = Duration.ofSeconds(1);
@@ -33,16 +32,19 @@ class IdleEndOfParentTest extends StyledContract {
   }
 
   @Test
+  @Tag("N-11")
   void resultOfAsyncArrives() {
     assertEachParentGetsNotice(ctx -> ctx.async(() -> 1, _ -> notice));
   }
 
   @Test
+  @Tag("N-11")
   void endOfMonitoredChildArrives() {
     assertEachParentGetsNotice(ctx -> ctx.<Cue>spawnMonitored((_, _) -> {}, _ -> notice));
   }
 
   @Test
+  @Tag("N-11")
   void exitOfLinkedChildArrives() {
     assertEachParentGetsNotice(
         ctx -> {

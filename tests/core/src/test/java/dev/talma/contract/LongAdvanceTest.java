@@ -1,14 +1,11 @@
 package dev.talma.contract;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,25 +47,5 @@ class LongAdvanceTest extends StyledContract {
     assertTrue(ref.isAlive());
     system.advance(SECOND.multipliedBy(2));
     assertFalse(ref.isAlive());
-  }
-
-  @Test
-  void pollSeesEachChangeAtItsUsualTime() {
-    List<Duration> polls = new ArrayList<>();
-    poll(polls);
-    system.time().schedule(Duration.ofMillis(100_500), () -> {});
-    system.advance(Duration.ofSeconds(200));
-    assertEquals(List.of(1L, 101L, 200L), polls.stream().map(Duration::toSeconds).toList());
-  }
-
-  private void poll(List<Duration> polls) {
-    system
-        .time()
-        .schedulePoll(
-            SECOND,
-            () -> {
-              polls.add(system.time().elapsed());
-              poll(polls);
-            });
   }
 }
