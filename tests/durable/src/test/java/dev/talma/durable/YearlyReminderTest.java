@@ -6,6 +6,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests years of virtual time beside a durable actor that always runs. If the clock stopped for
@@ -19,6 +20,7 @@ class YearlyReminderTest {
   }
 
   @Test
+  @Tag("N-12")
   void reminderComesEachYear() {
     try (var system =
         TestSystem.create(
