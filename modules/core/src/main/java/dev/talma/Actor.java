@@ -128,10 +128,9 @@ public interface Actor<M> {
     return Blueprint.of(this).withChildrenStoppedTogether();
   }
 
-  /// {@return an actor with the same code and settings} Tells the compiler the type of the actor's
-  /// messages. Use this method for a lambda that is an argument of `spawn`. Without this method,
-  /// the compiler takes `Object` as the type of the messages, and checks nothing. The runtime
-  /// learns the type, too, and checks [Context#sender(Class)] against it.
+  /// {@return the same actor} Tells the compiler the type of the actor's messages. Use this method
+  /// for a lambda that is an argument of `spawn`. Without this method, the compiler takes `Object`
+  /// as the type of the messages, and checks nothing.
   ///
   /// {@snippet :
   /// var greeter = system.spawn(Actor.of(Greeting.class, (mailbox, ctx) -> {
@@ -146,7 +145,7 @@ public interface Actor<M> {
   /// @param <M> the type of the messages
   static <M> Actor<M> of(Class<M> protocol, Actor<M> actor) {
     Objects.requireNonNull(protocol, "protocol");
-    return Blueprint.of(actor).withProtocol(protocol);
+    return Objects.requireNonNull(actor, "actor");
   }
 
   /// {@return an actor that starts other actors and takes no messages} The actor runs until it is
@@ -199,7 +198,7 @@ public interface Actor<M> {
   /// @param factory makes the handler
   /// @param <M> the type of the messages
   static <M> Actor<M> handler(Class<M> protocol, Supplier<? extends Handler<M>> factory) {
-    return of(protocol, handler(factory));
+    return Blueprint.of(Actor.<M>handler(factory)).withProtocol(protocol);
   }
 
   /// {@return an actor of the event-driven style whose state is an immutable value} For each
@@ -254,7 +253,8 @@ public interface Actor<M> {
   static <M, S> Actor<M> stateful(
       Class<M> protocol, Function<? super Context<M>, ? extends S> start, Step<M, S> step) {
     Objects.requireNonNull(start, "start");
-    return of(protocol, Blueprint.handler(() -> new StatefulHandler<>(start, step), step));
+    return Blueprint.of(Blueprint.<M>handler(() -> new StatefulHandler<>(start, step), step))
+        .withProtocol(protocol);
   }
 
   /// The code of an actor whose state is an immutable value: handles one message and returns the

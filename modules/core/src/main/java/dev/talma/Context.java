@@ -43,10 +43,11 @@ public interface Context<M> extends ActorOwner {
   /// ctx.sender(Guest.class).ifPresent(guest -> guest.send(new Guest.Welcome()));
   /// }
   ///
-  /// *Checks*: the runtime knows the protocol of a named actor, and of an actor that was made with
-  /// the class of its messages, as by [Actor#of(Class, Actor)]. If only the sender's node knows the
-  /// protocol, that node checks each message instead, and makes a dead letter of a wrong message.
-  /// Any other sender is not checked, and a wrong message can crash it with a `ClassCastException`.
+  /// *Checks*: the runtime knows the protocol of a named actor, and of an actor for which
+  /// `Actor.handler` or `Actor.stateful` got the class of its messages. If only the sender's node
+  /// knows the protocol, that node checks each message instead, and makes a dead letter of a wrong
+  /// message. Any other sender is not checked, and a wrong message can crash it with a
+  /// `ClassCastException`.
   ///
   /// @param protocol the class of the sender's messages, or a subtype of this class
   /// @param <T> the type of the messages that the reference takes

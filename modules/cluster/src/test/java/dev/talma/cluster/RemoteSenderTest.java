@@ -52,14 +52,14 @@ class RemoteSenderTest {
   }
 
   private Actor<Guest> guest() {
-    return (mailbox, ctx) -> {
-      for (Guest message : mailbox) {
-        switch (message) {
-          case Guest.Visit(Host how) -> ctx.system().actor(host, "inn").send(how);
-          case Guest.Welcome() -> seen.add(ctx.self().name() + " is welcome");
-        }
-      }
-    };
+    return (mailbox, ctx) -> mailbox.forEach(message -> visit(message, ctx));
+  }
+
+  private void visit(Guest message, Context<Guest> ctx) {
+    switch (message) {
+      case Guest.Visit(Host how) -> ctx.system().actor(host, "inn").send(how);
+      case Guest.Welcome() -> seen.add(ctx.self().name() + " is welcome");
+    }
   }
 
   private DevelopmentCluster start() {
@@ -96,7 +96,7 @@ class RemoteSenderTest {
   void nodeOfUnnamedSenderRefusesMessageOfWrongProtocol() {
     try (var cluster = start()) {
       Cluster node = cluster.node(1);
-      ActorRef<Guest> bob = node.spawn("bob", Actor.of(Guest.class, guest()));
+      ActorRef<Guest> bob = node.spawn("bob", Actor.handler(Guest.class, () -> this::visit));
       bob.send(new Guest.Visit(Host.JOIN_AS_HOST));
       bob.send(new Guest.Visit(Host.JOIN));
       awaitSeen("bob is welcome");

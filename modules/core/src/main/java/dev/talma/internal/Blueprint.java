@@ -156,6 +156,7 @@ public record Blueprint<M>(
 
   /// {@return this actor with the class of its messages}
   public Blueprint<M> withProtocol(Class<M> value) {
+    Objects.requireNonNull(value, "protocol");
     return new Blueprint<>(body, supervision, bound, stopTimeout, together, place, value);
   }
 

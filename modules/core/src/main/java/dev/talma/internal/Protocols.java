@@ -6,8 +6,8 @@ import dev.talma.durable.ActorId;
 import java.lang.invoke.MethodType;
 
 /// Finds out which messages an actor takes. Java erases the type of an `ActorRef<M>`, so the
-/// runtime knows only the classes that the program has given to an [ActorType] or to
-/// [dev.talma.Actor#of(Class, dev.talma.Actor)].
+/// runtime knows only the classes that the program has given to an [ActorType], to `Actor.handler`
+/// or to `Actor.stateful`.
 public final class Protocols {
   private Protocols() {}
 

@@ -3,6 +3,8 @@ package dev.talma.spring;
 import java.math.BigInteger;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.env.Environment;
@@ -10,12 +12,13 @@ import org.springframework.core.env.Environment;
 /// Refuses values that Spring would read in another way than they were meant. Each refusal names
 /// the property.
 final class PropertyChecks {
-  /// The smallest numbers without a unit that count as milliseconds. A smaller number more likely
-  /// means seconds or days.
-  static final long LEAST_ASK_TIMEOUT = 100;
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
-  static final long LEAST_TIMEOUT = 1_000;
-  static final long LEAST_RETENTION = 3_600_000;
+  /// The smallest numbers without a unit that count as milliseconds. A smaller number can only be
+  /// meant as seconds or days.
+  static final long LEAST_TIMEOUT = 100;
+
+  static final long LEAST_RETENTION = 1_000;
 
   private final Binder binder;
 
@@ -36,24 +39,19 @@ final class PropertyChecks {
     return binder.bind(property, Boolean.class).orElse(true);
   }
 
-  /// Refuses a switch that is meant to be on, if its condition takes only the word `true`.
-  void requireWordTrue(String property) {
-    if (isOn(property) && !text(property).orElse("true").equalsIgnoreCase("true")) {
-      throw refusal(property, "Write true or false, without spaces");
-    }
-  }
-
-  /// Refuses a duration without a unit, unless the number is zero or at least `leastMillis`.
+  /// Refuses a duration without a unit, unless the number is zero or at least `leastMillis`. Other
+  /// numbers without a unit get a warning.
   void requireUnit(String property, long leastMillis) {
     String text = text(property).orElse("").strip();
-    if (text.matches("\\+?[0-9]+")) {
+    if (text.matches("\\+?0*[1-9][0-9]*")) {
       BigInteger number = new BigInteger(text);
-      if (number.signum() > 0 && number.compareTo(BigInteger.valueOf(leastMillis)) < 0) {
-        throw refusal(
-            property,
-            "A number without a unit would mean milliseconds. Write %dms, %<ds, %<dm, %<dh or %<dd"
-                .formatted(number));
+      String advice =
+          "A number without a unit means milliseconds. Write %dms, %<ds, %<dm, %<dh or %<dd"
+              .formatted(number);
+      if (number.compareTo(BigInteger.valueOf(leastMillis)) < 0) {
+        throw refusal(property, advice);
       }
+      LOG.warn("The property {} has no unit. {}", property, advice);
     }
   }
 

@@ -12,18 +12,29 @@ import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /// Lets durable actors keep their state in the database of the application.
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(name = "dev.talma.store.Stores")
-@ConditionalOnBooleanProperty(name = "talma.store.enabled", matchIfMissing = true)
+@Conditional(StoreConfiguration.Enabled.class)
 class StoreConfiguration {
   private static final String DATA_SOURCE = "talma.store.data-source";
+
+  /// Whether the store is switched on: see [ClusterConfiguration.Enabled].
+  static final class Enabled implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return new PropertyChecks(context.getEnvironment()).isOn("talma.store.enabled");
+    }
+  }
 
   /// Customizers of the application run earlier, so they can set another store.
   @Bean

@@ -32,8 +32,7 @@ record TalmaProperties(
 
   /// {@return the settings with these properties, except the name and the store}
   SystemSettings applyTo(SystemSettings settings, PropertyChecks checks) {
-    checks.requireWordTrue("talma.store.enabled");
-    checks.requireUnit("talma.ask-timeout", PropertyChecks.LEAST_ASK_TIMEOUT);
+    checks.requireUnit("talma.ask-timeout", PropertyChecks.LEAST_TIMEOUT);
     checks.requireUnit("talma.stop-timeout", PropertyChecks.LEAST_TIMEOUT);
     checks.requireUnit("talma.shutdown-timeout", PropertyChecks.LEAST_TIMEOUT);
     checks.requireUnit("talma.request-retention", PropertyChecks.LEAST_RETENTION);

@@ -38,15 +38,12 @@ class TypedValuesTest {
   @CsvSource({
     "talma.cluster.enabled,ture",
     "talma.cluster.enabled,''",
-    "talma.store.enabled,yes",
-    "talma.store.enabled,'true '",
     "talma.store.enabled,ture",
     "talma.request-retention,30",
-    "talma.request-retention,86400",
     "talma.ask-timeout,5",
     "talma.ask-timeout,-5s",
     "talma.stop-timeout,5",
-    "talma.shutdown-timeout,120",
+    "talma.shutdown-timeout,60",
     "talma.cluster.lease,3",
     "talma.cluster.leave-timeout,10",
     "talma.cluster.ready-timeout,10",
@@ -58,13 +55,20 @@ class TypedValuesTest {
         .run(context -> assertThat(context).getFailure().hasStackTraceContaining(property));
   }
 
+  @ParameterizedTest
+  @CsvSource({"yes,true", "'true ',true", "off,false"})
+  void switchOfStoreIsReadAsMeant(String value, boolean isOn) {
+    with("talma.store.enabled", value)
+        .run(context -> assertThat(context.containsBean("talmaStoreCustomizer")).isEqualTo(isOn));
+  }
+
   @Test
   void largeNumberWithoutUnitMeansMilliseconds() {
-    with("talma.ask-timeout", "2500")
+    with("talma.ask-timeout", "500")
         .run(
             context ->
                 assertThat(context.getBean(ActorSystem.class).settings().askTimeout())
-                    .isEqualTo(Duration.ofMillis(2_500)));
+                    .isEqualTo(Duration.ofMillis(500)));
   }
 
   @Test

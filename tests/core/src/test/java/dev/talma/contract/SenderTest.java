@@ -84,17 +84,13 @@ class SenderTest extends StyledContract {
   void senderWithProtocolTakesMessages() {
     ActorRef<Cue> to = start("to");
     ActorType<Cue> type = ActorType.of("guest", Cue.class, () -> puppet("named"));
-    var senders =
-        List.of(
-            start("plain"),
-            start("declared", Actor.of(Cue.class, puppet("declared"))),
-            system.actor(type, "7"));
+    var senders = List.of(start("plain"), system.actor(type, "7"));
     for (ActorRef<Cue> from : senders) {
       ActorRef<Cue.Note> sender = senderSeenBy(to, from, Cue.Note.class);
       assertEquals(from, sender);
       sender.send(new Cue.Note("hello"));
     }
-    List.of("plain: hello", "declared: hello", "named: hello").forEach(journal::awaitLine);
+    List.of("plain: hello", "named: hello").forEach(journal::awaitLine);
   }
 
   @Test
@@ -102,13 +98,29 @@ class SenderTest extends StyledContract {
   void wrongProtocolOfSenderIsRefused() {
     ActorRef<Cue> to = start("to");
     ActorType<Cue> type = ActorType.of("guest", Cue.class, () -> puppet("named"));
-    Actor<Cue> declared = Actor.of(Cue.class, puppet("declared")).supervised(Restart.always());
-    for (ActorRef<Cue> from : List.of(start("declared", declared), system.actor(type, "7"))) {
-      for (Class<?> wrong : List.of(String.class, Object.class)) {
-        var refused =
-            assertThrows(IllegalArgumentException.class, () -> senderSeenBy(to, from, wrong));
-        assertSays(refused, to, from, wrong.getName(), Cue.class.getName());
-      }
+    ActorRef<Cue> from = system.actor(type, "7");
+    for (Class<?> wrong : List.of(String.class, Object.class)) {
+      var refused =
+          assertThrows(IllegalArgumentException.class, () -> senderSeenBy(to, from, wrong));
+      assertSays(refused, to, from, wrong.getName(), Cue.class.getName());
+    }
+  }
+
+  @Test
+  @Tag("M-12")
+  void unnamedSenderIsCheckedIfItHasDeclaredItsProtocol() {
+    ActorRef<Cue> to = start("to");
+    Actor<Boolean> declared =
+        Actor.handler(Boolean.class, () -> (_, _) -> journal.add(senderFor(to, Cue.class)));
+    system.spawn(declared.supervised(Restart.always())).send(true);
+    journal.awaitLine("refused");
+  }
+
+  private static String senderFor(ActorRef<Cue> to, Class<?> protocol) {
+    try {
+      return in(to, ctx -> ctx.sender(protocol).orElseThrow()).name();
+    } catch (IllegalArgumentException refused) {
+      return "refused";
     }
   }
 

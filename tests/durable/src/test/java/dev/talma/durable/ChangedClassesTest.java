@@ -13,6 +13,8 @@ import dev.talma.TalmaException;
 import dev.talma.codec.KnownAs;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.YearMonth;
@@ -119,6 +121,21 @@ class ChangedClassesTest {
             TalmaException.class,
             () -> run(new Renamed("", 0), it -> new Renamed(it.owner, it.cents + 1))));
     assertEquals("Known[owner=ann, cents=500]", run(new Known("", 0), it -> it));
+  }
+
+  @Test
+  @Tag("CC-3")
+  void refusalIsLoggedBeforeAnyMessage() {
+    deposit500();
+    ActorType<Apply> renamed = type(new Renamed("", 0), List.of());
+    try (LoggedErrors log = new LoggedErrors();
+        ActorSystem _ =
+            ActorSystem.create("bank", s -> s.withStore(store.get()).withTypes(renamed))) {
+      Await.until(
+          "the log has the refusal",
+          LONG,
+          () -> log.messages().contains("No actor of the type account can start"));
+    }
   }
 
   private void reserve200() {

@@ -76,7 +76,7 @@ final class DueActors {
   /// Called when the system gets to know an actor type. Starts the actors of this type that have to
   /// run, at once and then regularly.
   void add(ActorType<?> type) {
-    var search = new DueSearch(type.name(), system);
+    var search = new DueSearch(type, system);
     if (searches.putIfAbsent(type.name(), new Job("talma-reminders", () -> run(search))) == null) {
       requestAll();
     }

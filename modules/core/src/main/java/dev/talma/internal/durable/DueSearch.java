@@ -1,11 +1,14 @@
 package dev.talma.internal.durable;
 
+import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Translator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
 /// Starts the actors of one type whose wake-up time has come, as fast as they do their work.
@@ -28,7 +31,7 @@ final class DueSearch {
   private static final long PAUSE = Duration.ofMillis(5).toNanos();
   private static final long LONGEST_WAIT = Duration.ofSeconds(10).toNanos();
 
-  private final String type;
+  private final ActorType<?> type;
   private final DurableSystem system;
 
   /// The overdue actors that were started, with the time of their first start.
@@ -36,19 +39,22 @@ final class DueSearch {
 
   private boolean isFirst = true;
 
-  DueSearch(String type, DurableSystem system) {
+  DueSearch(ActorType<?> type, DurableSystem system) {
     this.type = type;
     this.system = system;
   }
 
   /// {@return whether more actors have to run soon than were started}
   ///
-  /// @throws java.util.concurrent.CompletionException if the store fails
+  /// @throws CompletionException if the store fails
   boolean run() {
     // the first search also finds actors that had unconfirmed messages when the last process ended
     Duration ahead = isFirst ? DueActors.AFTER_CRASH : DueActors.PERIOD;
+    if (isFirst) {
+      isFirst = false;
+      reportRefusal();
+    }
     List<ActorId> soon = due(ahead, MOST_EARLY);
-    isFirst = false;
     if (soon.size() < MOST_EARLY) {
       started = Map.of();
       soon.forEach(system.host::wake);
@@ -59,6 +65,17 @@ final class DueSearch {
     soon = due(ahead, limit);
     soon.stream().filter(actor -> !started.containsKey(actor)).forEach(system.host::wake);
     return soon.size() == limit;
+  }
+
+  /// Lets a deploy learn of a refused change of classes before the first message does.
+  private void reportRefusal() {
+    try {
+      Translator _ = system.writer.translator(type).join();
+    } catch (CompletionException refused) {
+      if (!system.host.isClosing()) {
+        system.log.typeRefused(type, refused.getCause());
+      }
+    }
   }
 
   private void startOverdue() {
@@ -116,6 +133,6 @@ final class DueSearch {
 
   private List<ActorId> due(Duration ahead, int limit) {
     Instant until = system.host.time().now().plus(ahead);
-    return system.writer.insist(null, store -> store.due(type, until, limit)).join();
+    return system.writer.insist(null, store -> store.due(type.name(), until, limit)).join();
   }
 }

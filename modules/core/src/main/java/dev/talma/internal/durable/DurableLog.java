@@ -78,6 +78,10 @@ final class DurableLog {
     return more > 0 ? first + " and " + more + " more actors" : first;
   }
 
+  void typeRefused(ActorType<?> type, @Nullable Throwable cause) {
+    host.log(() -> LOG.error("No actor of the type {} can start", type.name(), cause));
+  }
+
   void notCleaned(@Nullable Throwable cause) {
     host.log(
         () ->

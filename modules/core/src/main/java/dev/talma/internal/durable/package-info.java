@@ -17,6 +17,14 @@
 ///
 /// A reminder has the same [Fate]. Its actor keeps it, in [Reminders].
 ///
+/// A sender keeps only a part of a large backlog in memory: [Channels] decides which.
+///
+/// ## The store
+///
+/// [StoreWriter] has the threads that call the store. [StoreQueue] forms their groups, and
+/// [StoreCalls] splits a group that fails. [DueSearch] starts the actors that have work, and
+/// [CleanUp] deletes old data.
+///
 /// ## Rules
 ///
 /// - Stored work is deleted only by a change that also stores its effect, confirms it, or parks it.
