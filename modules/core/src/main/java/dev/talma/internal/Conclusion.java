@@ -54,6 +54,9 @@ final class Conclusion {
   private static RunResult.End ended(ActorRuntime<?> cell, RunResult.End end) {
     if (cell.hasChildren() || cell.hasCleanUp()) {
       Life before = cell.stopTaking(end.reason());
+      if (!before.isEnding() && before.move() == null) {
+        Ending.refuseLaterMessages(cell, end.reason());
+      }
       cell.settleMessagesInHand(end.completed(), end.reason());
       if (!end.completed()) {
         Ending.releaseDeferred(cell, end.reason());

@@ -223,6 +223,26 @@ final class Ending {
     }
   }
 
+  /// Closes the inbox of a named actor in a cluster whose waiting messages become dead letters. A
+  /// caller that learns of the crash must reach the next actor with its next message.
+  static void refuseLaterMessages(ActorRuntime<?> cell, ExitReason reason) {
+    if (!cell.isNamed
+        || cell.system.extension().isEmpty()
+        || cell.system.typedActors().leavesMessages(cell, reason)) {
+      return;
+    }
+    Envelope waiting = cell.inbox.close();
+    Envelope last = cell.front;
+    if (last == null) {
+      cell.front = waiting;
+      return;
+    }
+    while (last.next != null) {
+      last = last.next;
+    }
+    last.next = waiting;
+  }
+
   private static void leaveToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {
     putBackHeld(cell);
     List<Parcel> left = new ArrayList<>();

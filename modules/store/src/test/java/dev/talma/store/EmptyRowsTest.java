@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests [Store#deleteEmpty] and [Store#keep].
-@Tag("DU-38")
 class EmptyRowsTest extends OnEachStore {
   private static final Instant END = NOW.plus(Store.LEASE);
 
   @Test
+  @Tag("DU-38")
   void actorThatWasOnlyLoadedIsForgottenAfterItsLease() {
     Loaded loaded = load(ANN);
     deleteEmpty(END.minusSeconds(1));
@@ -32,6 +32,7 @@ class EmptyRowsTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-38")
   void forgottenActorFencesAllItsFormerOwners() {
     Loaded first = load(ANN);
     Loaded second = load(ANN);
@@ -48,6 +49,7 @@ class EmptyRowsTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-38")
   void expiredStateGoesAtOnceAndItsRowAfterLease() {
     Loaded loaded = load(ANN);
     commit(Draft.after(ANN, loaded, 1).state("1").expires(NOW));
@@ -60,6 +62,7 @@ class EmptyRowsTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-38")
   void keptActorsStayOwnersAndStatesKeepTheirExpiry() {
     ActorId fresh = new ActorId("account", "fresh");
     Loaded empty = load(ANN);
@@ -77,6 +80,7 @@ class EmptyRowsTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-38")
   void timersAndMessagesKeepTheirActors() {
     commit(Draft.after(ANN, load(ANN), 1).timer(timer("a", NOW)).expires(END));
     commit(Draft.after(BOB, load(BOB), 1).sent(message(1, ANN)).expires(END));
@@ -86,6 +90,7 @@ class EmptyRowsTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-38")
   void parkedWorkKeepsItsOwnerUntilItIsDiscarded() {
     var parked =
         new StoredFailure(
@@ -112,6 +117,7 @@ class EmptyRowsTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-38")
   void forgottenActorRemembersItsRequests() {
     StoredReply reply = new StoredReply("r", "1", NOW);
     commit(Draft.after(ANN, load(ANN), 1).reply(reply).expires(END));

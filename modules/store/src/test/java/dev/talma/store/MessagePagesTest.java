@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the methods that read stored messages in pages.
-@Tag("DU-39")
 class MessagePagesTest extends OnEachStore {
   private static final ActorId ODD = new ActorId("account", "odd\\");
 
@@ -32,6 +31,7 @@ class MessagePagesTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-39")
   void loadGivesFirstMessagesOfEachActor() {
     List<Loaded> loaded = store.load(List.of(ANN, ODD, BOB), NOW, 3);
     assertEquals(
@@ -41,6 +41,7 @@ class MessagePagesTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-39")
   void pageEndsAtItsLastNumberOrItsLimit() {
     assertEquals(List.of(4L, 5L, 6L), numbers(store.messages(ANN, Optional.empty(), 4, 6, 9)));
     assertEquals(List.of(4L, 5L), numbers(store.messages(ANN, Optional.empty(), 4, 6, 2)));
@@ -48,12 +49,14 @@ class MessagePagesTest extends OnEachStore {
   }
 
   @Test
+  @Tag("DU-39")
   void pageOfOneReceiverHasOnlyItsMessages() {
     assertEquals(
         List.of(message(3, ODD), message(5, ODD)), store.messages(ANN, Optional.of(ODD), 2, 10, 2));
   }
 
   @Test
+  @Tag("DU-39")
   void lastMessageHasHighestNumber() {
     assertEquals(10, store.lastMessage(ANN));
     assertEquals(0, store.lastMessage(ODD));

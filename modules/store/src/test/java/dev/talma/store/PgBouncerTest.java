@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests a store behind a real PgBouncer in transaction mode, with the defaults of the driver.
-@Tag("DU-36")
 class PgBouncerTest extends StoreFixture {
   private final PGSimpleDataSource direct;
   private final PGSimpleDataSource pooled = new PGSimpleDataSource();
@@ -61,6 +60,7 @@ class PgBouncerTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-36")
   void eachCommitWaitsForDiskInAnySessionAndLeavesNothingBehind() throws SQLException {
     assertEquals(3, Set.copyOf(inThreeSessions("select pg_backend_pid()")).size());
     Loaded loaded = load(ANN);

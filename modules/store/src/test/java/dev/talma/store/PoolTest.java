@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests a store that shares a pool of HikariCP with its program.
-@Tag("DU-36")
 class PoolTest extends StoreFixture {
   private static final int SIZE = 3;
   private static final int SOCKET_TIMEOUT_SECONDS = 77;
@@ -72,6 +71,7 @@ class PoolTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-36")
   void storeWorksWhileProgramHoldsAllOtherConnections() throws SQLException {
     Loaded _ = load(ANN);
     try (Connection _ = pool.getConnection();
@@ -92,6 +92,7 @@ class PoolTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-36")
   void idleStoreGivesEachConnectionBackAndKeepsOne() throws SQLException {
     Loaded _ = load(ANN);
     Connection first = borrowed.getLast();
@@ -103,6 +104,7 @@ class PoolTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-36")
   void programFindsItsConnectionsAsTheyWere() throws SQLException {
     Loaded loaded = load(ANN);
     Draft broken = Draft.after(ANN, loaded, 1).state("no JSON");

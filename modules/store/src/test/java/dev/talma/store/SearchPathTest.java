@@ -18,7 +18,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests which tables a store uses if the search path has two schemas. The later schema has the
 /// tables of a bank.
-@Tag("DU-37")
 class SearchPathTest extends StoreFixture {
   private static final ActorId SCORE = new ActorId("score", "x");
   private static final String FIRST = "\"the $first's one?\"";
@@ -52,6 +51,7 @@ class SearchPathTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-37")
   void systemWithOtherTypesGetsTablesInFirstSchema() throws SQLException {
     store.serves("score");
     assertEquals(List.of(), store.due("score", NOW, 1));
@@ -63,6 +63,7 @@ class SearchPathTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-37")
   void tablesThatHoldOneOfItsTypesStayInUseAndAreMigratedThere() throws SQLException {
     Sql.run(source, "drop table public.talma_failure, public.talma_migration");
     store.serves("score");
@@ -74,6 +75,7 @@ class SearchPathTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-37")
   void tablesStayInUseWhenAnotherSystemCreatesItsOwn() throws SQLException {
     Loaded ann = load(ANN);
     try (Store game = open()) {
@@ -87,6 +89,7 @@ class SearchPathTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-37")
   void typeThatOtherTablesHoldIsRefusedAndDoesNotBeginEmpty() {
     Loaded _ = load(SCORE);
     String refusal = assertThrows(UnreadableStateException.class, () -> load(ANN)).getMessage();
@@ -94,6 +97,7 @@ class SearchPathTest extends StoreFixture {
   }
 
   @Test
+  @Tag("DU-37")
   void roleThatMayNotCreateTablesUsesThoseThatItSees() throws SQLException {
     String role = "clerk_" + source.getDatabaseName();
     Sql.run(

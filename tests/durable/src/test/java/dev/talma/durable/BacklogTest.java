@@ -26,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests senders with more stored messages than they keep in memory.
-@Tag("DU-39")
 @ParameterizedClass
 @EnumSource
 class BacklogTest extends AtDesk {
@@ -123,6 +122,7 @@ class BacklogTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-39")
   void stuckReceiverHoldsBackNoOtherReceiver() {
     desk.run("sender", ctx -> send(ctx, "stuck", MANY));
     desk.run("sender", ctx -> send(ctx, "free", MANY));
@@ -132,6 +132,7 @@ class BacklogTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-39")
   void askComesAfterAllEarlierMessages() {
     desk.run(
         "sender",
@@ -144,6 +145,7 @@ class BacklogTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-39")
   void senderThatHasEndedDeliversAll() {
     desk.run(
         "sender",
@@ -156,6 +158,7 @@ class BacklogTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-39")
   void nextActorOfSenderGoesOnWithMessagesOnTheirWay() {
     desk.run(
         "sender",
@@ -169,6 +172,7 @@ class BacklogTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-39")
   void backlogIsLoadedInPagesAfterRestart() {
     desk.run("sender", ctx -> send(ctx, "stuck", MANY));
     Await.until("the receiver hangs", gate::hasQueuedThreads);
@@ -188,8 +192,10 @@ class BacklogTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-39")
   void backlogSurvivesOutageAndChangeOfOwner() {
     desk.run("sender", ctx -> send(ctx, "stuck", MANY));
+    Await.until("the receiver hangs", PATIENCE, gate::hasQueuedThreads);
     desk.store.takeOver(new ActorId("desk", "sender"));
     desk.store.disconnect();
     free();

@@ -231,8 +231,11 @@ class BadDaysTest {
           IntStream.range(0, 20).mapToObj(i -> parallel.actor(book, "b" + i)).toList();
       books.forEach(each -> each.ask(new Book.Read()));
       store.hold();
-      books.forEach(each -> each.send(new Book.Write(1)));
-      Await.until("all threads call the store", () -> store.waiting() == lanes);
+      for (int i = 0; i < books.size(); i++) {
+        books.get(i).send(new Book.Write(1));
+        int busy = Math.min(i + 1, lanes);
+        Await.until("a free thread calls the store", () -> store.waiting() >= busy);
+      }
       store.disconnect();
       store.release();
       Await.until(

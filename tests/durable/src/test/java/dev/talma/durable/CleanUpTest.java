@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests that the store forgets actors without data, and only those that have ended.
-@Tag("DU-38")
 @ParameterizedClass
 @EnumSource
 class CleanUpTest extends AtDesk {
@@ -71,6 +70,7 @@ class CleanUpTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-38")
   void deletedExpiredAndMerelyReadActorsLeaveNothing() {
     desk.changeType(type -> type.withStateExpiry(Duration.ofHours(1)));
     desk.run("expired", _ -> {});
@@ -83,6 +83,7 @@ class CleanUpTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-38")
   void stateWithoutExpiryStaysAfterEmptyBeginning() {
     assertEquals(List.of(), read("a"));
     desk.run("a", _ -> {});
@@ -92,6 +93,7 @@ class CleanUpTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-38")
   void runningActorsWithoutStoredStateGoOn() {
     desk.changeType(type -> type.withStateExpiry(Duration.ofHours(1)));
     AtomicInteger starts = new AtomicInteger();
@@ -106,6 +108,7 @@ class CleanUpTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-38")
   void cleanUpGoesOnWithoutPauseWhileMoreIsLeft() {
     backlog.set(50);
     ActorSystem _ = desk.system();
@@ -113,6 +116,7 @@ class CleanUpTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-38")
   void failureIsLoggedAndNextRoundTriesAgain() {
     fails.set(true);
     try (LoggedErrors log = new LoggedErrors(Level.WARN)) {

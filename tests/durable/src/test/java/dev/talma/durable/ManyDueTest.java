@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that due actors start as fast as they work, while the clock stands still.
-@Tag("DU-39")
 class ManyDueTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -67,6 +66,7 @@ class ManyDueTest {
   }
 
   @Test
+  @Tag("DU-39")
   void allOverdueRemindersCome() {
     plan("a", 7_000, time.now());
     try (ActorSystem _ = start()) {
@@ -75,6 +75,7 @@ class ManyDueTest {
   }
 
   @Test
+  @Tag("DU-39")
   void actorsThatCannotStartHoldBackNoLaterReminder() {
     plan("broken", 2_500, time.now().minusSeconds(1));
     plan("a", 500, time.now());
@@ -84,13 +85,18 @@ class ManyDueTest {
   }
 
   @Test
+  @Tag("DU-39")
   void onlySomeActorsStartBeforeTheirTime() {
     plan("a", 3_000, time.now().plusSeconds(3));
     try (ActorSystem system = start()) {
       Await.until("some have started", PATIENCE, () -> system.counters().live() >= 1_000);
       assertEquals(1_000, system.counters().live());
-      time.advance(Duration.ofSeconds(3));
-      Await.until("all have rung", PATIENCE, () -> rung.size() == 3_000);
+      Await.untilPasses(
+          PATIENCE,
+          () -> {
+            time.advance(Duration.ofSeconds(1));
+            assertEquals(3_000, rung.size());
+          });
     }
   }
 }

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests that the trouble of one actor in the store concerns no other actor.
-@Tag("DU-35")
 class OneBadActorTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final ActorId BAD = new ActorId("stateful", "bad");
@@ -72,6 +71,7 @@ class OneBadActorTest {
   }
 
   @Test
+  @Tag("DU-35")
   void lockedRowInPostgresLetsOnlyItsActorWait() throws SQLException {
     PGSimpleDataSource source = TestPostgres.newSchema();
     try (LoggedErrors log = new LoggedErrors(Level.INFO);
@@ -93,6 +93,7 @@ class OneBadActorTest {
   }
 
   @Test
+  @Tag("DU-35")
   void badRowInSqliteFailsOnlyItsActor() throws SQLException {
     Path file = folder.resolve("bank.db");
     Store store = Stores.sqlite(file);
@@ -124,6 +125,7 @@ class OneBadActorTest {
   }
 
   @Test
+  @Tag("DU-35")
   void groupIsHalvedIfStoreDoesNotNameBlockedActor() {
     MemoryStore memory = new MemoryStore();
     AtomicBoolean isBlocked = new AtomicBoolean(true);
@@ -149,6 +151,7 @@ class OneBadActorTest {
   }
 
   @Test
+  @Tag("DU-35")
   void closeDoesNotWaitForBlockedActor() {
     MemoryStore memory = new MemoryStore();
     Semaphore attempts = new Semaphore(0);
@@ -177,6 +180,7 @@ class OneBadActorTest {
   }
 
   @Test
+  @Tag("DU-35")
   void callThatHangsDelaysOnlyItsGroup() {
     Semaphore hanging = new Semaphore(0);
     Store store =

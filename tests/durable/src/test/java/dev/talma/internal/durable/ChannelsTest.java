@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs the decisions of [Channels] against a model of the store and the receivers, with a tiny
 /// budget and a random order of events.
-@Tag("DU-39")
 class ChannelsTest {
   private static final ActorId STUCK = new ActorId("t", "0");
 
@@ -48,6 +47,7 @@ class ChannelsTest {
   }
 
   @ParameterizedTest
+  @Tag("DU-39")
   @MethodSource("seeds")
   void eachReceiverGetsAllOnceAndInOrderWhileOneIsStuck(long seed) {
     Random random = new Random(seed);
