@@ -97,13 +97,13 @@ enum Backlog {
     long begin = System.nanoTime();
     double longestWait;
     try (var system = start(database, type, TimeSource.system())) {
-      var done = new CompletableFuture<Void>();
+      var done = new CompletableFuture<Boolean>();
       var waits = CompletableFuture.supplyAsync(() -> watch(system, type, done));
       if (this == ACTORS) {
         askAll(system, type, count, new Message.Change(), 1);
       }
       ticks.await();
-      done.complete(null);
+      done.complete(true);
       longestWait = waits.join();
       if (this == MESSAGES) {
         expect(count, system.actor(type, "receiver").ask(new Message.Change()));
@@ -157,7 +157,7 @@ enum Backlog {
       long expected)
       throws InterruptedException {
     var room = new Semaphore(AT_ONCE);
-    var failure = new AtomicReference<Throwable>();
+    var failure = new CompletableFuture<Throwable>();
     for (int i = 0; i < count; i++) {
       room.acquire();
       var _ =
@@ -167,13 +167,15 @@ enum Backlog {
               .thenAccept(changes -> expect(expected, changes))
               .whenComplete(
                   (_, why) -> {
-                    failure.compareAndSet(null, why);
+                    if (why != null) {
+                      failure.complete(why);
+                    }
                     room.release();
                   });
     }
     room.acquire(AT_ONCE);
-    if (failure.get() != null) {
-      throw new IllegalStateException("an ask has failed", failure.get());
+    if (failure.isDone()) {
+      throw new IllegalStateException("an ask has failed", failure.join());
     }
   }
 
@@ -185,7 +187,7 @@ enum Backlog {
 
   /// Changes another actor again and again. {@return the longest time for that, in milliseconds}
   private static double watch(
-      ActorSystem system, ActorType<Message> type, CompletableFuture<Void> done) {
+      ActorSystem system, ActorType<Message> type, CompletableFuture<Boolean> done) {
     long longest = 0;
     for (long i = 0; !done.isDone(); i++) {
       long begin = System.nanoTime();

@@ -158,7 +158,7 @@ public interface Store extends AutoCloseable {
   }
 
   /// {@return a page of the messages that an actor has sent, in the order of their numbers} Format
-  /// 2.
+  /// 2. A page of large messages may end early, but is empty only if there is no such message.
   ///
   /// @param sender the actor
   /// @param receiver the receiver of the messages; empty for all receivers

@@ -51,12 +51,6 @@ final class ActorRows {
       from $rows as r join talma_timer as t on t.type = r.type and t.name = r.name
       order by t.due, t.key\
       """;
-  private static final String OF_SENDER =
-      "select " + MESSAGE + " from talma_message as m where m.type = ? and m.name = ?";
-  private static final String IN_RANGE = " and m.number between ? and ? order by m.number limit ?";
-  private static final String PAGE = OF_SENDER + IN_RANGE;
-  private static final String PAGE_OF_RECEIVER =
-      OF_SENDER + " and m.target_type = ? and m.target_name = ?" + IN_RANGE;
   private static final String LAST =
       "select number from talma_message where type = ? and name = ? order by number desc limit 1";
   private static final String OWNERS =
@@ -71,6 +65,9 @@ final class ActorRows {
       select s.type, s.name
       from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
       """;
+
+  /// A page of messages ends when it has about this many characters.
+  private static final long PAGE_SIZE = 4 * 1024 * 1024;
 
   private ActorRows() {}
 
@@ -132,12 +129,28 @@ final class ActorRows {
       throws SQLException {
     List<Object> parameters = new ArrayList<>(List.of(sender.type(), Texts.write(sender.name())));
     receiver.ifPresent(to -> parameters.addAll(List.of(to.type(), Texts.write(to.name()))));
+    String rest =
+        " from talma_message as m where m.type = ? and m.name = ?"
+            + (receiver.isPresent() ? " and m.target_type = ? and m.target_name = ?" : "")
+            + " and m.number between ? and ? order by m.number limit ?";
     parameters.addAll(List.of(first, last, limit));
-    List<StoredMessage> page = new ArrayList<>();
+    List<Long> sizes = new ArrayList<>();
     session.read(
-        receiver.isPresent() ? PAGE_OF_RECEIVER : PAGE,
-        row -> page.add(message(session.database, row)),
+        "select length(cast(m.message as text))" + rest,
+        row -> sizes.add(row.getLong(1)),
         parameters.toArray());
+    int count = 0;
+    for (long size = 0; count < sizes.size() && size < PAGE_SIZE; count++) {
+      size += sizes.get(count);
+    }
+    List<StoredMessage> page = new ArrayList<>();
+    if (count > 0) {
+      parameters.set(parameters.size() - 1, count);
+      session.read(
+          "select " + MESSAGE + rest,
+          row -> page.add(message(session.database, row)),
+          parameters.toArray());
+    }
     return page;
   }
 

@@ -20,16 +20,29 @@ import java.util.Optional;
 
 /// Writes changes into the tables.
 final class ChangeRows {
+  /// A change that keeps an expired state does not shorten the lease of its row.
   private static final String CHANGE =
       """
       update talma_state set
-        revision = r.revision, wake = r.wake, expires = r.expires, changed = r.changed,
+        revision = r.revision, wake = r.wake, changed = r.changed,
+        expires = case when r.kept and talma_state.body is null and talma_state.expires > r.expires
+          then talma_state.expires else r.expires end,
         body = case when r.kept then talma_state.body else r.body end
       from (select * from $rows as r where true $order) as r
       where talma_state.type = r.type and talma_state.name = r.name
         and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
       returning talma_state.type, talma_state.name\
       """;
+
+  /// As [#CHANGE], for one row. SQLite needs a third of the time for this form.
+  private static final String CHANGE_ONE =
+      """
+      update talma_state set
+        revision = ?4, wake = ?5, changed = ?7, body = case when ?8 then body else ?9 end,
+        expires = case when ?8 and body is null and expires > ?6 then expires else ?6 end
+      where type = ?1 and name = ?2 and epoch = ?3 and revision = ?4 - 1\
+      """;
+
   private static final String REPEATED =
       """
       select s.type, s.name from $rows as r join talma_state as s
@@ -37,34 +50,19 @@ final class ChangeRows {
       """;
   private static final String ADD_TIMERS =
       """
-      insert into talma_timer (type, name, key, due, period, message)
-      select r.type, r.name, r.key, r.due, r.period, r.message from $rows as r where true
+      insert into talma_timer (type, name, key, due, period, message) $values
       on conflict (type, name, key) do update set
         due = excluded.due, period = excluded.period, message = excluded.message\
       """;
-  private static final String END_TIMERS =
-      """
-      delete from talma_timer
-      where (type, name, key) in (select r.type, r.name, r.key from $rows as r)\
-      """;
+  private static final String END_TIMERS = "delete from talma_timer where $keys";
   private static final String ADD_MESSAGES =
-      """
-      insert into talma_message (type, name, number, target_type, target_name, sent, message)
-      select r.type, r.name, r.number, r.target_type, r.target_name, r.sent, r.message
-      from $rows as r\
-      """;
-  private static final String CONFIRM_MESSAGES =
-      """
-      delete from talma_message
-      where (type, name, number) in (select r.type, r.name, r.number from $rows as r)\
-      """;
+      "insert into talma_message (type, name, number, target_type, target_name, sent, message) $values";
+  private static final String CONFIRM_MESSAGES = "delete from talma_message where $keys";
   private static final String ADD_REPLIES =
       """
       insert into talma_reply
         (type, name, request, at, reply, sender_type, sender_name, message, kind, body, failure)
-      select r.type, r.name, r.request, r.at, r.reply, r.sender_type, r.sender_name, r.message,
-        r.kind, r.body, r.failure
-      from $rows as r\
+      $values\
       """;
   private static final String REPLACE_REPLIES =
       """
@@ -119,7 +117,16 @@ final class ChangeRows {
           change.state() instanceof StateChange.Replaced(String text) ? text : null);
     }
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
-    session.read(CHANGE, rows, row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored()));
+    if (session.database.writesGroupsAtOnce()) {
+      session.read(CHANGE, rows, row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored()));
+    } else {
+      int[] changed = session.runEach(CHANGE_ONE, rows.values);
+      for (int i = 0; i < changed.length; i++) {
+        if (changed[i] > 0) {
+          outcomes.put(group.get(i).actor(), new Outcome.Stored());
+        }
+      }
+    }
     List<Entry> withParts =
         entries.stream()
             .filter(entry -> hasParts(entry) && outcomes.containsKey(entry.change.actor()))

@@ -80,11 +80,12 @@ final class Cleaning {
       from $rows as r where talma_state.type = r.type and talma_state.name = r.name\
       """;
 
-  /// Format 1 numbers messages by the revision of their sender, far below the present numbers.
+  /// Format 1 numbers messages by the revision of their sender, far below the present numbers. The
+  /// oldest ids show an upgrade, and the newest ids a rollback.
   private static final String HAS_FIRST_FORMAT_IDS =
       """
       select 1 from (select message from talma_reply where message is not null and at > ?
-        order by at limit 1000) as oldest where message < 72057594037927936 limit 1\
+        order by at %s limit 10000) as ids where message < 72057594037927936 limit 1\
       """;
 
   private static final String KEEP =
@@ -174,7 +175,9 @@ final class Cleaning {
       return false;
     }
     // After a rollback of Talma, a new row would give a message a number that is still remembered.
-    boolean revisionsMatter = session.finds(HAS_FIRST_FORMAT_IDS, now.minus(REMEMBERED));
+    boolean revisionsMatter =
+        session.finds(HAS_FIRST_FORMAT_IDS.formatted("asc"), now.minus(REMEMBERED))
+            || session.finds(HAS_FIRST_FORMAT_IDS.formatted("desc"), now.minus(REMEMBERED));
     session.write(DELETE_EMPTY, rows, now.minus(Store.LEASE), revisionsMatter ? 0 : Long.MAX_VALUE);
     session.write(LOOK_AGAIN, rows);
     return rows.values.size() == CLEANED;

@@ -95,7 +95,7 @@ final class Connections {
       return turn.orTimeout(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS).join();
     } catch (CompletionException failed) {
       synchronized (this) {
-        waiting.remove(turn);
+        waiting.removeIf(CompletableFuture::isDone);
       }
       switch (failed.getCause()) {
         case TimeoutException _ ->

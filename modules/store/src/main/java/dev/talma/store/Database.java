@@ -34,11 +34,17 @@ interface Database extends AutoCloseable {
   String name();
 
   /// {@return the SQL that replaces a placeholder} The SQL may contain further placeholders.
-  /// [#table(Rows)] replaces the placeholder `$rows`.
   String word(String name);
 
   /// {@return the SQL that replaces `$rows`: a query that returns the parameters as a table}
   String table(Rows rows);
+
+  /// {@return the SQL that replaces `$values`: the parameters as the rows of an `insert`}
+  String values(Rows rows);
+
+  /// {@return the SQL that replaces `$keys`: the condition that the columns have the parameters'
+  /// values}
+  String keys(Rows rows);
 
   /// {@return whether a statement that contains `$rows` runs only once for a group of rows}
   boolean writesGroupsAtOnce();

@@ -33,13 +33,11 @@ final class FailureRows {
   private static final String COUNT = "select count(*) from talma_failure as f where " + PARKED;
   private static final String DISCARD =
       "delete from talma_failure as f where f.id = ? and " + PARKED;
-  private static final String END =
-      "delete from talma_failure where id in (select r.id from $rows as r)";
+  private static final String END = "delete from talma_failure where $keys";
   private static final String PUT =
       """
       insert into talma_failure (id, type, name, target_type, target_name, reminder, number, origin,
-        message, status, attempts, retries, at, error)
-      select r.* from $rows as r where true
+        message, status, attempts, retries, at, error) $values
       on conflict (id) do update set status = excluded.status, attempts = excluded.attempts,
         retries = excluded.retries, at = excluded.at, error = excluded.error\
       """;

@@ -194,8 +194,7 @@ final class JdbcStore implements Store {
   @Override
   public List<StoredMessage> messages(
       ActorId sender, Optional<ActorId> receiver, long first, long last, int limit) {
-    tables.require();
-    return sessions.read(
+    return readFor(
         "read the messages of " + sender,
         session -> ActorRows.messages(session, sender, receiver, first, last, limit));
   }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Refuses changes that no store can keep, for example because a text is too long. All stores have
@@ -29,10 +30,10 @@ final class Limits {
         .forEach(
             note ->
                 note.request()
-                    .ifPresent(text -> checkText("A request to " + change.actor(), text)));
+                    .ifPresent(text -> checkText(() -> "A request to " + change.actor(), text)));
     ActorId actor = change.actor();
     if (change.state() instanceof Replaced(String text)) {
-      checkText("The state of " + actor, text);
+      checkText(() -> "The state of " + actor, text);
     }
     checkKeys(actor, "timer", change.timers(), StoredTimer::key);
     for (StoredTimer timer : change.timers()) {
@@ -41,15 +42,16 @@ final class Limits {
             "The key of a timer of %s has %,d characters; a store takes up to %d"
                 .formatted(actor, timer.key().length(), Texts.LONGEST_KEY));
       }
-      checkText("The message of the timer \"" + timer.key() + "\" of " + actor, timer.message());
+      checkText(
+          () -> "The message of the timer \"" + timer.key() + "\" of " + actor, timer.message());
     }
     for (StoredMessage message : change.sent()) {
-      checkText("A message from " + actor + " to " + message.target(), message.message());
+      checkText(() -> "A message from " + actor + " to " + message.target(), message.message());
     }
     List<StoredReply> replies = replies(change);
     checkKeys(actor, "request", replies, StoredReply::request);
     for (StoredReply reply : replies) {
-      checkText("A reply of " + actor, reply.reply());
+      checkText(() -> "A reply of " + actor, reply.reply());
     }
   }
 
@@ -76,6 +78,9 @@ final class Limits {
 
   private static <T> void checkKeys(
       ActorId actor, String what, List<T> entries, Function<T, String> key) {
+    if (entries.size() < 2) {
+      return;
+    }
     Set<String> keys = new HashSet<>();
     for (T entry : entries) {
       String text = key.apply(entry);
@@ -86,18 +91,18 @@ final class Limits {
     }
   }
 
-  private static void checkText(String what, String text) {
+  private static void checkText(Supplier<String> what, String text) {
     if (text.length() > TEXT) {
       throw new IllegalArgumentException(
           "%s has %,d characters; a store takes up to %,d. Keep less in one actor, or keep large data elsewhere"
-              .formatted(what, text.length(), TEXT));
+              .formatted(what.get(), text.length(), TEXT));
     }
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
       if (c == 0 || (Character.isSurrogate(c) && Texts.isHalf(text, i))) {
         throw new IllegalArgumentException(
             "%s has the character \\u%04x at index %d, which a store cannot keep unless it is escaped"
-                .formatted(what, (int) c, i));
+                .formatted(what.get(), (int) c, i));
       }
     }
   }

@@ -87,7 +87,12 @@ final class MemoryRows {
   void apply(Change change, Remarks remarks) {
     revision = change.revision();
     wake = change.wake().map(Texts::kept).orElse(null);
-    expires = change.expires().map(Texts::kept).orElse(null);
+    Instant lease = state == null && change.state() instanceof StateChange.Kept ? expires : null;
+    expires =
+        change
+            .expires()
+            .map(end -> lease != null && lease.isAfter(end) ? lease : Texts.kept(end))
+            .orElse(null);
     switch (change.state()) {
       case StateChange.Kept() -> {}
       case StateChange.Replaced(String text) -> state = text;

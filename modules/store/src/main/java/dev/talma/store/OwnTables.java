@@ -86,7 +86,8 @@ final class OwnTables {
           """
           The store %s does not use the tables in the schema %s, but they hold the type %s. \
           If these actors belong to another program, take that schema out of the search path. \
-          If they are yours, put it first, or name all types in SystemSettings.withTypes\
+          If they are yours, name all types in SystemSettings.withTypes, and keep them in one schema: \
+          move the rows of the newer tables there, and drop these tables\
           """
               .formatted(database.name(), holders.getFirst(), type));
     }

@@ -150,8 +150,21 @@ final class Postgres implements Database {
                         ? "?::text[]::" + column.type() + "[]"
                         : "?::" + column.type() + "[]")
             .collect(Collectors.joining(", "));
-    String names = rows.columns.stream().map(Rows.Column::name).collect(Collectors.joining(", "));
-    return "(select * from unnest(" + arrays + ") as a(" + names + "))";
+    return "(select * from unnest(" + arrays + ") as a(" + names(rows) + "))";
+  }
+
+  private static String names(Rows rows) {
+    return rows.columns.stream().map(Rows.Column::name).collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public String values(Rows rows) {
+    return table(rows);
+  }
+
+  @Override
+  public String keys(Rows rows) {
+    return "(" + names(rows) + ") in " + table(rows);
   }
 
   /// {@return whether the values of a column are sent as text}

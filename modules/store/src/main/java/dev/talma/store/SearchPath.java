@@ -15,18 +15,15 @@ final class SearchPath {
       """
       select quote_ident(s.name), quote_literal(quote_ident(s.name)),
         coalesce(has_table_privilege(to_regclass(quote_ident(s.name) || '.talma_schema'), 'select'), false),
-        has_schema_privilege(s.name, 'create')
+        has_schema_privilege(s.name, 'create'),
+        to_regclass(quote_ident(s.name) || '.talma_migration') is not null
       from unnest(current_schemas(false)::text[]) with ordinality as s(name, place) order by s.place\
-      """;
-  private static final String HOLDS =
-      """
-      select 1 where exists (select 1 from %1$s.talma_schema where type = ?)
-        or exists (select 1 from %1$s.talma_state where type = ?)\
       """;
 
   /// @param name the name as SQL needs it
   /// @param literal that name as a text in SQL
-  private record Schema(String name, String literal, boolean hasTables, boolean mayCreate) {}
+  private record Schema(
+      String name, String literal, boolean hasTables, boolean mayCreate, boolean isMigrated) {}
 
   private volatile Optional<String> chosen = Optional.empty();
   private Optional<Schema> own = Optional.empty();
@@ -45,7 +42,11 @@ final class SearchPath {
         row ->
             path.add(
                 new Schema(
-                    row.getString(1), row.getString(2), row.getBoolean(3), row.getBoolean(4))));
+                    row.getString(1),
+                    row.getString(2),
+                    row.getBoolean(3),
+                    row.getBoolean(4),
+                    row.getBoolean(5))));
     if (path.stream().skip(1).noneMatch(Schema::hasTables)) {
       return true;
     }
@@ -55,7 +56,9 @@ final class SearchPath {
       return false;
     }
     Schema first = path.getFirst();
-    Schema choice = holder.orElse(first.mayCreate ? first : withTables.getFirst());
+    // Format 1 has used the first tables in sight, and may have stored types that come later.
+    Schema visible = withTables.getFirst();
+    Schema choice = holder.orElse(first.mayCreate && visible.isMigrated ? first : visible);
     own = Optional.of(choice);
     others = withTables.stream().filter(each -> !each.equals(choice)).toList();
     chosen = own.filter(each -> !each.equals(first)).map(Schema::literal);
@@ -88,9 +91,14 @@ final class SearchPath {
   }
 
   private static boolean holds(Session session, Schema schema, String type) throws SQLException {
+    String sql =
+        """
+      select 1 where exists (select 1 from %1$s.talma_schema where type = ?)
+        or exists (select 1 from %1$s.talma_state where type = ?)\
+      """
+            .formatted(schema.name);
     boolean[] holds = {false};
-    int _ =
-        session.run(HOLDS.formatted(schema.name), new Object[] {type, type}, _ -> holds[0] = true);
+    int _ = session.run(sql, new Object[] {type, type}, _ -> holds[0] = true);
     return holds[0];
   }
 }

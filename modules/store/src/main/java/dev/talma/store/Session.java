@@ -101,9 +101,10 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
   final void write(String sql, Rows rows, Object... more) throws SQLException {
     if (!rows.values.isEmpty()) {
       List<@Nullable Object[]> all = parameters(rows);
-      runEach(
-          translated(sql, rows),
-          more.length == 0 ? all : all.stream().map(each -> joined(each, more)).toList());
+      int[] _ =
+          runEach(
+              translated(sql, rows),
+              more.length == 0 ? all : all.stream().map(each -> joined(each, more)).toList());
     }
   }
 
@@ -114,11 +115,14 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
     return all;
   }
 
-  /// Runs a statement without placeholders once for each element of a list.
-  void runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
-    for (@Nullable Object[] each : parameters) {
-      int _ = run(sql, each, null);
+  /// Runs a statement without placeholders once for each element of a list. {@return the number of
+  /// changed rows for each element}
+  int[] runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+    int[] changed = new int[parameters.size()];
+    for (int i = 0; i < changed.length; i++) {
+      changed[i] = run(sql, parameters.get(i), null);
     }
+    return changed;
   }
 
   /// Runs a statement that changes rows. {@return the number of changed rows}
@@ -156,14 +160,19 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
   private String translated(String sql, @Nullable Rows rows) {
     String known = translations.get(sql);
     if (known == null) {
-      known =
-          translated(
-              word ->
-                  rows != null && word.equals("rows") ? database.table(rows) : database.word(word),
-              sql);
+      known = translated(word -> rows == null ? database.word(word) : word(word, rows), sql);
       translations.put(sql, known);
     }
     return known;
+  }
+
+  private String word(String word, Rows rows) {
+    return switch (word) {
+      case "rows" -> database.table(rows);
+      case "values" -> database.values(rows);
+      case "keys" -> database.keys(rows);
+      default -> database.word(word);
+    };
   }
 
   /// Replaces the placeholders in a statement. The replacement may contain further placeholders.

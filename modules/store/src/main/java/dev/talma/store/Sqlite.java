@@ -115,6 +115,18 @@ final class Sqlite implements Database {
   }
 
   @Override
+  public String values(Rows rows) {
+    return rows.columns.stream().map(_ -> "?").collect(Collectors.joining(", ", "values (", ")"));
+  }
+
+  @Override
+  public String keys(Rows rows) {
+    return rows.columns.stream()
+        .map(column -> column.name() + " = ?")
+        .collect(Collectors.joining(" and "));
+  }
+
+  @Override
   public String firstMessages(int most) {
     return """
     select %s from $rows as r join talma_message as m on m.type = r.type and m.name = r.name

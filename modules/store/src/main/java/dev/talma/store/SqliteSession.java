@@ -49,14 +49,15 @@ final class SqliteSession extends Session {
   }
 
   @Override
-  void runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+  int[] runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
     PreparedStatement statement = prepared(sql);
     for (@Nullable Object[] each : parameters) {
       bind(statement, each);
       statement.addBatch();
     }
-    statement.executeBatch();
+    int[] changed = statement.executeBatch();
     statement.clearParameters();
+    return changed;
   }
 
   @Override

@@ -11,6 +11,7 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.StoreException;
+import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.UnreadableStateException;
 import java.sql.Connection;
@@ -145,7 +146,7 @@ abstract class DatabaseContract extends StoreFixture {
   @Tag("DU-38")
   void revisionsStayWhileMessageOfFormat1IsRemembered() {
     var first = new StoredReply("1", "", NOW, Optional.of(new StoredReply.MessageId(ANN, 1)));
-    commit(Draft.after(ANN, load(ANN), 1).expires(NOW));
+    commit(Draft.after(ANN, load(ANN), 1).deleted().expires(NOW));
     commit(Draft.after(BOB, load(BOB), 1).state("1").reply(first));
     deleteEmpty(NOW.plus(Duration.ofHours(1)));
     assertEquals(1, store.read(ANN).orElseThrow().revision());
@@ -172,6 +173,16 @@ abstract class DatabaseContract extends StoreFixture {
     assertEquals(
         List.of(new ActorId("account", "a\\user\\"), BOB),
         store.due("account", NOW.plusSeconds(1), 5));
+  }
+
+  @Test
+  @Tag("DU-39")
+  void pageOfLargeMessagesEndsEarly() {
+    Draft change = Draft.after(ANN, load(ANN), 1);
+    String large = "\"" + "x".repeat(3_000_000) + "\"";
+    IntStream.rangeClosed(1, 5).forEach(i -> change.sent(new StoredMessage(i, BOB, NOW, large)));
+    commit(change);
+    assertEquals(2, store.messages(ANN, Optional.empty(), 1, 5, 1_000).size());
   }
 
   /// Takes the tables back to those of the first migration, as format 1 has them.

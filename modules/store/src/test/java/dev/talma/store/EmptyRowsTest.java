@@ -81,6 +81,17 @@ class EmptyRowsTest extends OnEachStore {
 
   @Test
   @Tag("DU-38")
+  void changeThatKeepsExpiredStateDoesNotShortenLease() {
+    Loaded loaded = load(ANN);
+    commit(Draft.after(ANN, loaded, 1).state("1").expires(NOW));
+    store.keep(List.of(ANN), NOW);
+    commit(Draft.after(ANN, loaded, 2).expires(NOW.plusSeconds(30)));
+    deleteEmpty(NOW.plusSeconds(60));
+    assertEquals(STORED, commit(Draft.after(ANN, loaded, 3)));
+  }
+
+  @Test
+  @Tag("DU-38")
   void timersAndMessagesKeepTheirActors() {
     commit(Draft.after(ANN, load(ANN), 1).timer(timer("a", NOW)).expires(END));
     commit(Draft.after(BOB, load(BOB), 1).sent(message(1, ANN)).expires(END));

@@ -76,6 +76,15 @@ class SearchPathTest extends StoreFixture {
 
   @Test
   @Tag("DU-37")
+  void tablesOfFormat1StayInUseIfNewTypeComesFirst() throws SQLException {
+    Sql.run(source, "drop table public.talma_failure, public.talma_migration");
+    Loaded _ = load(SCORE);
+    assertEquals(Optional.of("500"), load(ANN).state());
+    assertEquals(List.of("public"), schemasWith("talma_state"));
+  }
+
+  @Test
+  @Tag("DU-37")
   void tablesStayInUseWhenAnotherSystemCreatesItsOwn() throws SQLException {
     Loaded ann = load(ANN);
     try (Store game = open()) {

@@ -13,20 +13,6 @@ import java.util.stream.Stream;
 /// The PgBouncer that is installed on this machine, in transaction mode, on the loopback address.
 /// It gives each transaction the server's connection that was unused for the longest time.
 public final class PgBouncer implements AutoCloseable {
-  private static final String SETTINGS =
-      """
-      [databases]
-      * = host=127.0.0.1 port=%s user=postgres
-      [pgbouncer]
-      listen_addr = 127.0.0.1
-      listen_port = %s
-      unix_socket_dir =
-      auth_type = any
-      pool_mode = transaction
-      server_round_robin = 1
-      ignore_startup_parameters = extra_float_digits
-      """;
-
   private final Process process;
   private final Path settings;
   private final int port;
@@ -55,8 +41,7 @@ public final class PgBouncer implements AutoCloseable {
     int port = FreePort.find();
     Path settings = Files.createTempFile("talma-pgbouncer", ".ini");
     boolean isRoot = System.getProperty("user.name").equals("root"); // which PgBouncer refuses
-    Files.writeString(
-        settings, SETTINGS.formatted(serverPort, port) + (isRoot ? "user = nobody\n" : ""));
+    Files.writeString(settings, text(serverPort, port) + (isRoot ? "user = nobody\n" : ""));
     Process process =
         new ProcessBuilder(program.toString(), settings.toString())
             .redirectErrorStream(true)
@@ -72,6 +57,22 @@ public final class PgBouncer implements AutoCloseable {
     }
     Thread.ofPlatform().daemon().start(() -> discard(log));
     return new PgBouncer(process, settings, port);
+  }
+
+  private static String text(int serverPort, int port) {
+    return """
+      [databases]
+      * = host=127.0.0.1 port=%s user=postgres
+      [pgbouncer]
+      listen_addr = 127.0.0.1
+      listen_port = %s
+      unix_socket_dir =
+      auth_type = any
+      pool_mode = transaction
+      server_round_robin = 1
+      ignore_startup_parameters = extra_float_digits
+      """
+        .formatted(serverPort, port);
   }
 
   private static void discard(BufferedReader log) {

@@ -37,6 +37,10 @@ final class Channels {
 
   private static final int LARGEST_PAGE = 1_000;
 
+  // The limits while the budget of the system is exceeded.
+  private static final int SMALL_CHANNEL = 4;
+  private static final int SMALL_SENDER = 64;
+
   private final Budget budget;
   private final BiConsumer<Channel, Instant> pause;
   private final Map<ActorId, Channel> channels = new HashMap<>();
@@ -51,9 +55,13 @@ final class Channels {
   private final SequencedSet<Channel> withGap = new LinkedHashSet<>();
   private final Set<Channel> withDeferred = new HashSet<>();
 
-  /// The sum of the [weights][OutboxEntry.Stored#weight()] in memory.
+  /// The sum of the [weights][OutboxEntry#weight(StoredMessage)] in memory.
   private long weight;
 
+  /// As [#weight], but no channel counts for more than [#SMALL_CHANNEL].
+  private long cappedWeight;
+
+  /// The weight of the heaviest message in the last page.
   private int lastWeight = 1;
 
   /// The highest number of a stored message.
@@ -68,7 +76,7 @@ final class Channels {
   ///
   /// @param channel the limit for one receiver of one sender
   /// @param sender the limit for one sender
-  /// @param system above this sum, each sender gets only a first page
+  /// @param system above this sum, each sender gets only a few more messages
   /// @param used the sum of the weights in the system
   record Budget(long channel, long sender, long system, AtomicLong used) {
     static Budget standard() {
@@ -85,11 +93,11 @@ final class Channels {
     }
 
     private long ofChannel() {
-      return isExceeded() ? Math.min(channel, FIRST_PAGE / 4) : channel;
+      return isExceeded() ? Math.min(channel, SMALL_CHANNEL) : channel;
     }
 
     private long ofSender() {
-      return isExceeded() ? Math.min(sender, FIRST_PAGE) : sender;
+      return isExceeded() ? Math.min(sender, SMALL_SENDER) : sender;
     }
   }
 
@@ -158,11 +166,17 @@ final class Channels {
       withGap.add(channel);
       return false;
     }
-    if (weight >= budget.ofSender()) {
+    if (room() <= 0) {
       scan = number;
       return false;
     }
     return true;
+  }
+
+  /// The messages of a stuck receiver may be from before the budget was exceeded. They must not
+  /// take the whole small share.
+  private long room() {
+    return budget.ofSender() - (budget.isExceeded() ? cappedWeight : weight);
   }
 
   private Channel hold(OutboxEntry.Stored entry) {
@@ -170,13 +184,14 @@ final class Channels {
     admitDeferred(channel, Math.min(entry.stored.number(), Math.min(scan, channel.gap)));
     channel.add(entry);
     held.put(entry.stored.number(), entry);
-    lastWeight = entry.weight();
-    weigh(channel, entry.weight());
+    weigh(channel, OutboxEntry.weight(entry.stored));
     return channel;
   }
 
   private void weigh(Channel channel, int change) {
+    cappedWeight -= Math.min(channel.weight, SMALL_CHANNEL);
     channel.weight += change;
+    cappedWeight += Math.min(channel.weight, SMALL_CHANNEL);
     weight += change;
     budget.used.addAndGet(change);
   }
@@ -199,7 +214,7 @@ final class Channels {
       return false;
     }
     held.remove(entry.stored.number());
-    weigh(channel, -entry.weight());
+    weigh(channel, -OutboxEntry.weight(entry.stored));
     dropIfUnused(channel);
     return true;
   }
@@ -267,19 +282,19 @@ final class Channels {
 
   /// {@return the page to read now; null if there is no room, or a page is being read}
   @Nullable Page nextPage() {
-    long most = budget.ofSender();
-    if (reading != null || !hasUnread() || weight > most - most / 8) {
+    long room = room();
+    if (reading != null || !hasUnread() || room < budget.ofSender() / 8) {
       return null;
     }
     for (Channel channel : withGap) {
       if (channel.weight <= budget.ofChannel() / 2) {
-        int limit = limit(Math.min(most - weight, budget.ofChannel() - channel.weight));
+        int limit = limit(Math.min(room, budget.ofChannel() - channel.weight));
         reading = new Page(Optional.of(channel.to), channel.gap, endOfGaps(), limit);
         return reading;
       }
     }
     if (scan != NONE) {
-      reading = new Page(Optional.empty(), scan, newest, limit(most - weight));
+      reading = new Page(Optional.empty(), scan, newest, limit(room));
     }
     return reading;
   }
@@ -305,7 +320,8 @@ final class Channels {
       return List.of();
     }
     reading = null;
-    long next = (messages.size() < page.limit ? page.last : messages.getLast().number()) + 1;
+    long next = (messages.isEmpty() ? page.last : messages.getLast().number()) + 1;
+    lastWeight = messages.stream().mapToInt(OutboxEntry::weight).max().orElse(1);
     if (page.receiver.isEmpty()) {
       return scanned(messages, next, couriers);
     }
@@ -346,7 +362,7 @@ final class Channels {
     var entry = new OutboxEntry.Stored(message, couriers.apply(message.target()), null);
     entry.failure = failures.remove(message.number());
     Channel channel = hold(entry);
-    if (entry.failure != null && channel.weight == entry.weight()) {
+    if (entry.failure != null && channel.weight == OutboxEntry.weight(entry.stored)) {
       pause.accept(channel, entry.failure.time());
     }
     return channel;
@@ -379,6 +395,7 @@ final class Channels {
     unstored.addAll(dropDeferred());
     budget.used.addAndGet(-weight);
     weight = 0;
+    cappedWeight = 0;
     channels.clear();
     held.clear();
     withGap.clear();

@@ -209,6 +209,7 @@ public final class Durability {
   /// Called when the store's wake-up time for this actor has come. If the actor knows of no work,
   /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
   public void woken() {
+    commits.outbox.readMore(); // other senders may have made room
     if (!commits.outbox.hasStored() && !isDueWithin(DueActors.AFTER_CRASH) && !commits.isBusy()) {
       Step aside = new Step();
       aside.isForced = true;

@@ -160,7 +160,7 @@ final class Outbox {
   // --- pages
 
   /// Reads the next page of messages, if there is room for it.
-  private void readMore() {
+  void readMore() {
     Commits from;
     boolean isHeld;
     synchronized (this) {
@@ -408,6 +408,8 @@ final class Outbox {
       if (fate instanceof Fate.Again again) {
         entry.failure = after;
         pause(channel, again.pause());
+      } else if (commits == null) { // nobody can store the parking now
+        pause(channel, BEFORE_START);
       } else {
         entry.isParking = true; // later messages go on only when this message has left the store
         aside.confirmed.add(entry.stored.number());

@@ -18,6 +18,11 @@ abstract sealed class OutboxEntry {
     this.to = to;
   }
 
+  /// {@return about how many kilobytes a message takes in memory}
+  static int weight(StoredMessage message) {
+    return 1 + message.message().length() / 500;
+  }
+
   /// A message that the store keeps until its receiver has handled it.
   static final class Stored extends OutboxEntry {
     final StoredMessage stored;
@@ -41,11 +46,6 @@ abstract sealed class OutboxEntry {
       this.courier = courier;
       this.message = message;
       this.isRepeated = message == null;
-    }
-
-    /// {@return about how many kilobytes this entry takes}
-    int weight() {
-      return 1 + stored.message().length() / 500;
     }
   }
 

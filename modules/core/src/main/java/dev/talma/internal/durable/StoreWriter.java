@@ -130,12 +130,13 @@ final class StoreWriter {
     return alone(after, () -> outage.insist(() -> call.apply(store)));
   }
 
-  /// As [#insist], and passes the result on before the next task of the actor begins.
+  /// As [#insist], and passes the result on before the next task of the actor begins. A blocked
+  /// call fails.
   <T> void inOrder(
       ActorId actor, Function<Store, T> call, Consumer<T> then, Consumer<Throwable> failed) {
     var task =
         new StoreTask.Alone<>(
-            () -> outage.insist(() -> call.apply(store)), new CompletableFuture<T>());
+            () -> outage.insistUnlessBlocked(() -> call.apply(store)), new CompletableFuture<T>());
     var _ =
         task.result()
             .whenComplete(

@@ -19,8 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,8 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ChannelsTest {
   private static final ActorId STUCK = new ActorId("t", "0");
 
-  private final Channels.Budget budget = new Channels.Budget(3, 16, 1_000, new AtomicLong());
-  private final Channels channels = new Channels(budget, (_, _) -> {});
+  private Channels.Budget budget = new Channels.Budget(3, 16, 1_000, new AtomicLong());
+  private Channels channels = new Channels(budget, (_, _) -> {});
   private final NavigableMap<Long, StoredMessage> store = new TreeMap<>();
   private final Set<Channel> known = new LinkedHashSet<>();
   private final Map<ActorId, List<String>> sent = new HashMap<>();
@@ -70,6 +72,20 @@ class ChannelsTest {
     assertTrue(channels.isEmpty());
     assertEquals(Map.of(), store);
     assertEquals(0, budget.used().get());
+  }
+
+  @Test
+  @Tag("DU-39")
+  void stuckReceiverThatHasExceededBudgetHoldsBackNoOther() {
+    budget = new Channels.Budget(1_000, 20_000, 500, new AtomicLong());
+    channels = new Channels(budget, (_, _) -> {});
+    IntStream.range(0, 900).forEach(_ -> send(STUCK));
+    ActorId free = new ActorId("t", "free");
+    IntStream.range(0, 100).forEach(_ -> send(free));
+    ask(free);
+    assertEquals(501 + 4, budget.used().get());
+    drain(channel -> channel.to.equals(free));
+    assertEquals(sent.get(free), received.get(free));
   }
 
   private void drain(Predicate<Channel> which) {
@@ -121,7 +137,7 @@ class ChannelsTest {
           store.tailMap(page.first(), true).values().stream()
               .filter(each -> each.number() <= page.last())
               .filter(each -> page.receiver().map(each.target()::equals).orElse(true))
-              .limit(page.limit())
+              .limit(page.limit() - page.first() % 2 * (page.limit() / 2)) // may end early
               .toList();
       pending = () -> known.addAll(channels.read(page, messages, _ -> null));
     }
