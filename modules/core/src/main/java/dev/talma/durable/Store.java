@@ -33,8 +33,8 @@ public interface Store extends AutoCloseable {
   Duration LEASE = Duration.ofMinutes(10);
 
   /// Tells the store that the system runs a durable type, before the first call for this type. A
-  /// store that shares its database cleans up only the data of these types. This method must not
-  /// wait. By default, it does nothing.
+  /// store that shares its database cleans up only the data of these types. Any thread may call
+  /// this method, so it may wait only briefly. By default, it does nothing.
   ///
   /// @param type the name of the type
   default void serves(String type) {}

@@ -8,9 +8,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -28,12 +27,13 @@ final class Connections {
   /// A connection that was unused for longer is tested before its next use.
   private static final long TRUSTED = Duration.ofSeconds(1).toNanos();
 
-  /// After this time, an attempt to connect does not hold back the next one.
-  private static final long CONNECTING = Duration.ofSeconds(30).toNanos();
+  /// After this time without a connection, the callers fail, and the next attempt may begin.
+  private static final Duration CONNECTING = Duration.ofSeconds(10);
 
-  private static final Duration LONGEST_WAIT = Duration.ofSeconds(60);
+  private static final Duration FIRST_CONNECTION = Duration.ofSeconds(3);
 
   private final Database database;
+  private final AtomicBoolean isReserved = new AtomicBoolean();
 
   // The lock of this object guards the fields below.
 
@@ -91,21 +91,47 @@ final class Connections {
       waiting.add(turn);
       connectIfNeeded();
     }
-    try {
-      return turn.orTimeout(LONGEST_WAIT.toSeconds(), TimeUnit.SECONDS).join();
-    } catch (CompletionException failed) {
+    while (!isDoneWithin(turn, CONNECTING)) {
       synchronized (this) {
-        waiting.removeIf(CompletableFuture::isDone);
+        if (open.isEmpty()) { // otherwise, the call that has a connection ends in time
+          fail(
+              new SQLTransientConnectionException(
+                  "The data source has given no connection for " + CONNECTING.toSeconds() + " s",
+                  "08001"));
+        }
       }
-      switch (failed.getCause()) {
-        case TimeoutException _ ->
-            throw new SQLTransientConnectionException(
-                "The data source has given no connection for " + LONGEST_WAIT.toSeconds() + " s",
-                "08001");
-        case SQLException cause -> throw cause;
-        case RuntimeException cause -> throw cause;
-        case null, default -> throw failed;
+    }
+    if (!turn.isCompletedExceptionally()) {
+      return turn.resultNow();
+    }
+    switch (turn.exceptionNow()) {
+      case SQLException cause -> throw cause;
+      case RuntimeException cause -> throw cause;
+      case Throwable cause -> throw new IllegalStateException("The store cannot connect", cause);
+    }
+  }
+
+  private static boolean isDoneWithin(CompletableFuture<?> future, Duration time) {
+    return future
+        .handle((_, _) -> true)
+        .completeOnTimeout(false, time.toNanos(), TimeUnit.NANOSECONDS)
+        .join();
+  }
+
+  /// Begins to connect, if that has never happened, and waits briefly. Afterwards, the program's
+  /// transactions cannot take the whole pool.
+  void reserve() {
+    if (!isReserved.get() && isReserved.compareAndSet(false, true)) {
+      var turn = new CompletableFuture<Held>();
+      var _ = turn.thenAcceptAsync(this::giveBack, task -> start("talma-store-connect", task));
+      synchronized (this) {
+        if (isClosed || !open.isEmpty()) {
+          return;
+        }
+        waiting.add(turn);
+        connectIfNeeded();
       }
+      boolean _ = isDoneWithin(turn, FIRST_CONNECTION);
     }
   }
 
@@ -119,7 +145,9 @@ final class Connections {
         (!waiting.isEmpty() && open.size() < database.lanes())
             || (!open.isEmpty() && open.getLast().isOld());
     long now = System.nanoTime();
-    if (isNeeded && !isClosed && (connectsSince == null || now - connectsSince > CONNECTING)) {
+    if (isNeeded
+        && !isClosed
+        && (connectsSince == null || now - connectsSince >= CONNECTING.toNanos())) {
       start("talma-store-connect", this::connect);
       connectsSince = now;
     }
@@ -155,9 +183,14 @@ final class Connections {
   private synchronized void failed(Throwable failure) {
     connectsSince = null;
     if (open.isEmpty()) {
-      waiting.forEach(turn -> turn.completeExceptionally(failure));
-      waiting.clear();
+      fail(failure);
     }
+  }
+
+  /// Called with the lock.
+  private void fail(Throwable failure) {
+    waiting.forEach(turn -> turn.completeExceptionally(failure));
+    waiting.clear();
   }
 
   private void exchange() {
@@ -178,20 +211,13 @@ final class Connections {
   void giveBack(Held held) {
     synchronized (this) {
       held.used = System.nanoTime();
-      if (isSpare(held) || !handOver(held)) {
+      if (isSpare(held) || waiting.isEmpty()) {
         idle.addFirst(held);
+      } else {
+        waiting.remove().complete(held);
       }
     }
     closeSpare();
-  }
-
-  private boolean handOver(Held held) {
-    while (!waiting.isEmpty()) {
-      if (waiting.remove().complete(held)) {
-        return true;
-      }
-    }
-    return false;
   }
 
   private boolean isSpare(Held held) {
@@ -243,8 +269,7 @@ final class Connections {
   void close() {
     synchronized (this) {
       isClosed = true;
-      waiting.forEach(turn -> turn.completeExceptionally(closed()));
-      waiting.clear();
+      fail(closed());
     }
     closeSpare();
   }

@@ -56,6 +56,7 @@ final class JdbcStore implements Store {
   @Override
   public void serves(String type) {
     tables.add(type);
+    sessions.reserve();
   }
 
   @Override

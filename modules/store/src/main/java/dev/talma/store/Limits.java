@@ -39,11 +39,11 @@ final class Limits {
     for (StoredTimer timer : change.timers()) {
       if (timer.key().length() > Texts.LONGEST_KEY) {
         throw new IllegalArgumentException(
-            "The key of a timer of %s has %,d characters; a store takes up to %d"
+            "The key of a reminder of %s has %,d characters; a store takes up to %d"
                 .formatted(actor, timer.key().length(), Texts.LONGEST_KEY));
       }
       checkText(
-          () -> "The message of the timer \"" + timer.key() + "\" of " + actor, timer.message());
+          () -> "The message of the reminder \"" + timer.key() + "\" of " + actor, timer.message());
     }
     for (StoredMessage message : change.sent()) {
       checkText(() -> "A message from " + actor + " to " + message.target(), message.message());

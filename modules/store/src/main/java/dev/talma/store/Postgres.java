@@ -223,7 +223,7 @@ final class Postgres implements Database {
       case "42P05", "26000" ->
           "A pooler such as PgBouncer does not know the prepared statements: add prepareThreshold=0 to the URL";
       case "42501" ->
-          "Check the rights of the user. If the user may not create or change tables, let their owner run the SQL of Stores.postgresSql()";
+          "Grant the user select, insert, update and delete on the tables, and usage on the sequence. If the tables are missing or old, first let their owner run the SQL of Stores.postgresSql()";
       case "25P03" -> "This process has paused for too long in the middle of a transaction";
       case "57014" -> "Check the load of the server, and the triggers on the tables of the store";
       default -> adviceByKind(failure);

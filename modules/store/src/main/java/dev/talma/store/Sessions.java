@@ -64,6 +64,11 @@ final class Sessions implements AutoCloseable {
     this.connections = new Connections(database);
   }
 
+  /// See [Connections#reserve()].
+  void reserve() {
+    connections.reserve();
+  }
+
   /// Runs code that reads data.
   <T> T read(String what, Work<T> work) {
     return run(what, Mode.READ, Patience.SHORT, work);

@@ -93,6 +93,13 @@ class PoolTest extends StoreFixture {
 
   @Test
   @Tag("DU-36")
+  void storeTakesConnectionAsSoonAsItServesType() {
+    store.serves("account");
+    Await.until("the store has a connection, without a call", () -> !borrowed.isEmpty());
+  }
+
+  @Test
+  @Tag("DU-36")
   void idleStoreGivesEachConnectionBackAndKeepsOne() throws SQLException {
     Loaded _ = load(ANN);
     Connection first = borrowed.getLast();

@@ -499,7 +499,7 @@ final class Commits {
 
   private StateNotStoredException notStored(Throwable cause) {
     return new StateNotStoredException(
-        "The store has refused the state of " + id + ": " + Failures.text(cause), cause);
+        "The store has refused a change of " + id + ": " + Failures.text(cause), cause);
   }
 
   /// Drops all steps, and lets the actor end its run.

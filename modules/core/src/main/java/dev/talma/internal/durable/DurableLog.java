@@ -53,10 +53,10 @@ final class DurableLog {
     host.log(
         () ->
             LOG.warn(
-                "The store {} has taken {} ms for one call. It has delayed {}",
+                "The store {} has taken {} ms for one call{}",
                 store,
                 time.toMillis(),
-                actors.isEmpty() ? "no actor" : named(actors)));
+                actors.isEmpty() ? "" : ", for " + named(actors)));
   }
 
   void actorsBlocked(List<ActorId> actors, Throwable cause) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,8 @@ public final class DurableSystem {
   final UnsavedTypes unsaved;
   final Channels.Budget budget;
   private final Store store;
+  private final boolean hasFormat2;
+  private final Set<String> served = ConcurrentHashMap.newKeySet();
   private final DueActors dueActors;
   private final Map<ActorId, Outbox> outboxes = new ConcurrentHashMap<>();
 
@@ -42,6 +45,7 @@ public final class DurableSystem {
   public DurableSystem(Store store, SystemHost host) {
     this.host = host;
     this.store = store;
+    this.hasFormat2 = store.format() >= 2;
     this.log = new DurableLog(host);
     this.unsaved = new UnsavedTypes(log);
     this.writer = new StoreWriter(hasFormat2() ? store : new FirstFormatStore(store), host, log);
@@ -50,7 +54,7 @@ public final class DurableSystem {
   }
 
   boolean hasFormat2() {
-    return store.format() >= 2;
+    return hasFormat2;
   }
 
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
@@ -61,7 +65,14 @@ public final class DurableSystem {
     if (type.comparesRequests()) {
       requireFormat2("The type \"" + type.name() + "\" has withRequestComparison, which");
     }
-    store.serves(type.name());
+    if (!served.contains(type.name())) {
+      try {
+        store.serves(type.name());
+      } catch (StoreException _) {
+        // The first search for this type reports the outage, and tells the store the type, too.
+      }
+      served.add(type.name());
+    }
   }
 
   private void requireFormat2(String feature) {

@@ -5,6 +5,7 @@ import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +76,7 @@ final class Reminders {
       }
     }
     for (StoredTimer timer : data.stored().timers()) {
-      var entry = new ReminderEntry(timer, data.translator().readMessage(timer.message()));
+      var entry = new ReminderEntry(timer, messageOf(timer, data));
       StoredFailure failure =
           failing.isEmpty() ? null : failing.remove(Failures.of(commits.id, entry).id());
       loaded.add(failure == null ? entry : entry.with(failure, 1));
@@ -84,6 +85,17 @@ final class Reminders {
     loaded.forEach(entry -> replace(entry.slot(), entry));
     for (ReminderEntry entry : byTime.reversed()) {
       arm(entry, !entry.time().isAfter(now));
+    }
+  }
+
+  private Object messageOf(StoredTimer timer, StoreWriter.Data data) {
+    try {
+      return data.translator().readMessage(timer.message());
+    } catch (UnreadableStateException e) {
+      throw new UnreadableStateException(
+          "The stored reminder \"%s\" of %s cannot be read. %s"
+              .formatted(timer.key(), commits.id, e.getMessage()),
+          e);
     }
   }
 

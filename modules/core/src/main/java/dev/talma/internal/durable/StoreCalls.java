@@ -226,7 +226,7 @@ final class StoreCalls {
   }
 
   private long lastMessage(ActorId actor, List<StoredMessage> page) {
-    if (page.size() == Channels.FIRST_PAGE && store.format() >= 2) {
+    if (page.size() == Channels.FIRST_PAGE && !(store instanceof FirstFormatStore)) {
       return outage.insistUnlessBlocked(() -> store.lastMessage(actor));
     }
     return page.isEmpty() ? 0 : page.getLast().number();

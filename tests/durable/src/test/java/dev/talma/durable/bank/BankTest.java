@@ -177,6 +177,7 @@ class BankTest {
         if (failure instanceof NotAnsweredException && transfer.way() == Transfer.Way.DEFER) {
           return Optional.empty();
         }
+        last = failure;
         site.clock.pass(Duration.ofMillis(200));
       }
     }
