@@ -19,6 +19,16 @@ final class PostgresSession extends Session {
 
   private static final int ALIVE_WITHIN_SECONDS = 2;
 
+  /// A kept plan from the time when a table was small reads the whole table, until the server
+  /// analyzes the table again. So only groups with fewer rows than this, for which planning takes
+  /// most of the time, use a kept plan.
+  private static final int FEW_ROWS = 8;
+
+  /// The default costs make the server read 100,000 rows to find 1,000 of them by their keys.
+  private static final String PLAN_AGAIN =
+      "select set_config('plan_cache_mode', 'force_custom_plan', true),"
+          + " set_config('random_page_cost', '1', true); ";
+
   private final Postgres postgres;
   private final PostgresSettings settings;
   private final Optional<PostgresDriver> driver;
@@ -31,6 +41,9 @@ final class PostgresSession extends Session {
   private Mode mode = Mode.READ;
   private String opening = "";
   private boolean isInTransaction;
+
+  /// Whether the next statement is for a group with few rows.
+  private boolean hasFewRows;
 
   PostgresSession(
       Connection connection,
@@ -67,13 +80,15 @@ final class PostgresSession extends Session {
       throws SQLException {
     boolean isFirst = !isInTransaction;
     boolean isLast = mode != Mode.WRITE;
-    PreparedStatement statement =
-        prepared(isFirst ? opening + sql + (isLast ? "; commit" : "") : sql);
+    String before = (isFirst ? opening : "") + (hasFewRows ? "" : PLAN_AGAIN);
+    int skipped = (isFirst ? PostgresSettings.OPENING_STATEMENTS : 0) + (hasFewRows ? 0 : 1);
+    hasFewRows = false;
+    PreparedStatement statement = prepared(before + sql + (isLast ? "; commit" : ""));
     bind(statement, parameters);
     isInTransaction = true;
     boolean hasRows = statement.execute();
     isInTransaction = !isLast;
-    for (int i = 0; isFirst && i < PostgresSettings.OPENING_STATEMENTS; i++) {
+    for (int i = 0; i < skipped; i++) {
       hasRows = statement.getMoreResults();
     }
     int changed = hasRows ? 0 : statement.getUpdateCount();
@@ -103,6 +118,7 @@ final class PostgresSession extends Session {
 
   @Override
   List<@Nullable Object[]> parameters(Rows rows) throws SQLException {
+    hasFewRows = rows.values.size() < FEW_ROWS;
     @Nullable Object[] arrays = new Object[rows.columns.size()];
     for (int i = 0; i < arrays.length; i++) {
       int column = i;
