@@ -15,6 +15,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,17 +29,25 @@ final class ActorRows {
   static final String MESSAGE =
       "m.type, m.name, m.number, m.target_type, m.target_name, m.sent, m.message";
 
-  private static final String LOAD =
+  private static final String INSERT =
+      "insert into talma_state as s (type, name, epoch, revision, changed, expires)\n";
+  private static final String OR_TAKE_OVER =
       """
-      insert into talma_state as s (type, name, epoch, revision, changed, expires)
-      select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r where true $order
       on conflict (type, name) do update set
         epoch = $epoch,
         body = case when s.expires <= excluded.changed then null else s.body end,
         expires = case when s.expires <= excluded.changed or s.body is null
           then excluded.expires else s.expires end
-      returning type, name, epoch, revision, body\
       """;
+  private static final String LOAD =
+      INSERT
+          + "select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r $order\n"
+          + OR_TAKE_OVER
+          + "returning type, name, epoch, revision, body";
+
+  /// As [#LOAD], for one row, and without a result. SQLite is faster with this and a [#READ].
+  private static final String LOAD_ONE = INSERT + "values (?, ?, $epoch, 0, ?, ?)\n" + OR_TAKE_OVER;
+
   private static final String READ =
       """
       select s.type, s.name, s.epoch, s.revision,
@@ -48,8 +57,7 @@ final class ActorRows {
   private static final String TIMERS =
       """
       select t.type, t.name, t.key, t.due, t.period, t.message
-      from $rows as r join talma_timer as t on t.type = r.type and t.name = r.name
-      order by t.due, t.key\
+      from $rows as r join talma_timer as t on t.type = r.type and t.name = r.name\
       """;
   private static final String LAST =
       "select number from talma_message where type = ? and name = ? order by number desc limit 1";
@@ -66,6 +74,9 @@ final class ActorRows {
       from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
       """;
 
+  private static final Comparator<StoredTimer> BY_TIME =
+      Comparator.comparing(StoredTimer::due).thenComparing(StoredTimer::key);
+
   /// A page of messages ends when it has about this many characters.
   private static final long PAGE_SIZE = 4 * 1024 * 1024;
 
@@ -75,25 +86,37 @@ final class ActorRows {
   static List<Loaded> load(Session session, List<ActorId> actors, Instant now, int mostMessages)
       throws SQLException {
     session.database.nextEpoch(session);
-    Map<ActorId, Loaded> loaded = read(session, LOAD, actors, now, mostMessages);
+    Rows rows = rows(actors, now);
+    boolean isOneStatement = session.database.writesGroupsAtOnce();
+    if (!isOneStatement) {
+      session.write(LOAD_ONE, rows);
+    }
+    Map<ActorId, Loaded> loaded =
+        read(session, isOneStatement ? LOAD : READ, actors, rows, mostMessages);
     return actors.stream().map(loaded::get).toList();
   }
 
   /// See [Store#read].
   static Optional<Loaded> read(Session session, ActorId actor) throws SQLException {
+    List<ActorId> one = List.of(actor);
     return Optional.ofNullable(
-        read(session, READ, List.of(actor), Instant.now(), Integer.MAX_VALUE).get(actor));
+        read(session, READ, one, rows(one, Instant.now()), Integer.MAX_VALUE).get(actor));
+  }
+
+  /// {@return the actors, each with the present time and the end of a new lease}
+  static Rows rows(List<ActorId> actors, Instant now) {
+    Rows rows = new Rows("type text", "name text", "now timestamptz", "lease timestamptz");
+    Instant lease = Texts.kept(now).plus(Store.LEASE);
+    actors.forEach(actor -> rows.add(actor.type(), Texts.write(actor.name()), now, lease));
+    return rows;
   }
 
   /// {@return the data of the actors that the store knows}
   ///
   /// @param states the statement that returns the states
   private static Map<ActorId, Loaded> read(
-      Session session, String states, List<ActorId> actors, Instant now, int mostMessages)
+      Session session, String states, List<ActorId> actors, Rows rows, int mostMessages)
       throws SQLException {
-    Rows rows = new Rows("type text", "name text", "now timestamptz", "lease timestamptz");
-    Instant lease = Texts.kept(now).plus(Store.LEASE);
-    actors.forEach(actor -> rows.add(actor.type(), Texts.write(actor.name()), now, lease));
     Map<ActorId, Loaded> loaded = HashMap.newHashMap(actors.size());
     session.read(
         states,
@@ -111,6 +134,7 @@ final class ActorRows {
       Database database = session.database;
       Rows names = names(actors);
       session.read(TIMERS, names, row -> find(loaded, row).timers().add(timer(database, row)));
+      loaded.values().forEach(each -> each.timers().sort(BY_TIME));
       session.read(
           database.firstMessages(mostMessages),
           names,

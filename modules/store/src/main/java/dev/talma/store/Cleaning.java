@@ -140,9 +140,7 @@ final class Cleaning {
 
   /// See [Store#keep].
   void keep(List<ActorId> actors, Instant now) {
-    Rows rows = new Rows("type text", "name text", "now timestamptz", "lease timestamptz");
-    Instant lease = now.plus(Store.LEASE);
-    actors.forEach(actor -> rows.add(actor.type(), Texts.write(actor.name()), now, lease));
+    Rows rows = ActorRows.rows(actors, now);
     sessions.write(
         "keep the rows of running actors",
         session -> {

@@ -20,7 +20,7 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
 
   /// How the statements of a call form transactions.
   enum Mode {
-    /// Each statement only reads, and sees all changes that were committed before it began.
+    /// Each statement only reads, and sees all changes that were committed before the call began.
     READ,
     /// Each statement is its own transaction, which saves the round trip of a commit.
     WRITE_EACH,

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
-import org.sqlite.SQLiteConfig.TransactionMode;
 import org.sqlite.SQLiteErrorCode;
 
 /// Connects a [JdbcStore] with a file of SQLite, for one system or for the nodes of a cluster on
@@ -37,7 +36,6 @@ final class Sqlite implements Database {
     // If nodes share the file, only one node at a time can write, so each commit must be fast. With
     // `NORMAL`, a commit does not wait for the disk.
     config.setSynchronous(shared ? SynchronousMode.NORMAL : SynchronousMode.FULL);
-    config.setTransactionMode(TransactionMode.IMMEDIATE);
     config.setBusyTimeout((int) BUSY.toMillis());
     config.setCacheSize(-64 * 1024); // 64 MiB
     // 4,000 pages are 16 MB. With this limit, a single large transaction does not cause a
@@ -152,7 +150,7 @@ final class Sqlite implements Database {
 
   @Override
   public Instant instant(ResultSet row, int column) throws SQLException {
-    return Instant.parse(row.getString(column));
+    return Texts.readInstant(row.getString(column));
   }
 
   @Override

@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.SQLiteConfig.TransactionMode;
+import org.sqlite.SQLiteConnection;
 
 /// A connection to a file of SQLite. A statement for a group runs once for each row, which is fast,
 /// because SQLite runs in the same process.
@@ -16,7 +18,13 @@ final class SqliteSession extends Session {
 
   @Override
   void begin(Mode mode, Duration limit) throws SQLException {
-    connection.setAutoCommit(mode == Mode.READ);
+    // Reads have a transaction, too: without one, each row of a group would lock the file anew.
+    connection
+        .unwrap(SQLiteConnection.class)
+        .getConnectionConfig()
+        .setTransactionMode(
+            mode == Mode.READ ? TransactionMode.DEFERRED : TransactionMode.IMMEDIATE);
+    connection.setAutoCommit(false);
   }
 
   @Override

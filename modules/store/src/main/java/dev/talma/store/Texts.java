@@ -20,6 +20,8 @@ final class Texts {
   private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
   private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
 
+  private static final Pattern USUAL_INSTANT =
+      Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
   private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\0]|u[0-9a-f]{4})");
 
   private Texts() {}
@@ -45,6 +47,22 @@ final class Texts {
     put(text, 19, time.getSecond());
     put(text, 26, time.getNano() / 1_000);
     return new String(text);
+  }
+
+  /// {@return the instant of a text} The usual form is read without the slow parser.
+  static Instant readInstant(String text) {
+    if (!USUAL_INSTANT.matcher(text).matches()) {
+      return Instant.parse(text);
+    }
+    return LocalDateTime.of(
+            Integer.parseInt(text, 0, 4, 10),
+            Integer.parseInt(text, 5, 7, 10),
+            Integer.parseInt(text, 8, 10, 10),
+            Integer.parseInt(text, 11, 13, 10),
+            Integer.parseInt(text, 14, 16, 10),
+            Integer.parseInt(text, 17, 19, 10),
+            Integer.parseInt(text, 20, 26, 10) * 1_000)
+        .toInstant(ZoneOffset.UTC);
   }
 
   /// Writes the digits of a number before an index.

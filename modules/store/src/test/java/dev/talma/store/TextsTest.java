@@ -21,6 +21,7 @@ class TextsTest {
           Instant.ofEpochSecond(
               random.nextLong(-70_000_000_000L, 260_000_000_000L), random.nextInt(1 << (i % 30)));
       assertEquals(format.format(Texts.kept(instant)), Texts.write(instant));
+      assertEquals(Texts.kept(instant), Texts.readInstant(Texts.write(instant)));
     }
   }
 }
