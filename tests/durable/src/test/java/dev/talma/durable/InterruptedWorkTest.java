@@ -60,7 +60,9 @@ class InterruptedWorkTest extends AtDesk {
         "order",
         ctx -> {
           block();
-          desk.at(ctx, "account").ask(new Job.Ask("charge"));
+          // The test moves the clock quickly, so only the first attempt may reach its timeout.
+          Duration timeout = Duration.ofSeconds(desk.attempts("order") == 1 ? 5 : 86_400);
+          desk.at(ctx, "account").ask(new Job.Ask("charge"), timeout);
         });
     desk.send("b", "order");
     entered.acquire();
