@@ -253,7 +253,7 @@ public interface Actor<M> {
   static <M, S> Actor<M> stateful(
       Class<M> protocol, Function<? super Context<M>, ? extends S> start, Step<M, S> step) {
     Objects.requireNonNull(start, "start");
-    return Blueprint.of(Blueprint.<M>handler(() -> new StatefulHandler<>(start, step), step))
+    return Blueprint.<M>handler(() -> new StatefulHandler<>(start, step), step)
         .withProtocol(protocol);
   }
 

@@ -14,7 +14,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongConsumer;
 
 /// Work that a first system leaves in a store, and that a second system does. The time runs from
 /// the start of the second system until it has closed, and so has stored everything.
@@ -57,8 +56,7 @@ enum Backlog {
     }
   }
 
-  /// @param onTick gets the number of the actor's earlier changes
-  private static ActorType<Message> type(LongConsumer onTick) {
+  private static ActorType<Message> type(Runnable onTick) {
     var type = new AtomicReference<ActorType<Message>>();
     Actor<Message> counter =
         Actor.stateful(
@@ -77,7 +75,7 @@ enum Backlog {
                   }
                   ctx.reply(send, count);
                 }
-                case Message.Tick _ -> onTick.accept(count);
+                case Message.Tick _ -> onTick.run();
               }
               return count + 1;
             });
@@ -93,7 +91,7 @@ enum Backlog {
   Result measure(Database database, int count) throws InterruptedException {
     prepare(database, count);
     var ticks = new CountDownLatch(this == ACTORS ? 0 : count);
-    var type = type(_ -> ticks.countDown());
+    var type = type(ticks::countDown);
     long begin = System.nanoTime();
     double longestWait;
     try (var system = start(database, type, TimeSource.system())) {
@@ -113,7 +111,7 @@ enum Backlog {
   }
 
   private void prepare(Database database, int count) throws InterruptedException {
-    var type = type(_ -> hang());
+    var type = type(Backlog::hang);
     var yesterday = new Yesterday(Instant.now().minus(Duration.ofDays(1)));
     try (var system = start(database, type, yesterday)) {
       switch (this) {

@@ -17,6 +17,13 @@ interface Database extends AutoCloseable {
   /// @param body the state as JSON
   record Row(String name, long epoch, long revision, String body) {}
 
+  /// {@return a new, empty database}
+  ///
+  /// @param name `sqlite` or `postgres`
+  static Database open(String name) throws IOException, SQLException {
+    return name.equals("sqlite") ? new SqliteDatabase() : new PostgresDatabase();
+  }
+
   /// {@return a new store}
   Store store();
 

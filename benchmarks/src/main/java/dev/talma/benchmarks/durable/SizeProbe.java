@@ -3,8 +3,6 @@ package dev.talma.benchmarks.durable;
 import static dev.talma.benchmarks.durable.DurableProbe.ROUND;
 import static dev.talma.benchmarks.durable.DurableProbe.WARMUPS;
 
-import java.io.IOException;
-import java.sql.SQLException;
 import java.util.Locale;
 
 /// Measures one kind of work with 100,000 and with 1,000,000 items, each time in a new database.
@@ -39,18 +37,14 @@ public final class SizeProbe {
     Runtime.getRuntime().halt(0); // a thread of a library may still run
   }
 
-  private static Database open(String name) throws IOException, SQLException {
-    return name.equals("sqlite") ? new SqliteDatabase() : new PostgresDatabase();
-  }
-
   private static Backlog.Result measure(String name, Backlog work, int count) throws Exception {
-    try (Database database = open(name)) {
+    try (Database database = Database.open(name)) {
       return work.measure(database, count);
     }
   }
 
   private static double plainChanges(String name) throws Exception {
-    try (Database database = open(name);
+    try (Database database = Database.open(name);
         var accounts = new TalmaAccounts(database.store())) {
       Callers.Result _ = Callers.run(accounts, ROUND.multipliedBy(WARMUPS));
       return Callers.run(accounts, ROUND.multipliedBy(3)).perSecond();

@@ -21,8 +21,7 @@ public final class StoredWorkProbe {
   ///
   /// @param args the database: `sqlite` or `postgres`; the number of rounds
   public static void main(String... args) throws Exception {
-    try (Database database =
-        args[0].equals("sqlite") ? new SqliteDatabase() : new PostgresDatabase()) {
+    try (Database database = Database.open(args[0])) {
       measure(database, Integer.parseInt(args[1]));
     }
     System.out.flush();

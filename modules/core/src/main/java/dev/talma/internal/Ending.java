@@ -232,15 +232,12 @@ final class Ending {
       return;
     }
     Envelope waiting = cell.inbox.close();
-    Envelope last = cell.front;
+    Envelope last = Envelope.endOf(cell.front);
     if (last == null) {
       cell.front = waiting;
-      return;
+    } else {
+      last.next = waiting;
     }
-    while (last.next != null) {
-      last = last.next;
-    }
-    last.next = waiting;
   }
 
   private static void leaveToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {

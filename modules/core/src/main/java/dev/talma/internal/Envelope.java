@@ -265,4 +265,13 @@ class Envelope implements Parcel {
     undelivered(to, ExitReason.noConnection());
     Undeliverable.report(to, this, reason);
   }
+
+  /// {@return the last envelope of a list; null if the list is empty}
+  static @Nullable Envelope endOf(@Nullable Envelope list) {
+    Envelope last = list;
+    while (last != null && last.next != null) {
+      last = last.next;
+    }
+    return last;
+  }
 }

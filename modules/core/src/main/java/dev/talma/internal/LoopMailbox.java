@@ -197,10 +197,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   public Mark mark() {
     requireUsable("Mailbox.mark");
     MarkNode former = mark == null || mark.passed ? null : mark;
-    Envelope last = endOf(former == null ? cell.front : former);
+    Envelope last = Envelope.endOf(former == null ? cell.front : former);
     for (Envelope batch = cell.inbox.take(); batch != null; batch = cell.inbox.take()) {
       append(last, batch);
-      last = endOf(batch);
+      last = Envelope.endOf(batch);
     }
     if (former != null) {
       Envelope before = beforeMark(former);
@@ -212,14 +212,6 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
     node.before = last;
     mark = node;
     return node;
-  }
-
-  private static @Nullable Envelope endOf(@Nullable Envelope list) {
-    Envelope last = list;
-    while (last != null && last.next != null) {
-      last = last.next;
-    }
-    return last;
   }
 
   private @Nullable Envelope beforeMark(MarkNode node) {

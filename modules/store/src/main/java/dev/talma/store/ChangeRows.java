@@ -28,7 +28,7 @@ final class ChangeRows {
         expires = case when r.kept and talma_state.body is null and talma_state.expires > r.expires
           then talma_state.expires else r.expires end,
         body = case when r.kept then talma_state.body else r.body end
-      from (select * from $rows as r where true $order) as r
+      from (select * from $rows as r $order) as r
       where talma_state.type = r.type and talma_state.name = r.name
         and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
       returning talma_state.type, talma_state.name\

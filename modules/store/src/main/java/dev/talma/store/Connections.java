@@ -121,7 +121,7 @@ final class Connections {
   /// Begins to connect, if that has never happened, and waits briefly. Afterwards, the program's
   /// transactions cannot take the whole pool.
   void reserve() {
-    if (!isReserved.get() && isReserved.compareAndSet(false, true)) {
+    if (isReserved.compareAndSet(false, true)) {
       var turn = new CompletableFuture<Held>();
       var _ = turn.thenAcceptAsync(this::giveBack, task -> start("talma-store-connect", task));
       synchronized (this) {

@@ -6,9 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
-/// Contains the code that is different for SQLite and PostgreSQL. Both databases use the same SQL
-/// statements. In these statements, a word that begins with `$` is a placeholder. Each database
-/// replaces the placeholders by its own SQL.
+/// Contains the code that is different for SQLite and PostgreSQL. They share most SQL statements.
+/// In these statements, a word that begins with `$` is a placeholder. Each database replaces the
+/// placeholders by its own SQL.
 interface Database extends AutoCloseable {
 
   /// Why a call has failed.

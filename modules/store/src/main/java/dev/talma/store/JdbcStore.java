@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
@@ -88,8 +88,7 @@ final class JdbcStore implements Store {
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     actors.forEach(actor -> tables.require(actor.type()));
     return forActors(
-        actors,
-        Function.identity(),
+        actors.stream(),
         () ->
             sessions.run(
                 "load actors",
@@ -107,7 +106,8 @@ final class JdbcStore implements Store {
   @Override
   public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
     return forActors(
-        changes, Change::actor, () -> ChangeGroups.commit(sessions, database, changes, remarks));
+        changes.stream().map(Change::actor),
+        () -> ChangeGroups.commit(sessions, database, changes, remarks));
   }
 
   @Override
@@ -145,20 +145,19 @@ final class JdbcStore implements Store {
 
   /// A read waits for no row, so no actor has to be named.
   private <T> T readFor(String what, Sessions.Work<T> work) {
-    return forActors(List.<ActorId>of(), Function.identity(), () -> sessions.read(what, work));
+    return forActors(Stream.empty(), () -> sessions.read(what, work));
   }
 
   /// Runs a call, and turns a failure that some of its actors have caused into an exception that
   /// lets the runtime go on with the other actors.
-  private <E, T> T forActors(List<E> entries, Function<E, ActorId> actor, Supplier<T> call) {
+  private <T> T forActors(Stream<ActorId> actors, Supplier<T> call) {
     tables.require();
     try {
       return call.get();
     } catch (Sessions.FailedException e) {
       String message = String.valueOf(e.getMessage());
       throw switch (e.trouble) {
-        case LOCKED ->
-            new BlockedActorsException(message, e, locked(entries.stream().map(actor).toList()));
+        case LOCKED -> new BlockedActorsException(message, e, locked(actors.toList()));
         case SLOW, DAMAGED -> new BlockedActorsException(message, e, Set.of());
         case REFUSED -> new UnreadableStateException(message, e);
         case SILENT, BROKEN -> e;

@@ -90,7 +90,7 @@ final class Sqlite implements Database {
   public String word(String name) {
     return switch (name) {
       case "name", "json", "instant" -> "text";
-      case "hot", "order", "skip" -> "";
+      case "hot", "skip" -> "";
       case "column" -> "column";
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "writable" -> "select 1"; // only one transaction writes at a time

@@ -17,8 +17,6 @@ import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -248,21 +246,16 @@ class BadDaysTest {
   }
 
   private Store withLanes(int lanes, Map<Thread, Integer> failures) {
-    return (Store)
-        Proxy.newProxyInstance(
-            Store.class.getClassLoader(),
-            new Class<?>[] {Store.class},
-            (_, method, arguments) -> {
-              if (method.getName().equals("lanes")) {
-                return lanes;
-              }
-              try {
-                return method.invoke(store, arguments);
-              } catch (InvocationTargetException e) {
-                int _ = failures.merge(Thread.currentThread(), 1, Integer::sum);
-                throw e.getCause();
-              }
-            });
+    return Spy.on(
+        store,
+        (method, _, call) -> {
+          try {
+            return method.equals("lanes") ? lanes : call.run();
+          } catch (Throwable failure) {
+            int _ = failures.merge(Thread.currentThread(), 1, Integer::sum);
+            throw failure;
+          }
+        });
   }
 
   @Test

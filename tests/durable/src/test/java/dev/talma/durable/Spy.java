@@ -5,19 +5,19 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
 /// Makes stores that let a test see or change each call of another store.
-final class Spy {
+public final class Spy {
   private Spy() {}
 
-  interface Call {
+  public interface Call {
     Object run() throws Throwable;
   }
 
-  interface Watcher {
+  public interface Watcher {
     /// {@return the result of a call}
     Object around(String method, Object[] arguments, Call call) throws Throwable;
   }
 
-  static Store on(Store store, Watcher watcher) {
+  public static Store on(Store store, Watcher watcher) {
     InvocationHandler handler =
         (_, method, arguments) ->
             watcher.around(

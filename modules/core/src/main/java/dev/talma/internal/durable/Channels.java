@@ -150,7 +150,7 @@ final class Channels {
     Channel channel = channels.computeIfAbsent(to, Channel::new);
     channel.deferred.add(new OutboxEntry.Unstored(to, output, newest));
     withDeferred.add(channel);
-    admitDeferred(channel, Math.min(scan, channel.gap));
+    admitDeferred(channel, firstUnread(channel));
     return channel;
   }
 
@@ -181,7 +181,7 @@ final class Channels {
 
   private Channel hold(OutboxEntry.Stored entry) {
     Channel channel = channels.computeIfAbsent(entry.to, Channel::new);
-    admitDeferred(channel, Math.min(entry.stored.number(), Math.min(scan, channel.gap)));
+    admitDeferred(channel, Math.min(entry.stored.number(), firstUnread(channel)));
     channel.add(entry);
     held.put(entry.stored.number(), entry);
     weigh(channel, OutboxEntry.weight(entry.stored));
@@ -194,6 +194,11 @@ final class Channels {
     cappedWeight += Math.min(channel.weight, SMALL_CHANNEL);
     weight += change;
     budget.used.addAndGet(change);
+  }
+
+  /// {@return the lowest number of a message for a channel that may be only in the store}
+  private long firstUnread(Channel channel) {
+    return Math.min(scan, channel.gap);
   }
 
   /// Lets the outputs join their channel that follow only messages below a number.
@@ -332,7 +337,7 @@ final class Channels {
       withGap.add(channel); // at the end, so that the channels take turns
     }
     messages.stream().filter(this::isNew).forEach(message -> holdRead(message, couriers));
-    admitDeferred(channel, Math.min(scan, channel.gap));
+    admitDeferred(channel, firstUnread(channel));
     dropIfUnused(channel);
     return List.of(channel);
   }
@@ -350,7 +355,7 @@ final class Channels {
     if (scan == NONE && next <= newest) {
       scan = next;
     }
-    changed.forEach(channel -> admitDeferred(channel, Math.min(scan, channel.gap)));
+    changed.forEach(channel -> admitDeferred(channel, firstUnread(channel)));
     return List.copyOf(changed);
   }
 

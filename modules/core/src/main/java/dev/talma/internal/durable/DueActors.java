@@ -85,18 +85,20 @@ final class DueActors {
   /// Sets the timer first. So if a test moves its clock meanwhile, the searches see the new time.
   private void requestAll() {
     if (requestAfter(PERIOD)) {
-      searches.values().forEach(Job::request);
-      cleanUp.request();
+      requestJobs();
     }
+  }
+
+  private void requestJobs() {
+    searches.values().forEach(Job::request);
+    cleanUp.request();
   }
 
   private void run(DueSearch search) {
     Instant begin = system.host.time().now();
-    if (search.run()) {
-      if (requestAfter(SOON) && !system.host.time().now().isBefore(begin.plus(SOON))) {
-        searches.values().forEach(Job::request);
-        cleanUp.request();
-      }
+    boolean hasMore = search.run();
+    if (hasMore && requestAfter(SOON) && !system.host.time().now().isBefore(begin.plus(SOON))) {
+      requestJobs();
     }
   }
 

@@ -130,8 +130,12 @@ final class StoreQueue {
   /// ids of that change.
   private static void takeShared(Line line, List<StoreTask> tasks) {
     boolean hasOther = false;
-    while (isShared(line) && !(hasOther && !(line.tasks.getFirst() instanceof StoreTask.Find))) {
-      hasOther |= !(line.tasks.getFirst() instanceof StoreTask.Find);
+    while (isShared(line)) {
+      boolean isOther = !(line.tasks.getFirst() instanceof StoreTask.Find);
+      if (isOther && hasOther) {
+        return;
+      }
+      hasOther |= isOther;
       tasks.add(line.tasks.remove());
     }
   }

@@ -4,10 +4,9 @@ import dev.talma.ActorSystem;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -51,26 +50,19 @@ final class Site implements AutoCloseable {
   }
 
   private Store faulty(Store store, AtomicBoolean cut) {
-    return (Store)
-        Proxy.newProxyInstance(
-            Store.class.getClassLoader(),
-            new Class<?>[] {Store.class},
-            (_, method, arguments) -> {
-              if (arguments != null && (isDown || cut.get())) {
-                throw new StoreException("an injected outage");
-              }
-              Object result;
-              try {
-                result = method.invoke(store, arguments);
-              } catch (InvocationTargetException e) {
-                throw e.getCause();
-              }
-              if (method.getName().equals("commit")
-                  && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-                throw new StoreException("an injected loss of an answer");
-              }
-              return result;
-            });
+    return Spy.on(
+        store,
+        (method, arguments, call) -> {
+          if (arguments != null && (isDown || cut.get())) {
+            throw new StoreException("an injected outage");
+          }
+          Object result = call.run();
+          if (method.equals("commit")
+              && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            throw new StoreException("an injected loss of an answer");
+          }
+          return result;
+        });
   }
 
   /// {@return one of the systems; it may be about to end}
