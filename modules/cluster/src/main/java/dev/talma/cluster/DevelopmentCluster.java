@@ -2,8 +2,8 @@ package dev.talma.cluster;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.cluster.internal.coordination.Witness;
 import dev.talma.cluster.internal.node.ClusterNode;
-import dev.talma.cluster.internal.node.Witness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -17,6 +17,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +80,23 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAPackage("dev.talma.internal")
         .check(MAIN);
+  }
+
+  @Test
+  void packagesOfNodeHaveNoReferenceUpward() {
+    List<String> layers =
+        Stream.of("link", "remoting", "sharding", "coordination", "node")
+            .map(name -> "dev.talma.cluster.internal." + name)
+            .toList();
+    for (int above = 1; above < layers.size(); above++) {
+      noClasses()
+          .that()
+          .resideInAPackage(layers.get(above - 1))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(layers.subList(above, layers.size()).toArray(String[]::new))
+          .check(MAIN);
+    }
   }
 
   @Test

@@ -2,7 +2,12 @@ package dev.talma.cluster.internal.node;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.node.Processes.ProcessRoute;
+import dev.talma.cluster.internal.link.Addresses;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.remoting.Processes;
+import dev.talma.cluster.internal.remoting.Processes.ProcessRoute;
+import dev.talma.cluster.internal.sharding.NamedActors;
+import dev.talma.cluster.internal.sharding.NamedRoute;
 import dev.talma.codec.format.MalformedException;
 import dev.talma.codec.format.UnwritableException;
 import dev.talma.remote.Extension;
@@ -63,7 +68,7 @@ record AddressBook(
 
   private Place home(ActorRef<?> ref, Class<?> protocol) {
     return actors
-        .residents()
+        .activations()
         .targetOf(ref)
         .<Place>map(target -> new Place.Anywhere(target, actors.role(target)))
         .orElseGet(() -> new Place.At(self, processes.export(ref, protocol)));

@@ -20,6 +20,9 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.NotSendableException;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.coordination.Witness;
+import dev.talma.cluster.internal.link.SystemMessages;
+import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.placement.Key;
 import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.transport.Versions;
@@ -274,7 +277,7 @@ public final class ClusterNode implements Cluster, Extension {
 
   @Override
   public void left(ActorRef<?> ref, List<Parcel> messages) {
-    parts.actors.residents().left(ref, messages);
+    parts.actors.activations().left(ref, messages);
   }
 
   @Override

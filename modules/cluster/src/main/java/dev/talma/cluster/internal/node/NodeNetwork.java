@@ -1,6 +1,8 @@
 package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.internal.coordination.Witness;
+import dev.talma.cluster.internal.link.Wire;
 import dev.talma.cluster.internal.transport.NetworkSettings;
 import dev.talma.cluster.internal.transport.Versions;
 import org.jspecify.annotations.Nullable;

@@ -10,9 +10,31 @@ import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.Report;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.Voting;
+import dev.talma.cluster.internal.coordination.AgreedViews;
+import dev.talma.cluster.internal.coordination.JoinCheck;
+import dev.talma.cluster.internal.coordination.Leases;
+import dev.talma.cluster.internal.coordination.Members;
+import dev.talma.cluster.internal.coordination.Witness;
+import dev.talma.cluster.internal.link.Greeting;
+import dev.talma.cluster.internal.link.Intake;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Links;
+import dev.talma.cluster.internal.link.NodeLog;
+import dev.talma.cluster.internal.link.Roots;
+import dev.talma.cluster.internal.link.SystemMessages;
+import dev.talma.cluster.internal.link.Traffic;
+import dev.talma.cluster.internal.link.TypeMisfits;
+import dev.talma.cluster.internal.link.Worker;
 import dev.talma.cluster.internal.membership.Membership;
 import dev.talma.cluster.internal.placement.Placement;
 import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.cluster.internal.remoting.Correlations;
+import dev.talma.cluster.internal.remoting.Outgoing;
+import dev.talma.cluster.internal.remoting.Post;
+import dev.talma.cluster.internal.remoting.Processes;
+import dev.talma.cluster.internal.sharding.Desk;
+import dev.talma.cluster.internal.sharding.Mover;
+import dev.talma.cluster.internal.sharding.NamedActors;
 import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Versions;
@@ -377,7 +399,7 @@ final class NodeParts {
           "The other nodes have removed this node, because it was silent for too long. Its named"
               + " actors have ended without their states. This node joins again");
     } else {
-      boolean hasActors = !actors.residents().all().isEmpty();
+      boolean hasActors = !actors.activations().all().isEmpty();
       LOG.atLevel(hasActors ? Level.WARN : Level.INFO)
           .log(
               "This node has founded a cluster, and now joins an older one{}",

@@ -2,6 +2,12 @@ package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.coordination.AgreedViews;
+import dev.talma.cluster.internal.link.Greeting;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Pipe;
+import dev.talma.cluster.internal.link.Reader;
+import dev.talma.cluster.internal.link.TypeMisfits;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.cluster.internal.transport.PipeState;
 import dev.talma.cluster.internal.transport.Session;

@@ -1,4 +1,5 @@
-/// Implements a node: connects membership, placement, transport and codec with the actor system.
+/// Assembles a node from `link`, `remoting`, `sharding` and `coordination`. Each of these packages
+/// uses only the packages before it.
 @NullMarked
 package dev.talma.cluster.internal.node;
 

@@ -56,7 +56,7 @@ final class SimulatedActors {
   }
 
   /// A name with an actor, or with waiting messages.
-  private static final class Resident {
+  private static final class Activation {
     final Key key;
     long count;
     boolean runs;
@@ -70,7 +70,7 @@ final class SimulatedActors {
     final Queue<Note> moved = new ArrayDeque<>();
     final Queue<Note> waiting = new ArrayDeque<>();
 
-    Resident(Key key) {
+    Activation(Key key) {
       this.key = key;
     }
   }
@@ -78,7 +78,7 @@ final class SimulatedActors {
   private final NodeId self;
   private final Host host;
   private final Placement placement;
-  private final Map<String, Resident> residents = new HashMap<>();
+  private final Map<String, Activation> activations = new HashMap<>();
   private final SimulatedDurableActors durable;
 
   /// The members that have reported, over their present links, which view they follow, with the
@@ -99,8 +99,8 @@ final class SimulatedActors {
     return Key.of("t", name, Optional.empty());
   }
 
-  private Resident resident(String name) {
-    return residents.computeIfAbsent(name, each -> new Resident(key(each)));
+  private Activation activation(String name) {
+    return activations.computeIfAbsent(name, each -> new Activation(key(each)));
   }
 
   // --- events
@@ -122,12 +122,12 @@ final class SimulatedActors {
   /// Drops all actors of this node, because this node is no member any more.
   private void dropAll() {
     crash();
-    residents.clear();
+    activations.clear();
   }
 
   /// Called when this node has crashed, or when another node follows a view without this node.
   void crash() {
-    for (Resident each : residents.values()) {
+    for (Activation each : activations.values()) {
       host.ledger().lost(each.key.name());
       each.moved.forEach(host.ledger()::lost);
       each.waiting.forEach(host.ledger()::lost);
@@ -168,46 +168,46 @@ final class SimulatedActors {
   }
 
   private void take(Note note) {
-    Resident resident = resident(note.key());
-    resident.waiting.add(note);
-    review(resident);
+    Activation activation = activation(note.key());
+    activation.waiting.add(note);
+    review(activation);
   }
 
   /// Starts an actor if it may run here, and lets it handle its next message.
-  private void run(Resident resident) {
-    if (resident.handles || resident.step != null) {
+  private void run(Activation activation) {
+    if (activation.handles || activation.step != null) {
       return;
     }
-    if (placement.routing().place(resident.key) != Place.HERE || !host.isValid()) {
+    if (placement.routing().place(activation.key) != Place.HERE || !host.isValid()) {
       return;
     }
-    resident.runs = true;
-    Queue<Note> next = resident.moved.isEmpty() ? resident.waiting : resident.moved;
+    activation.runs = true;
+    Queue<Note> next = activation.moved.isEmpty() ? activation.waiting : activation.moved;
     Note note = next.peek();
     if (note == null) {
       return;
     }
-    resident.handles = true;
+    activation.handles = true;
     int time = host.random().nextInt(100) == 0 ? 3000 : host.random().nextInt(5);
-    host.later(time, () -> handled(resident, next, note));
+    host.later(time, () -> handled(activation, next, note));
   }
 
-  private void handled(Resident resident, Queue<Note> from, Note note) {
-    if (residents.get(note.key()) != resident) {
+  private void handled(Activation activation, Queue<Note> from, Note note) {
+    if (activations.get(note.key()) != activation) {
       return; // this node has dropped the actor
     }
     if (!host.isValid()) {
-      host.later(50, () -> handled(resident, from, note)); // no output without a lease
+      host.later(50, () -> handled(activation, from, note)); // no output without a lease
       return;
     }
-    resident.handles = false;
+    activation.handles = false;
     from.remove();
-    host.ledger().handled(note, resident.count, self);
-    resident.count++;
-    if (resident.step == null) {
-      run(resident);
+    host.ledger().handled(note, activation.count, self);
+    activation.count++;
+    if (activation.step == null) {
+      run(activation);
     } else {
-      perform(placement.ready(resident.step));
+      perform(placement.ready(activation.step));
     }
   }
 
@@ -233,13 +233,13 @@ final class SimulatedActors {
       case Frame.Ask(SimulatedDurableActors.Request request) -> durable.received(request);
       case Frame.Answer(SimulatedDurableActors.Request request) -> durable.answered(request);
       case Frame.State(String key, long count) -> {
-        Resident resident = resident(key);
-        resident.moved.clear(); // a former owner may have been lost in the middle of its step
-        resident.count = count;
+        Activation activation = activation(key);
+        activation.moved.clear(); // a former owner may have been lost in the middle of its step
+        activation.count = count;
       }
       case Frame.Letter(Note note, boolean moved) -> {
         if (moved) {
-          resident(note.key()).moved.add(note);
+          activation(note.key()).moved.add(note);
         } else if (placement.routing().place(key(note.key()))
                 instanceof Place.There(NodeId owner, Step step)
             && step == null) {
@@ -280,21 +280,21 @@ final class SimulatedActors {
         case Action.Send(Step step, int part) -> send(step, part);
         case Action.Drop(Step step, int part) -> drop(step, part);
         case Action.Cancel(Step step) -> {
-          for (Resident each : residents.values()) {
+          for (Activation each : activations.values()) {
             if (step.equals(each.step)) {
               each.step = null;
               each.part = 0;
             }
           }
         }
-        case Action.Review() -> List.copyOf(residents.values()).forEach(this::review);
+        case Action.Review() -> List.copyOf(activations.values()).forEach(this::review);
         case Action.Report(Set<Arrived> all) -> host.report(all);
       }
     }
   }
 
   private void join(Step step) {
-    for (Resident each : residents.values()) {
+    for (Activation each : activations.values()) {
       if (placement.routing().place(each.key) instanceof Place.There(_, Step of)
           && step.equals(of)) {
         each.step = step;
@@ -302,25 +302,25 @@ final class SimulatedActors {
     }
   }
 
-  private void review(Resident resident) {
-    if (resident.step != null) {
+  private void review(Activation activation) {
+    if (activation.step != null) {
       return;
     }
-    if (placement.routing().place(resident.key) instanceof Place.There(NodeId owner, Step step)) {
+    if (placement.routing().place(activation.key) instanceof Place.There(NodeId owner, Step step)) {
       if (step == null) {
         throw new IllegalStateException(
-            resident.key + " is on " + self + ", but belongs to " + owner);
+            activation.key + " is on " + self + ", but belongs to " + owner);
       }
-      resident.step = step;
+      activation.step = step;
       perform(placement.ready(step));
     } else {
-      run(resident);
+      run(activation);
     }
   }
 
   private void send(Step step, int part) {
     Set<Long> busy = new HashSet<>();
-    for (Resident each : List.copyOf(residents.values())) {
+    for (Activation each : List.copyOf(activations.values())) {
       if (!isOf(step, each) || each.part > 0) {
         continue;
       }
@@ -339,7 +339,7 @@ final class SimulatedActors {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder("\n" + self + ":");
-    for (Resident each : residents.values()) {
+    for (Activation each : activations.values()) {
       if (!each.waiting.isEmpty() || !each.moved.isEmpty()) {
         text.append(" ")
             .append(each.key)
@@ -359,17 +359,17 @@ final class SimulatedActors {
     return text.toString();
   }
 
-  private static boolean isOf(Step step, Resident each) {
+  private static boolean isOf(Step step, Activation each) {
     return step.equals(each.step);
   }
 
   private void drop(Step step, int part) {
-    List<Resident> gone = new ArrayList<>();
-    for (Resident each : residents.values()) {
+    List<Activation> gone = new ArrayList<>();
+    for (Activation each : activations.values()) {
       if (isOf(step, each) && each.part == part) {
         gone.add(each);
       }
     }
-    gone.forEach(each -> residents.remove(each.key.name()));
+    gone.forEach(each -> activations.remove(each.key.name()));
   }
 }

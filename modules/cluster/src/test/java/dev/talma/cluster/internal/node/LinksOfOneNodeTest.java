@@ -8,6 +8,8 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.cluster.internal.link.FakeSession;
+import dev.talma.cluster.internal.link.Link;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.sharding.NamedActors;
 import dev.talma.remote.Handle;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -12,6 +12,7 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.Target;
 import dev.talma.remote.EndListener;
 import dev.talma.remote.Parcel;
 import dev.talma.testkit.Await;

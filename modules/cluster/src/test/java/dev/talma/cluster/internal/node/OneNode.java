@@ -10,7 +10,21 @@ import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.Voting;
+import dev.talma.cluster.internal.link.FakeSession;
+import dev.talma.cluster.internal.link.Intake;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Links;
+import dev.talma.cluster.internal.link.SystemMessages;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.link.Traffic;
 import dev.talma.cluster.internal.placement.Placement;
+import dev.talma.cluster.internal.remoting.Correlations;
+import dev.talma.cluster.internal.remoting.Outgoing;
+import dev.talma.cluster.internal.remoting.Post;
+import dev.talma.cluster.internal.remoting.Processes;
+import dev.talma.cluster.internal.sharding.Desk;
+import dev.talma.cluster.internal.sharding.Mover;
+import dev.talma.cluster.internal.sharding.NamedActors;
 import dev.talma.codec.format.Schema;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
@@ -26,7 +40,7 @@ import java.util.stream.Collectors;
 
 /// One node of a cluster, for tests. There is no network. A test can add a connection that only
 /// records the frames. The test also decides which view the node follows.
-final class OneNode implements AutoCloseable {
+public final class OneNode implements AutoCloseable {
   private static final NodeId SELF = new NodeId("node-1", "a");
   private static final NodeId PEER = new NodeId("node-2", "b");
 
@@ -61,10 +75,10 @@ final class OneNode implements AutoCloseable {
   }
 
   private void left(ActorRef<?> ref, List<Parcel> messages) {
-    actors.residents().left(ref, messages);
+    actors.activations().left(ref, messages);
   }
 
-  static NodeId peer() {
+  public static NodeId peer() {
     return PEER;
   }
 

@@ -1,0 +1,281 @@
+package dev.talma.cluster.internal.coordination;
+
+import dev.talma.Backoff;
+import dev.talma.Cancellable;
+import dev.talma.SystemClosedException;
+import dev.talma.cluster.LeaderTask;
+import dev.talma.cluster.Lease;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Grant;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The named leases of this node. For each name, the node asks the voters for one lease at a time.
+/// If several threads want the same lease, they get it one after the other, each with its own
+/// token.
+///
+/// *Threading*: every thread may call every method.
+public final class Leases {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
+  private static final int LONGEST_NAME = 255;
+  private static final Backoff BACKOFF = Backoff.standard();
+
+  private final NodeId self;
+  private final Consumer<Map<String, Long>> wishes;
+  private final BooleanSupplier isValid;
+  private final Map<String, Deque<Wish>> all = new HashMap<>();
+
+  /// The threads that wait to lead, or lead now. A cancelled thread is not in this set.
+  private final Set<Thread> candidates = new HashSet<>();
+
+  private long tickets;
+  private @Nullable String closed;
+
+  /// @param wishes tells the voters which leases this node wants; the map contains the ticket for
+  ///   each name
+  /// @param isValid whether the lease of the node itself is valid
+  public Leases(NodeId self, Consumer<Map<String, Long>> wishes, BooleanSupplier isValid) {
+    this.self = self;
+    this.wishes = wishes;
+    this.isValid = isValid;
+  }
+
+  /// A lease that a thread wants or has.
+  private final class Wish implements Lease {
+    final String name;
+    final long ticket;
+    long token;
+
+    /// Whether the lease was given back or lost.
+    boolean over;
+
+    boolean lost;
+
+    /// The thread to interrupt if the lease is lost.
+    @Nullable Thread worker;
+
+    Wish(String name, long ticket) {
+      this.name = name;
+      this.ticket = ticket;
+    }
+
+    @Override
+    public String name() {
+      return name;
+    }
+
+    @Override
+    public long token() {
+      return token;
+    }
+
+    @Override
+    public boolean isHeld() {
+      synchronized (Leases.this) {
+        return token > 0 && !over && isValid.getAsBoolean();
+      }
+    }
+
+    @Override
+    public void close() {
+      end(this);
+    }
+
+    @Override
+    public String toString() {
+      return "lease " + name + " with the token " + token;
+    }
+  }
+
+  /// Waits for a lease. {@return the lease; empty if this node has not got it in time}
+  public Optional<Lease> lock(String name, Duration timeout) throws InterruptedException {
+    return Optional.ofNullable(await(checked(name), TimeUnit.NANOSECONDS.convert(timeout), null));
+  }
+
+  private static String checked(String name) {
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new IllegalArgumentException(
+          "The name of a lease has 1 to "
+              + LONGEST_NAME
+              + " characters; this one has "
+              + name.length());
+    }
+    return name;
+  }
+
+  /// @param worker the thread to interrupt if the lease is lost later
+  private synchronized @Nullable Wish await(String name, long nanos, @Nullable Thread worker)
+      throws InterruptedException {
+    long end = System.nanoTime() + nanos;
+    Wish wish = begin(name);
+    boolean has = false;
+    try {
+      for (long left = nanos; !has && left > 0; left = end - System.nanoTime()) {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+        requireOpen();
+        if (wish.over) { // the lease was lost before this thread woke up
+          wish = begin(name);
+        }
+        has = wish.token > 0;
+      }
+      wish.worker = worker;
+      return has ? wish : null;
+    } finally {
+      if (!has) {
+        end(wish);
+      }
+    }
+  }
+
+  private Wish begin(String name) {
+    requireOpen();
+    Wish wish = new Wish(name, ++tickets);
+    all.computeIfAbsent(name, _ -> new ArrayDeque<>()).add(wish);
+    tell();
+    return wish;
+  }
+
+  private void requireOpen() {
+    if (closed != null) {
+      throw new SystemClosedException(closed);
+    }
+  }
+
+  private synchronized void end(Wish wish) {
+    wish.over = true;
+    Deque<Wish> others = all.get(wish.name);
+    if (others != null && others.remove(wish)) {
+      if (others.isEmpty()) {
+        all.remove(wish.name);
+      }
+      tell();
+    }
+    notifyAll();
+  }
+
+  /// Tells the voters the first wish for each name.
+  private void tell() {
+    Map<String, Long> first = new HashMap<>();
+    all.forEach((name, waiting) -> first.put(name, waiting.element().ticket));
+    wishes.accept(first);
+  }
+
+  // --- leaders
+
+  /// Makes this node a candidate for a lease.
+  ///
+  /// @param task runs while this node has the lease
+  /// @return the candidature; cancelling it also interrupts the task
+  public synchronized Cancellable lead(String name, LeaderTask task) {
+    String lease = checked(name);
+    Objects.requireNonNull(task, "task");
+    requireOpen();
+    Thread candidate =
+        Thread.ofVirtual()
+            .name("talma-lead-" + name)
+            .unstarted(
+                () -> {
+                  try {
+                    leadAgain(lease, task);
+                  } catch (InterruptedException | SystemClosedException over) {
+                    // cancelled, or the node is closed
+                  } finally {
+                    cancel(Thread.currentThread());
+                  }
+                });
+    candidates.add(candidate);
+    candidate.start();
+    return Cancellable.endingWithRun(() -> cancel(candidate));
+  }
+
+  private synchronized void cancel(Thread candidate) {
+    candidates.remove(candidate);
+    candidate.interrupt();
+  }
+
+  /// Waits for a lease, and then runs a task. Does so again if the lease is lost or the task fails.
+  private void leadAgain(String name, LeaderTask task) throws InterruptedException {
+    Thread thread = Thread.currentThread();
+    int failures = 0; // in a row
+    while (true) {
+      Wish wish = Objects.requireNonNull(await(name, Long.MAX_VALUE, thread));
+      long start = System.nanoTime();
+      Throwable failure = null;
+      try {
+        task.run(wish);
+      } catch (Exception | Error e) {
+        failure = e;
+      }
+      synchronized (this) {
+        // the task may notice the end of the lease before `follow` is called
+        boolean lost = wish.lost || !isValid.getAsBoolean();
+        wish.worker = null;
+        end(wish);
+        boolean _ = Thread.interrupted(); // the interrupt was for the task
+        if (!candidates.contains(thread) || (failure == null && !lost)) {
+          return;
+        }
+        failure = lost ? null : failure;
+      }
+      if (failure != null) { // wait as actors do before a restart
+        LOG.error("The task of the leader \"{}\" has failed. It runs again", name, failure);
+        boolean isLong = System.nanoTime() - start >= BACKOFF.forgetAfter().toNanos();
+        failures = isLong ? 0 : failures;
+        Thread.sleep(BACKOFF.delay(failures++, ThreadLocalRandom.current()));
+      }
+    }
+  }
+
+  // --- events
+
+  /// Called when this node follows another view, and when the lease of this node begins or ends.
+  ///
+  /// @param grants the named leases of all nodes; empty if the lease of this node itself is not
+  ///   valid. In that case, this node loses all its named leases
+  public synchronized void follow(Map<String, Grant> grants) {
+    for (Deque<Wish> waiting : List.copyOf(all.values())) {
+      Wish first = waiting.element();
+      Grant grant = grants.get(first.name);
+      if (grant != null && grant.holder().equals(self) && grant.ticket() == first.ticket) {
+        if (first.token == 0 && isValid.getAsBoolean()) {
+          first.token = grant.token();
+          notifyAll();
+        }
+      } else if (first.token > 0) {
+        first.lost = true;
+        end(first);
+        if (first.worker != null) {
+          first.worker.interrupt();
+        }
+      }
+    }
+  }
+
+  /// Called when this node is about to leave. Ends the tasks of leaders now, while this node can
+  /// still send their last messages.
+  public synchronized void resign() {
+    List.copyOf(candidates).forEach(this::cancel);
+  }
+
+  /// Called when this node is closed.
+  public synchronized void close(String why) {
+    closed = why;
+    follow(Map.of());
+    notifyAll();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.talma.cluster.internal.link;
+
+import dev.talma.ActorRef;
+import dev.talma.cluster.NodeId;
+import dev.talma.codec.format.Input;
+import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.Output;
+import dev.talma.codec.format.RefCodec;
+import java.util.Optional;
+
+/// Writes and reads the actor references in the messages of one link. For actors of the two nodes
+/// of the link, this class omits the name of the node.
+record References(Addresses addresses, NodeId peer, RecentNames recent) implements RefCodec {
+  private static final int NAMED = 0;
+  private static final int OF_WRITER = 1;
+  private static final int OF_READER = 2;
+  private static final int OF_ANOTHER = 3;
+  private static final int NAMED_IN_ROLE = 4;
+
+  @Override
+  public void write(ActorRef<?> ref, Class<?> protocol, Output out) {
+    switch (addresses.of(ref, protocol)) {
+      case Addresses.Place.Anywhere(Target.Named named, Optional<String> role) -> {
+        out.u8(role.isEmpty() ? NAMED : NAMED_IN_ROLE);
+        out.raw(named.bytes());
+        role.ifPresent(out::text);
+      }
+      case Addresses.Place.At(NodeId node, Target.Single process) -> {
+        if (node.equals(addresses.self())) {
+          out.u8(OF_WRITER);
+        } else if (node.equals(peer)) {
+          out.u8(OF_READER);
+        } else {
+          out.u8(OF_ANOTHER);
+          node(node, out);
+        }
+        out.varlong(process.number());
+        out.text(process.path());
+      }
+    }
+  }
+
+  @Override
+  public ActorRef<?> read(Input in, Class<?> protocol) {
+    return read(in);
+  }
+
+  ActorRef<?> read(Input in) {
+    int tag = in.u8();
+    return switch (tag) {
+      case NAMED -> addresses.named(recent.read(in), Optional.empty());
+      case NAMED_IN_ROLE -> addresses.named(recent.read(in), Optional.of(in.text()));
+      case OF_WRITER -> addresses.process(peer, process(in));
+      case OF_READER -> addresses.process(addresses.self(), process(in));
+      case OF_ANOTHER -> addresses.process(node(in), process(in));
+      default -> throw new MalformedException("Unknown kind of reference: " + tag);
+    };
+  }
+
+  private static Target.Single process(Input in) {
+    return new Target.Single(in.varlong(), in.text());
+  }
+
+  /// Writes the reference to the sender of a message. No field gives this reference a type, so
+  /// other nodes may send all messages that the sender's own protocol allows.
+  void writeSender(ActorRef<?> ref, Output out) {
+    write(ref, Object.class, out);
+  }
+
+  static void node(NodeId node, Output out) {
+    out.text(node.name());
+    out.text(node.incarnation());
+  }
+
+  static NodeId node(Input in) {
+    return new NodeId(in.text(), in.text());
+  }
+}

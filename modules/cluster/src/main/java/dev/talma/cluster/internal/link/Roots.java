@@ -1,0 +1,36 @@
+package dev.talma.cluster.internal.link;
+
+import dev.talma.ActorType;
+import dev.talma.cluster.ClusterSettings;
+import dev.talma.codec.format.Schema;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds out from the settings of a node which classes the node may send.
+public final class Roots {
+  private Roots() {}
+
+  /// {@return the classes, each with its purpose in words}
+  public static List<Schema.Root> of(ClusterSettings settings, SystemMessages systemMessages) {
+    List<Schema.Root> roots = new ArrayList<>();
+    for (ActorType<?> type : settings.types()) {
+      String of = " of the actor type \"" + type.name() + "\"";
+      roots.add(new Schema.Root(type.protocol(), "the protocol" + of));
+      if (!type.isDurable() && !type.stateType().equals(type.state())) {
+        throw new IllegalArgumentException(
+            "The generic state"
+                + of
+                + " cannot move to another node. Call durable() on the type, or use a class without type parameters");
+      }
+      type.stateType().ifPresent(state -> roots.add(new Schema.Root(state, "the state" + of)));
+    }
+    for (Type each : systemMessages.types()) {
+      roots.add(new Schema.Root(each, "the system message " + each.getTypeName()));
+    }
+    for (Class<?> each : settings.messages()) {
+      roots.add(new Schema.Root(each, "the class " + each.getName() + " of messages(…)"));
+    }
+    return roots;
+  }
+}

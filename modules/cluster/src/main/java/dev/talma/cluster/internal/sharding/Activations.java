@@ -1,0 +1,311 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.ExitReason;
+import dev.talma.cluster.internal.link.NodeLog;
+import dev.talma.cluster.internal.link.StartFailure;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.link.UnknownType;
+import dev.talma.durable.ActorId;
+import dev.talma.remote.EndListener;
+import dev.talma.remote.Gateway;
+import dev.talma.remote.Parcel;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Contains the named actors that run on this node, and the messages that wait here for named
+/// actors. Starts the actors.
+///
+/// *Threading*: every thread may call every method.
+public final class Activations {
+  /// How long a start waits before it checks again whether the name is free.
+  private static final long PAUSE_NANOS = 200_000;
+
+  private final Desk desk;
+  private final Relatives relatives;
+  private final ConcurrentMap<Target.Named, Activation> all = new ConcurrentHashMap<>();
+
+  /// The names of the running actors, and of ended actors whose references are still in use.
+  private final Map<ActorRef<?>, Target.Named> targets =
+      Collections.synchronizedMap(new WeakHashMap<>());
+
+  /// The actors that were killed by [#abandon]. They may still run code of the program.
+  private final Set<ActorRef<?>> abandoned =
+      Collections.newSetFromMap(Collections.synchronizedMap(new WeakHashMap<>()));
+
+  /// Gets a call when a named actor starts or ends. [#begins] and [#replaced] are called while the
+  /// entry of the name is locked. So the two methods must not block, and must not read the locked
+  /// entry.
+  interface Relatives {
+    /// Called when a thread begins to start an actor.
+    void begins(Target.Named target);
+
+    /// Called when an actor has started.
+    void started(Activation activation);
+
+    /// Sends an item to the present owner node of its actor.
+    void redirect(Item item);
+
+    /// Called when an ended actor loses its name. Another actor may get the name at once.
+    void replaced(Activation former);
+
+    /// Called when an actor has ended.
+    void ended(Activation activation, ExitReason reason);
+
+    /// Called when a leaving actor has finished its last message. Its state and its messages are
+    /// kept.
+    void left(Activation activation);
+  }
+
+  Activations(Desk desk, Relatives relatives) {
+    this.desk = desk;
+    this.relatives = relatives;
+  }
+
+  /// {@return the actor of a name; null if it does not run on this node}
+  @Nullable ActorRef<?> actor(Target.Named target) {
+    Activation there = all.get(target);
+    return there == null ? null : there.actor();
+  }
+
+  /// {@return the activation with a name; null if there is none, or if its actor has just ended}
+  @Nullable Activation find(Target.Named target) {
+    Activation there = all.get(target);
+    return there == null || there.hasEnded() ? null : there;
+  }
+
+  /// {@return the activation with a name; makes one if there is none}
+  Activation enter(NamedRoute to) {
+    Activation there = find(to.target());
+    return there == null ? all.compute(to.target(), (_, other) -> next(to, other)) : there;
+  }
+
+  private Activation next(NamedRoute to, @Nullable Activation there) {
+    if (there == null) {
+      return new Activation(to, null);
+    }
+    if (!there.hasEnded()) {
+      return there;
+    }
+    relatives.replaced(there);
+    Activation next = there.next();
+    return next == null ? new Activation(to, there.last()) : next;
+  }
+
+  /// Called when an actor ends, and has not handled all its messages. Keeps the messages for the
+  /// next actor of the name.
+  public void left(ActorRef<?> ref, List<Parcel> messages) {
+    Optional<Activation> activation = targetOf(ref).map(all::get);
+    if (activation.isEmpty()) {
+      messages.forEach(parcel -> Desk.ended(parcel, ref));
+      return;
+    }
+    NamedRoute to = activation.get().to();
+    List<Item> items =
+        messages.stream()
+            .<Item>map(parcel -> new Item.OfParcel(to, parcel, desk.outgoing().self()))
+            .toList();
+    if (!activation.get().keepLeft(items)) {
+      items.forEach(relatives::redirect);
+    }
+  }
+
+  /// Runs code with the activation that has a name. While the code runs, no actor can get or lose
+  /// this name.
+  void with(Target.Named target, Consumer<Optional<Activation>> code) {
+    all.compute(
+        target,
+        (_, there) -> {
+          code.accept(Optional.ofNullable(there));
+          return there;
+        });
+  }
+
+  public Collection<Activation> all() {
+    return all.values();
+  }
+
+  /// Removes an activation that is over.
+  void remove(Activation activation) {
+    all.remove(activation.to().target(), activation);
+  }
+
+  /// Kills an actor, because another node may have started it again. {@return the messages that
+  /// still wait for it}
+  List<Item> abandon(Activation activation) {
+    List<Item> rest = activation.abandon();
+    kill(activation);
+    remove(activation);
+    return rest;
+  }
+
+  private void kill(Activation activation) {
+    ActorRef<?> actor = activation.last();
+    if (actor != null) {
+      abandoned.add(actor);
+      desk.gateway().kill(actor);
+    }
+  }
+
+  /// {@return the type and the name of an actor of this node; empty if it is not a named actor}
+  public Optional<Target.Named> targetOf(ActorRef<?> ref) {
+    Target.Named known = targets.get(ref);
+    return known == null ? desk.gateway().named(ref).map(Activations::target) : Optional.of(known);
+  }
+
+  private static Target.Named target(ActorId name) {
+    return new Target.Named(name.type(), name.name());
+  }
+
+  // --- starts
+
+  /// Starts an actor on a new thread, unless it runs already.
+  ///
+  /// @param wanted whether the actor is needed even if there are no messages for it
+  void startLater(Activation activation, boolean wanted) {
+    if (activation.claim(wanted)) {
+      var _ =
+          Thread.ofVirtual()
+              .name("talma-start")
+              .start(
+                  () -> {
+                    try {
+                      ActorRef<?> _ = start(activation);
+                    } catch (StartFailure failure) {
+                      // the waiting messages were reported already
+                    }
+                  });
+    }
+  }
+
+  /// Starts an actor, and gives it the messages that wait for it. Before this call, the calling
+  /// thread must have claimed the start with [Activation#claim]. This method calls code of the
+  /// program, so the caller must hold no lock.
+  ///
+  /// @return the actor
+  /// @throws StartFailure if the actor cannot be started
+  ActorRef<?> start(Activation activation) {
+    Target.Named target = activation.to().target();
+    with(target, _ -> relatives.begins(target));
+    ActorRef<?> ref;
+    try {
+      ref = run(activation, target);
+    } catch (StartFailure failure) {
+      List<Item> rest = end(activation);
+      rest.forEach(item -> item.notStarted(desk, activation.to().ref(), failure));
+      relatives.ended(activation, ExitReason.noProcess());
+      throw failure;
+    }
+    if (activation.state().isPresent()) {
+      desk.traffic().movedIn();
+    }
+    targets.put(ref, target);
+    deliverWaiting(activation, ref);
+    if (activation.isAbandoned()) {
+      kill(activation); // abandon() did not know the actor yet
+    }
+    Runnable _ = desk.gateway().watch(ref, new OfActivation(activation));
+    relatives.started(activation);
+    return ref;
+  }
+
+  /// Delivers the messages that have waited for the start of an actor, and the messages that come
+  /// meanwhile.
+  private void deliverWaiting(Activation activation, ActorRef<?> ref) {
+    List<Item> next = activation.started(ref);
+    for (Item item : next) {
+      if (!item.deliver(desk, ref)) {
+        if (desk.gateway().leavesMessages(ref)) {
+          keepForNext(activation, item);
+        } else {
+          item.ended(desk, ref);
+        }
+      }
+    }
+    while (!next.isEmpty()) {
+      next = activation.started(ref);
+      for (Item item : next) {
+        // The sender of this item may know already that the actor has ended. Then the next actor
+        // gets the item. An actor that has just ended can still accept messages, but loses them.
+        if (!ref.isAlive() || !item.deliver(desk, ref)) {
+          keepForNext(activation, item);
+        }
+      }
+    }
+  }
+
+  private void keepForNext(Activation activation, Item item) {
+    if (!activation.keepForNext(item)) {
+      relatives.redirect(item);
+    }
+  }
+
+  private ActorRef<?> run(Activation activation, Target.Named target) {
+    ActorType<?> type = activation.to().type();
+    Gateway gateway = desk.gateway();
+    if (UnknownType.is(type)) {
+      desk.traffic().refused();
+      NodeLog.unknownType(target);
+      throw new StartFailure(UnknownType.refusal(target, gateway.local().name()));
+    }
+    try {
+      ActorRef<?> ref = gateway.start(type, target.name(), activation.state());
+      while (ref == activation.former() || abandoned.contains(ref)) { // the name is not free yet
+        LockSupport.parkNanos(this, PAUSE_NANOS);
+        ref = gateway.start(type, target.name(), activation.state());
+      }
+      return ref;
+      // only this actor fails; messages for other actors are not affected
+    } catch (RuntimeException | Error e) {
+      NodeLog.notStarted(target, e);
+      throw new StartFailure(target, e);
+    }
+  }
+
+  /// Ends an activation. If there are messages for the next actor, the next activation gets the
+  /// name and these messages. {@return the messages that still waited for the present actor}
+  private List<Item> end(Activation activation) {
+    all.computeIfPresent(
+        activation.to().target(),
+        (_, there) -> {
+          if (there != activation) {
+            return there;
+          }
+          relatives.replaced(activation);
+          return activation.next();
+        });
+    return activation.end();
+  }
+
+  private final class OfActivation implements EndListener {
+    private final Activation activation;
+
+    OfActivation(Activation activation) {
+      this.activation = activation;
+    }
+
+    @Override
+    public void ended(ExitReason reason) {
+      end(activation).forEach(item -> item.ended(desk, activation.to().ref()));
+      relatives.ended(activation, reason); // also starts the next actor, if messages wait for it
+      activation.takeForNext().forEach(relatives::redirect);
+    }
+
+    @Override
+    public void departed() {
+      activation.left();
+      relatives.left(activation);
+    }
+  }
+}

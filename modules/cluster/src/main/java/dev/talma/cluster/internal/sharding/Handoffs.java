@@ -1,0 +1,331 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.ActorRef;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Links;
+import dev.talma.cluster.internal.link.Note;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.placement.PlacementMessage;
+import dev.talma.cluster.internal.placement.Step;
+import dev.talma.remote.Parcel;
+import dev.talma.remote.Route;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Moves the actors of this node to other nodes, and starts the actors that have arrived.
+///
+/// *Threading*: the [Mover] calls the methods of `Mover.Actors` on one thread. The other methods
+/// may be called from every thread.
+final class Handoffs implements Mover.Actors {
+  /// How long the first part of a step waits for actors that still handle a message.
+  private static final Duration PROMPT = Duration.ofMillis(100);
+
+  private static final Duration SOON = Duration.ofMillis(20);
+
+  private final NamedActors actors;
+  private final Activations activations;
+  private final Desk desk;
+  private final Links links;
+  private final Mover mover;
+
+  /// For each step: the actors that still handle a message.
+  private final Map<Step, Set<Activation>> busy = new HashMap<>();
+
+  /// The steps whose first part does not wait for busy actors any more.
+  private final Set<Step> late = new HashSet<>();
+
+  Handoffs(NamedActors actors, Activations activations, Desk desk, Links links, Mover mover) {
+    this.actors = actors;
+    this.activations = activations;
+    this.desk = desk;
+    this.links = links;
+    this.mover = mover;
+  }
+
+  private Place place(Activation activation) {
+    return activation.to().place(mover.routing());
+  }
+
+  // --- actors that leave
+
+  @Override
+  public void depart(Step step) {
+    synchronized (busy) {
+      busy.putIfAbsent(step, new HashSet<>());
+    }
+    for (Activation each : activations.all()) {
+      if (place(each) instanceof Place.There(_, Step of) && step.equals(of)) {
+        join(each, step);
+      }
+    }
+    var _ = TimeSource.system().schedule(PROMPT, () -> beLate(step));
+    readyIfComplete(step);
+  }
+
+  private void beLate(Step step) {
+    boolean isLate;
+    synchronized (busy) {
+      isLate = !busy.getOrDefault(step, Set.of()).isEmpty() && late.add(step);
+    }
+    if (isLate) {
+      mover.ready(step);
+    }
+  }
+
+  private void join(Activation activation, Step step) {
+    if (!step.equals(activation.step())) {
+      activation.join(step);
+      if (activation.isActive()) {
+        synchronized (busy) {
+          busy.computeIfAbsent(step, _ -> new HashSet<>()).add(activation);
+        }
+      }
+    }
+    leave(activation, "moved to another node", true);
+  }
+
+  /// Called when an actor has started. Meanwhile, this node may have to hand it over.
+  void started(Activation activation) {
+    if (activation.step() != null || place(activation) != Place.HERE) {
+      mover.later(() -> review(activation));
+    }
+  }
+
+  /// Tells an actor to end after its current message. After that, the state of the actor and its
+  /// waiting messages are kept on this node.
+  void leave(Activation activation, String why, boolean keepsState) {
+    Optional<ActorRef<?>> actor = activation.leave(keepsState);
+    if (actor.isEmpty()) {
+      return;
+    }
+    NamedRoute to = activation.to();
+    desk.gateway()
+        .depart(
+            actor.get(),
+            desk.gateway().ref(to.target().path(), new Remains(activation)).ref(),
+            to.ref(),
+            why,
+            state -> activation.leaves(state.filter(saved -> isDeclared(to, saved))));
+  }
+
+  private boolean isDeclared(NamedRoute to, Object state) {
+    Optional<Class<?>> declared = to.type().state();
+    if (declared.isPresent() && declared.get().isInstance(state)) {
+      return true;
+    }
+    desk.outgoing()
+        .stateLost(
+            to.target().path(),
+            "the actor has saved a "
+                + state.getClass().getName()
+                + ", but its type declares "
+                + declared.map(each -> each.getName() + " as the class of its state").orElse("none")
+                + "; write withState("
+                + state.getClass().getSimpleName()
+                + ".class) at the ActorType");
+    return false;
+  }
+
+  /// Gets the messages that a leaving actor has not handled.
+  private final class Remains implements Route {
+    private final Activation activation;
+
+    Remains(Activation activation) {
+      this.activation = activation;
+    }
+
+    @Override
+    public void carry(Parcel parcel) {
+      Item item = new Item.OfParcel(activation.to(), parcel, desk.outgoing().self());
+      if (activation.keep(item)) {
+        return;
+      }
+      if (activation.isAbandoned()) { // the new owner may have got later messages of the sender
+        item.refuse(desk, activation.to().ref(), "the other nodes have removed this node");
+      } else {
+        actors.carry(activation.to(), parcel);
+      }
+    }
+
+    @Override
+    public void watch(boolean starts) {}
+
+    @Override
+    public void unwatch() {}
+  }
+
+  /// Called when a leaving actor has finished its last message, or has ended.
+  void left(Activation activation) {
+    Step step = activation.step();
+    if (step == null) { // the next activation of the name may have messages already
+      Target.Named target = activation.to().target();
+      mover.later(() -> Optional.ofNullable(activations.find(target)).ifPresent(this::review));
+      return;
+    }
+    synchronized (busy) {
+      Set<Activation> others = busy.get(step);
+      if (others != null) {
+        others.remove(activation);
+      }
+    }
+    readyIfComplete(step);
+  }
+
+  private void readyIfComplete(Step step) {
+    boolean ready;
+    synchronized (busy) {
+      Set<Activation> others = busy.get(step);
+      ready = others != null && (others.isEmpty() || late.contains(step));
+    }
+    if (ready) {
+      mover.ready(step);
+    }
+  }
+
+  /// {@return the paths of the actors that have to leave this node, but still handle a message}
+  List<String> busy() {
+    synchronized (busy) {
+      return busy.values().stream()
+          .flatMap(Set::stream)
+          .map(each -> each.to().target().path())
+          .toList();
+    }
+  }
+
+  // --- parts
+
+  @Override
+  public void send(Step step, int part) {
+    synchronized (busy) {
+      if (!busy.containsKey(step)) {
+        return; // the step is over
+      }
+    }
+    Optional<Link> link = links.find(step.peer());
+    if (link.isEmpty()) { // the two nodes are still connecting
+      var _ = TimeSource.system().schedule(SOON, () -> mover.later(() -> send(step, part)));
+      return;
+    }
+    Set<Long> missing = new HashSet<>();
+    for (Activation each : activations.all()) {
+      if (place(each) instanceof Place.There(_, Step of) && step.equals(of)) {
+        join(each, step); // it may have got its first message after depart()
+      }
+      if (!step.equals(each.step())) {
+        continue;
+      }
+      Optional<Activation.Content> content = each.send(part);
+      if (content.isPresent()) {
+        send(link.get(), each, content.get());
+      } else if (each.isMissing()) {
+        missing.add(each.to().key().mark());
+      }
+    }
+    boolean _ =
+        desk.outgoing()
+            .tell(
+                step.peer(),
+                new Note.Placement(new PlacementMessage.Sent(step.since(), part, missing)));
+  }
+
+  private void send(Link link, Activation activation, Activation.Content content) {
+    content
+        .state()
+        .ifPresent(
+            state ->
+                new Item.OfState(activation.to(), state).prepare(desk, link, true).send().run());
+    for (Item item : content.items()) {
+      item.prepare(desk, link, true).send().run();
+    }
+    desk.traffic().movedOut();
+  }
+
+  @Override
+  public void drop(Step step, int part) {
+    for (Activation each : activations.all()) {
+      if (step.equals(each.step()) && each.isSentWith(part)) {
+        List<Item> rest = each.drop();
+        activations.remove(each);
+        actors.watches().departed(each.to().target());
+        rest.forEach(actors::redirect);
+      }
+    }
+  }
+
+  @Override
+  public void cancel(Step step) {
+    synchronized (busy) {
+      busy.remove(step);
+      late.remove(step);
+    }
+    for (Activation each : activations.all()) {
+      if (step.equals(each.step())) {
+        each.join(null);
+      }
+    }
+  }
+
+  // --- reviews
+
+  @Override
+  public void review() {
+    activations.all().forEach(this::review);
+    actors.watches().renew();
+  }
+
+  /// Decides again what happens to an actor and its messages.
+  private void review(Activation activation) {
+    switch (place(activation)) {
+      case Place.Here() -> {
+        if (!activation.endIfIdle()) {
+          activations.startLater(activation, false);
+        } else {
+          activations.remove(activation);
+          actors.watches().departed(activation.to().target());
+        }
+      }
+      case Place.Later() -> leave(activation, "the lease of this node has ended", true);
+      case Place.There(NodeId owner, Step step) -> {
+        if (step != null) {
+          join(activation, step);
+          readyIfComplete(step);
+        } else if (activation.isActive()) {
+          leave(activation, "it belongs to " + owner.name(), true);
+        } else if (activation.step() == null && links.find(owner).isPresent()) {
+          activation
+              .state()
+              .ifPresent(state -> actors.redirect(new Item.OfState(activation.to(), state)));
+          List<Item> rest = activation.end();
+          activations.remove(activation);
+          rest.forEach(actors::redirect);
+        }
+      }
+      case Place.Unknown() -> {}
+      case Place.Nowhere(String why) -> {
+        if (activation.isActive()) {
+          leave(activation, why, true);
+        } else {
+          activation.refuse().forEach(item -> item.refuse(desk, activation.to().ref(), why));
+        }
+      }
+    }
+  }
+
+  /// Ends all named actors of this node, because the other nodes may have started these actors
+  /// again.
+  ///
+  /// @param why the reason in words
+  void dropAll(String why) {
+    for (Activation each : activations.all()) {
+      activations.abandon(each).forEach(item -> item.refuse(desk, each.to().ref(), why));
+    }
+  }
+}

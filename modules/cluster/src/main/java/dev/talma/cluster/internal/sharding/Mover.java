@@ -1,0 +1,271 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.SystemClosedException;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Arrived;
+import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Links;
+import dev.talma.cluster.internal.link.Note;
+import dev.talma.cluster.internal.link.Worker;
+import dev.talma.cluster.internal.placement.Action;
+import dev.talma.cluster.internal.placement.Placement;
+import dev.talma.cluster.internal.placement.PlacementMessage;
+import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.cluster.internal.placement.Step;
+import dev.talma.cluster.internal.remoting.Outgoing;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Connects the [Placement] of this node with the rest of the node: passes events to it, and lets
+/// [Actors] carry out its [Action]s.
+///
+/// When this node follows a new view, it tells the other nodes. Before that, this node must have
+/// put each message that was routed by the old view into the queue of its link. So messages are
+/// routed under the read lock, and the placement changes under the write lock. No thread waits or
+/// runs code of the program while it holds one of the locks.
+public final class Mover {
+  private static final long LOOK_NANOS = 500_000;
+
+  /// Carries out the actions that concern actors, one after the other.
+  interface Actors {
+    /// Lets the actors of a step finish their last message.
+    void depart(Step step);
+
+    /// Sends those actors of a step that have finished their last message.
+    void send(Step step, int part);
+
+    /// Drops the actors that were sent with a part.
+    void drop(Step step, int part);
+
+    /// Keeps the actors of a step, because the step is over.
+    void cancel(Step step);
+
+    /// Decides again about all named actors and waiting messages on this node.
+    void review();
+  }
+
+  private final Placement placement;
+  private final Links links;
+  private final Outgoing outgoing;
+  private final Consumer<Set<Arrived>> report;
+  private final StampedLock lock = new StampedLock();
+
+  /// Runs the tasks that take long or call code of the program. These tasks run on a platform
+  /// thread, because a virtual thread might not run while actors compute.
+  private final Worker worker = new Worker(Thread.ofPlatform().daemon().name("talma-placement"));
+
+  private final CompletableFuture<Void> left = new CompletableFuture<>();
+  private @Nullable Actors actors;
+  private volatile @Nullable String closed;
+  private volatile @Nullable String leaving;
+
+  /// @param report tells the voters from which nodes this node has got all actors
+  public Mover(Placement placement, Links links, Outgoing outgoing, Consumer<Set<Arrived>> report) {
+    this.placement = placement;
+    this.links = links;
+    this.outgoing = outgoing;
+    this.report = report;
+  }
+
+  void begin(Actors those) {
+    actors = those;
+  }
+
+  private Actors actors() {
+    Actors known = actors;
+    if (known == null) {
+      throw new IllegalStateException("The node has not begun yet");
+    }
+    return known;
+  }
+
+  // --- the locks
+
+  /// Takes the read lock. The caller must not wait before it calls [#leave(long)].
+  long enter() {
+    return lock.readLock();
+  }
+
+  void leave(long stamp) {
+    lock.unlockRead(stamp);
+  }
+
+  public Routing routing() {
+    return placement.routing();
+  }
+
+  /// Returns whether this node has got all actors that have to move here, except the actors that
+  /// still handle a message.
+  public boolean hasArrivals() {
+    long stamp = lock.readLock();
+    try {
+      return placement.hasArrivals();
+    } finally {
+      lock.unlockRead(stamp);
+    }
+  }
+
+  /// Adds a task that runs after the present actions.
+  void later(Runnable task) {
+    worker.add(task);
+  }
+
+  // --- events
+
+  /// Called when this node follows another view.
+  public void follow(View view) {
+    apply(each -> each.follow(view));
+    if (placement.hasLeft()) {
+      boolean _ = left.complete(null);
+    }
+  }
+
+  /// Called when the lease of this node begins or ends.
+  public void lease(boolean valid) {
+    apply(each -> each.lease(valid));
+  }
+
+  /// Called when actors of a step are ready to be sent.
+  void ready(Step step) {
+    apply(each -> each.ready(step));
+  }
+
+  /// Called when the link with another node begins. The first message says which view this node
+  /// follows.
+  public void opened(Link link) {
+    long stamp = lock.writeLock();
+    try {
+      link.isNew(true);
+      links.add(link);
+      placement
+          .routing()
+          .owners()
+          .filter(owners -> owners.view().contains(link.peer()))
+          .ifPresent(
+              owners ->
+                  tell(
+                      link.peer(),
+                      new PlacementMessage.Follows(
+                          owners.view().origin(), owners.view().number())));
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+    later(
+        () -> {
+          try {
+            actors().review(); // messages and watches may have waited for this link
+          } finally {
+            long written = lock.writeLock(); // so that the next review sees all that has waited
+            link.isNew(false);
+            lock.unlockWrite(written);
+          }
+          actors().review();
+        });
+  }
+
+  /// Called on the [Reader] of another node when a message has arrived.
+  public void received(Link link, PlacementMessage message) {
+    if (message instanceof PlacementMessage.Follows(Origin origin, long number)
+        && !awaitView(link, origin, number)) {
+      return;
+    }
+    apply(each -> each.received(link.peer(), message));
+  }
+
+  /// Waits until this node follows the view of another node. The other node routes its later
+  /// messages by this view, so these messages have to wait, too. {@return false if this node will
+  /// not follow the view, because the other node is about to leave its cluster for the cluster of
+  /// this node}
+  private boolean awaitView(Link link, Origin origin, long number) {
+    while (!routing().follows(origin, number) && !link.pipe().isOver() && closed == null) {
+      if (routing().outranks(origin)) {
+        return false;
+      }
+      LockSupport.parkNanos(this, LOOK_NANOS);
+    }
+    return true;
+  }
+
+  private void apply(Function<Placement, List<Action>> event) {
+    long stamp = lock.writeLock();
+    try {
+      event.apply(placement).forEach(this::perform);
+    } finally {
+      lock.unlockWrite(stamp);
+    }
+  }
+
+  private void perform(Action action) {
+    switch (action) {
+      case Action.Tell(NodeId peer, PlacementMessage message) -> tell(peer, message);
+      case Action.Depart(Step step) -> worker.add(() -> actors().depart(step));
+      case Action.Send(Step step, int part) -> worker.add(() -> actors().send(step, part));
+      case Action.Drop(Step step, int part) -> worker.add(() -> actors().drop(step, part));
+      case Action.Cancel(Step step) -> worker.add(() -> actors().cancel(step));
+      case Action.Review() -> worker.add(() -> actors().review());
+      case Action.Report(Set<Arrived> all) -> report.accept(all);
+    }
+  }
+
+  /// Sends a message to another node. If there is no link with that node, the message is dropped:
+  /// when a link begins, the other node gets the number of the present view anyway.
+  private void tell(NodeId peer, PlacementMessage message) {
+    boolean _ = outgoing.tell(peer, new Note.Placement(message));
+  }
+
+  // --- the end
+
+  /// Called when this node is about to leave.
+  ///
+  /// @param why the reason that senders on this node get if no other node can run the actor
+  public void leave(String why) {
+    leaving = why;
+  }
+
+  /// {@return the reason from [#leave(String)]; empty if this node is not about to leave}
+  public Optional<String> leaving() {
+    return Optional.ofNullable(leaving);
+  }
+
+  /// Waits until this leaving node has handed over everything. {@return false if the time is over}
+  public boolean awaitLeft(Duration timeout) throws InterruptedException {
+    try {
+      left.get(timeout.toNanos(), java.util.concurrent.TimeUnit.NANOSECONDS);
+      return true;
+    } catch (java.util.concurrent.TimeoutException e) {
+      return false;
+    } catch (java.util.concurrent.ExecutionException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /// Ends the routing of messages. If this method is called again, the first reason stays.
+  public void close(String why) {
+    if (closed == null) {
+      closed = why;
+    }
+  }
+
+  /// {@return the reason from [#close(String)]; empty if this node is open}
+  public Optional<String> closed() {
+    return Optional.ofNullable(closed);
+  }
+
+  /// @throws SystemClosedException if [#close(String)] was called
+  public void requireOpen() {
+    String why = closed;
+    if (why != null) {
+      throw new SystemClosedException(why);
+    }
+  }
+}

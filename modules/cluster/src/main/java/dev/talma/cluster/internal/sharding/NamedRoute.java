@@ -1,0 +1,129 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.link.UnknownType;
+import dev.talma.cluster.internal.placement.Key;
+import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.remote.Parcel;
+import dev.talma.remote.Route;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The route to a named actor, on whichever node it lives.
+public final class NamedRoute implements Route {
+  private final NamedActors actors;
+  private final Target.Named target;
+  private volatile Kind kind;
+
+  /// The last result of [#place]. For the next message, the routing is mostly the same.
+  private volatile @Nullable Known known;
+
+  /// The node that was told that this node watches the actor; null if there is none.
+  private volatile @Nullable NodeId watchedAt;
+
+  /// Whether the watchers want the actor to be started.
+  private volatile boolean started;
+
+  /// The values that depend on the actor type.
+  private record Kind(ActorType<?> type, Key key) {
+    static Kind of(ActorType<?> type, Target.Named target) {
+      return new Kind(type, Key.of(target.type(), target.name(), type.role()));
+    }
+  }
+
+  private record Known(Routing routing, Key key, Place place) {}
+
+  NamedRoute(NamedActors actors, ActorType<?> type, Target.Named target) {
+    this.actors = actors;
+    this.target = target;
+    this.kind = Kind.of(type, target);
+  }
+
+  public ActorType<?> type() {
+    return kind.type;
+  }
+
+  /// Called when a received reference contains the role of the type. This node uses the role if it
+  /// does not know the type, and has not learned a role before.
+  void learn(String role) {
+    Kind present = kind;
+    if (UnknownType.is(present.type) && present.type.role().isEmpty()) {
+      kind = Kind.of(UnknownType.of(target.type(), Optional.of(role)), target);
+    }
+  }
+
+  public Target.Named target() {
+    return target;
+  }
+
+  public Key key() {
+    return kind.key;
+  }
+
+  /// {@return the reference that programs use}
+  ActorRef<?> ref() {
+    return actors.handle(target).ref();
+  }
+
+  /// {@return where the actor lives}
+  Place place(Routing routing) {
+    Known last = known;
+    Key key = kind.key;
+    if (last != null && last.routing == routing && last.key == key) {
+      return last.place;
+    }
+    Place place = routing.place(key);
+    known = new Known(routing, key, place);
+    return place;
+  }
+
+  @Nullable NodeId watchedAt() {
+    return watchedAt;
+  }
+
+  void watchedAt(@Nullable NodeId node) {
+    watchedAt = node;
+  }
+
+  @Override
+  public void carry(Parcel parcel) {
+    actors.carry(this, parcel);
+  }
+
+  @Override
+  public Optional<ActorRef<?>> here() {
+    return actors.here(target);
+  }
+
+  @Override
+  public Optional<String> delay() {
+    return actors.isWithoutCluster()
+        ? Optional.of("this node has not joined a cluster yet")
+        : Optional.empty();
+  }
+
+  /// Returns whether the watchers want the actor to be started.
+  boolean isStarted() {
+    return started;
+  }
+
+  @Override
+  public void watch(boolean starts) {
+    started = starts;
+    actors.watches().watch(this);
+  }
+
+  @Override
+  public void unwatch() {
+    actors.watches().unwatch(this);
+  }
+
+  @Override
+  public String toString() {
+    return actors.clusterName() + ":";
+  }
+}

@@ -1,0 +1,254 @@
+package dev.talma.cluster.internal.sharding;
+
+import dev.talma.ActorRef;
+import dev.talma.ExitReason;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.link.Note;
+import dev.talma.cluster.internal.link.Target;
+import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.remoting.Watchers;
+import dev.talma.cluster.internal.remoting.Watchers.Wish;
+import dev.talma.remote.Handle;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Manages the watches of named actors. For each actor of this node, this class knows the nodes
+/// that watch the actor. For each watched reference of this node, this class knows the node that
+/// was told about the watch. When an actor moves, each watching node sees that in the new view, and
+/// tells the new owner node about its watch.
+public final class NamedWatches {
+  private final NamedActors actors;
+  private final Desk desk;
+  private final Mover mover;
+  private final Activations activations;
+  private final Watchers<Target.Named> watchers = new Watchers<>();
+
+  /// For each actor that has ended: the nodes that still need a report of its end.
+  private final Watchers<Activation> former = new Watchers<>();
+
+  NamedWatches(NamedActors actors, Desk desk, Mover mover, Activations activations) {
+    this.actors = actors;
+    this.desk = desk;
+    this.mover = mover;
+    this.activations = activations;
+  }
+
+  // --- references here
+
+  /// Called when an actor of this node begins to watch a named actor. Later messages of the
+  /// watching actor arrive after the watch. The caller holds the lock of the reference, which must
+  /// be taken before the lock of the [Mover].
+  void watch(NamedRoute route) {
+    endIf(actors.handle(route.target()), _ -> renew(route, false));
+  }
+
+  void unwatch(NamedRoute route) {
+    NodeId node = route.watchedAt();
+    if (node != null) {
+      route.watchedAt(null);
+      unwatch(route.target(), node, false);
+    }
+  }
+
+  private void unwatch(Target.Named target, NodeId node, boolean moved) {
+    if (node.equals(desk.outgoing().self())) {
+      end(target, node, moved);
+    } else {
+      desk.outgoing().tell(node, new Note.Unwatch(target, moved));
+    }
+  }
+
+  /// Called when the owners of actors may have changed, or when waiting messages were routed again.
+  /// Tells the new owner nodes of watched actors about the watches. Reports actors that do not run
+  /// here to the nodes that wait for their end. Starts watched actors whose start had to wait.
+  void renew() {
+    watchers.actors(Wish.ABSENCE).forEach(this::tellAbsence);
+    watchers.actors(Wish.START).forEach(target -> start(actors.route(target)));
+    for (Handle<?> handle : actors.handles()) {
+      endIf(handle, route -> handle.isWatched() ? renew(route, true) : Optional.empty());
+    }
+  }
+
+  /// Ends all watches of an actor if there is a reason. Other threads may begin or end watches at
+  /// the same time, so the reference is locked while this method looks for the reason. A watch that
+  /// begins after the end of the actor does not report that end.
+  private void endIf(Handle<?> handle, Function<NamedRoute, Optional<ExitReason>> reason) {
+    Runnable telling = () -> {};
+    synchronized (handle) {
+      NamedRoute route = actors.route(handle);
+      Optional<ExitReason> over = reason.apply(route);
+      if (over.isPresent()) {
+        unwatch(route);
+        telling = handle.forget(over.get());
+      }
+    }
+    telling.run(); // may take time, so it runs without the lock
+  }
+
+  /// Tells the owner node of an actor about the watch. Called while the reference is locked.
+  /// {@return the exit reason to report if the watch has ended; empty if the watch goes on}
+  private Optional<ExitReason> renew(NamedRoute route, boolean onlyIfMoved) {
+    Optional<NodeId> owner = mover.routing().owner(route.key());
+    if (owner.isEmpty()) {
+      route.watchedAt(null); // no node owns the actor now
+      return Optional.empty();
+    }
+    if (onlyIfMoved && owner.get().equals(route.watchedAt())) {
+      return Optional.empty();
+    }
+    NodeId former = route.watchedAt();
+    if (former != null && !isMember(former)) {
+      return Optional.of(ExitReason.noConnection()); // the actor has not moved; its node is lost
+    }
+    if (!desk.outgoing().reaches(owner.get())) {
+      return Optional.empty(); // this method runs again when the two nodes are connected
+    }
+    if (former != null && !former.equals(owner.get())) {
+      unwatch(route.target(), former, true);
+    }
+    route.watchedAt(owner.get());
+    if (owner.get().equals(desk.outgoing().self())) {
+      begin(route.target(), owner.get(), route.isStarted());
+      return Optional.empty();
+    }
+    return desk.outgoing().tell(owner.get(), new Note.Watch(route.target(), route.isStarted()))
+        ? Optional.empty()
+        : Optional.of(ExitReason.noConnection());
+  }
+
+  private boolean isMember(NodeId node) {
+    return mover.routing().owners().filter(owners -> owners.view().contains(node)).isPresent();
+  }
+
+  /// Called when a node reports the end of an actor that this node watches.
+  public void heard(Target.Named target, NodeId from, ExitReason reason) {
+    endIf(
+        actors.handle(target),
+        route -> {
+          if (from.equals(route.watchedAt())) {
+            route.watchedAt(null); // that node needs no unwatch
+          }
+          // the report may also come from the former owner node; it counts, too
+          return Optional.of(reason);
+        });
+  }
+
+  /// Called when the connection with a node is lost.
+  public void lost(NodeId node) {
+    watchers.forget(node, _ -> true);
+    former.forget(node, _ -> true);
+    for (NamedLinks.Between link : desk.namedLinks().lost(node)) {
+      ActorRef<?> there = actors.handle(link.there()).ref();
+      desk.exit(link.here(), there);
+    }
+    for (Handle<?> handle : actors.handles()) {
+      endIf(
+          handle,
+          route -> isWith(node, route) ? Optional.of(ExitReason.noConnection()) : Optional.empty());
+    }
+  }
+
+  private boolean isWith(NodeId node, NamedRoute route) {
+    return node.equals(route.watchedAt())
+        || mover.routing().owner(route.key()).equals(Optional.of(node));
+  }
+
+  // --- actors here
+
+  /// Called when a node begins to watch an actor that belongs to this node.
+  ///
+  /// @param starts whether the actor is started if it does not run
+  public void begin(Target.Named target, NodeId watcher, boolean starts) {
+    NamedRoute route = actors.route(target);
+    if (starts) {
+      activations.with(target, there -> begin(target, watcher, there));
+      if (watchers.has(target, Wish.START)) {
+        start(route);
+      }
+    } else {
+      watchers.put(target, watcher, Wish.ABSENCE);
+      tellAbsence(target);
+    }
+  }
+
+  /// Adds a watching node. If the actor runs, the watching node gets a report when the actor ends.
+  /// If no actor runs, the watching node gets a report when the next actor of the name ends.
+  private void begin(Target.Named target, NodeId watcher, Optional<Activation> there) {
+    boolean runs = there.filter(each -> each.isActive() && !each.hasEnded()).isPresent();
+    watchers.put(target, watcher, runs ? Wish.END : Wish.START);
+  }
+
+  /// Starts an actor for its watchers, if it may run on this node.
+  private void start(NamedRoute route) {
+    if (route.place(mover.routing()) == Place.HERE) {
+      activations.startLater(activations.enter(route), true);
+    }
+  }
+
+  /// If an actor belongs to this node and does not run, reports that to the nodes that asked for
+  /// such a report.
+  private void tellAbsence(Target.Named target) {
+    Activation there = activations.find(target);
+    if ((there == null || !there.isActive())
+        && actors.route(target).place(mover.routing()) == Place.HERE) {
+      tell(watchers.take(target, wish -> wish == Wish.ABSENCE), target, ExitReason.noProcess());
+    }
+  }
+
+  /// Called when a node ends its watch.
+  ///
+  /// @param moved true if the watch ends because the actor now belongs to another node; the
+  ///   watching node still gets a report if the actor ends here before it has moved
+  public void end(Target.Named target, NodeId watcher, boolean moved) {
+    if (moved) {
+      watchers.change(target, (node, wish) -> node.equals(watcher) ? Wish.LEAVER : wish);
+    }
+    if (!moved || activations.find(target) == null) {
+      watchers.remove(target, watcher);
+    }
+    if (!moved) {
+      former.forget(watcher, activation -> activation.to().target().equals(target));
+    }
+  }
+
+  /// Called when a named actor has started on this node.
+  void began(Target.Named target) {
+    watchers.change(target, (_, wish) -> wish == Wish.START ? Wish.END : wish);
+  }
+
+  /// Called when a named actor of this node has ended. Later watches are for the next actor of the
+  /// same name.
+  void replaced(Activation activation) {
+    for (NodeId node : watchers.take(activation.to().target(), wish -> wish != Wish.START)) {
+      former.put(activation, node, Wish.END);
+    }
+  }
+
+  /// Called when an actor of this node has ended, after [#replaced(Activation)]. Tells its
+  /// watchers.
+  void ended(Activation activation, ExitReason reason) {
+    tell(former.take(activation, _ -> true), activation.to().target(), reason);
+  }
+
+  /// Called when an actor has moved to another node, or has ended because it was idle.
+  void departed(Target.Named target) {
+    List<NodeId> _ = watchers.take(target, wish -> wish == Wish.LEAVER);
+    tellAbsence(target);
+  }
+
+  private void tell(List<NodeId> nodes, Target.Named target, ExitReason reason) {
+    for (NodeId node : nodes) {
+      if (node.equals(desk.outgoing().self())) {
+        heard(target, node, reason);
+      } else {
+        desk.outgoing().tell(node, new Note.Ended(target, reason));
+      }
+    }
+  }
+
+  /// {@return the number of watched actors of this node}
+  public int size() {
+    return watchers.size() + former.size();
+  }
+}

@@ -1,0 +1,24 @@
+package dev.talma.cluster.internal.link;
+
+import dev.talma.ActorRef;
+import dev.talma.cluster.NodeId;
+import java.util.Optional;
+
+/// An address book of a node for messages that contain no references. Only the sender of a message
+/// has an address.
+public record Nowhere(NodeId self) implements Addresses {
+  @Override
+  public Place of(ActorRef<?> ref, Class<?> protocol) {
+    return new Place.At(self, new Target.Single(1, "/somebody"));
+  }
+
+  @Override
+  public ActorRef<?> named(Target.Named target, Optional<String> role) {
+    throw new UnsupportedOperationException(target.path());
+  }
+
+  @Override
+  public ActorRef<?> process(NodeId node, Target.Single target) {
+    throw new UnsupportedOperationException(target.path());
+  }
+}
