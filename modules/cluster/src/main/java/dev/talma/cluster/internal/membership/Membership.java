@@ -5,6 +5,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Founders;
+import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.Network;
@@ -54,6 +55,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   private final Loop loop;
   private final Map<NodeId, Session> sessions = new ConcurrentHashMap<>();
   private final Map<NodeId, Published> published = new ConcurrentHashMap<>();
+  private final Suspicions suspicions = new Suspicions();
   private final Mesh mesh;
   private final Rejoin rejoin;
 
@@ -90,12 +92,19 @@ public final class Membership implements SessionListener, AutoCloseable {
     this.listener = listener;
     published.put(self, NOTHING);
     loop = new Loop(self.name());
-    mesh = new Mesh(loop, this::network, sessions, timing.lease(), listener);
+    mesh = new Mesh(loop, this::network, sessions, timing.lease(), listener, suspicions);
     rejoin = new Rejoin(loop, this::network, timing.rejoinInterval());
   }
 
   private Network network() {
     return Objects.requireNonNull(network, "the membership has not been started yet");
+  }
+
+  /// Sets the listener for suspicions. Call this method before [#start].
+  ///
+  /// @param suspected gets all members that this node suspects, at each change; it must not block
+  public void onSuspicions(Consumer<Map<NodeId, Suspicion>> suspected) {
+    suspicions.listen(suspected);
   }
 
   /// Begins to look for other nodes. Called once.

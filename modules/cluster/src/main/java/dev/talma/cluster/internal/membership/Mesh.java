@@ -2,17 +2,20 @@ package dev.talma.cluster.internal.membership;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +37,11 @@ final class Mesh {
   /// not two attempts for each session.
   private static final Duration HEAD_START = Duration.ofSeconds(1);
 
-  private static final Duration FIRST_WAIT = Duration.ofMillis(50);
+  /// The pause after the first failed attempt. It is short, because a killed process may close its
+  /// sessions before its port. Then the first attempt is reset, and only the second one is refused.
+  private static final Duration FIRST_WAIT = Duration.ofMillis(3);
+
+  private static final int WAIT_FACTOR = 4;
   private static final Duration LONGEST_WAIT = Duration.ofSeconds(1);
 
   /// The pause between two attempts to replace a relayed session by a direct session.
@@ -47,6 +54,7 @@ final class Mesh {
   private final Map<NodeId, Session> sessions;
   private final long patience;
   private final Membership.Listener listener;
+  private final Suspicions suspicions;
   private final Map<NodeId, Link> links = new HashMap<>();
   private final Set<NodeId> lost = ConcurrentHashMap.newKeySet();
 
@@ -56,12 +64,14 @@ final class Mesh {
       Supplier<Network> network,
       Map<NodeId, Session> sessions,
       Duration lease,
-      Membership.Listener listener) {
+      Membership.Listener listener,
+      Suspicions suspicions) {
     this.loop = loop;
     this.network = network;
     this.sessions = sessions;
     this.patience = lease.toNanos() / 2;
     this.listener = listener;
+    this.suspicions = suspicions;
   }
 
   private static final class Link {
@@ -76,6 +86,10 @@ final class Mesh {
     /// Whether the present session is relayed. If there is no session now, whether the last session
     /// was relayed.
     boolean relayed;
+
+    /// Whether the last session was direct. Only then a refused connection shows that the member
+    /// has failed. Otherwise, a firewall may have refused all connections from the beginning.
+    boolean wasDirect;
 
     /// Whether this node is asking other nodes to forward a connection.
     boolean asking;
@@ -172,32 +186,45 @@ final class Mesh {
       LOG.info("{} and {} are connected directly again", network.get().self(), link.id);
     }
     link.relayed = relayed;
+    link.wasDirect = !relayed;
     found(link.id);
   }
 
   private void connectDirectly(Link link) {
     if (links.get(link.id) == link && isUp(link)) {
-      then(network.get().connectDirectly(link.address), _ -> changed(link.id));
+      then(network.get().connectDirectly(link.address), (_, _) -> changed(link.id));
     }
   }
 
   private void connect(Link link) {
     if (!link.connecting && isMissing(link)) {
       link.connecting = true;
-      then(network.get().connect(link.address), session -> tried(link, session));
+      then(
+          network.get().connect(link.address), (session, failure) -> tried(link, session, failure));
     }
   }
 
-  /// @param next gets the session; null if the attempt has failed
-  private void then(CompletableFuture<Session> attempt, Consumer<@Nullable Session> next) {
-    var _ = attempt.whenComplete((session, _) -> loop.execute(() -> next.accept(session)));
+  /// @param next gets the session, or the reason why the attempt has failed
+  private void then(
+      CompletableFuture<Session> attempt, BiConsumer<@Nullable Session, @Nullable Throwable> next) {
+    var _ =
+        attempt.whenComplete(
+            (session, failure) -> {
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              loop.execute(() -> next.accept(session, cause));
+            });
   }
 
-  private void tried(Link link, @Nullable Session session) {
+  private void tried(Link link, @Nullable Session session, @Nullable Throwable failure) {
     link.connecting = false;
     if (isMissing(link)) {
       // If the node has restarted, the session is with its new process, which has another id.
-      if (session == null || !session.peer().equals(link.id)) {
+      boolean replaced = session != null && !session.peer().equals(link.id);
+      if (link.wasDirect && (replaced || failure instanceof ConnectException)) {
+        suspicions.suspect(link.id, Suspicion.REFUSED);
+      }
+      if (session == null || replaced) {
         lost(link);
       }
       boolean again = !link.wait.equals(FIRST_WAIT); // the first handshake may have been slow
@@ -205,8 +232,8 @@ final class Mesh {
         ask(link);
       }
       var _ = loop.after(Loop.about(link.wait), () -> connect(link));
-      Duration twice = link.wait.multipliedBy(2);
-      link.wait = twice.compareTo(LONGEST_WAIT) < 0 ? twice : LONGEST_WAIT;
+      Duration longer = link.wait.multipliedBy(WAIT_FACTOR);
+      link.wait = longer.compareTo(LONGEST_WAIT) < 0 ? longer : LONGEST_WAIT;
     }
   }
 
@@ -226,7 +253,7 @@ final class Mesh {
       Address relay = others.get(link.asked++ % others.size()).address();
       then(
           network.get().connect(link.address, relay),
-          _ -> {
+          (_, _) -> {
             var _ = loop.after(Loop.about(LONGEST_WAIT), () -> askNext(link));
           });
     }
@@ -240,6 +267,7 @@ final class Mesh {
   }
 
   private void found(NodeId id) {
+    suspicions.clear(id);
     if (lost.remove(id)) {
       listener.reached(id, true);
     }

@@ -4,8 +4,10 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.internal.transport.Handshake.Outcome;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -80,6 +82,10 @@ final class Connector {
     } catch (VersionMisfitException e) {
       attempts.remove(way, result);
       result.completeExceptionally(e);
+    } catch (ConnectException e) {
+      attempts.remove(way, result);
+      result.completeExceptionally(
+          new ConnectException("No session with " + way + ": " + e.getMessage()));
     } catch (Throwable e) { // without a result, no later attempt could begin
       attempts.remove(way, result);
       // A RuntimeException means that the network was closed meanwhile, so its threads have ended.
@@ -90,7 +96,9 @@ final class Connector {
 
   private TcpSession open(Way way) throws IOException, InterruptedException {
     List<String> failures = new ArrayList<>();
-    for (InetAddress ip : scope.settings().allowed(way.first())) {
+    List<InetAddress> ips = scope.settings().allowed(way.first());
+    int refused = 0;
+    for (InetAddress ip : ips) {
       switch (open(way, ip)) {
         case Outcome.Made(TcpSession session) -> {
           return session;
@@ -103,11 +111,13 @@ final class Connector {
           if (kind == Refusal.VERSION) {
             throw new VersionMisfitException(why);
           }
+          refused += kind == Refusal.NOBODY_LISTENS ? 1 : 0;
           failures.add(ip.getHostAddress() + ": " + why);
         }
       }
     }
-    throw new IOException(String.join("; ", failures));
+    String why = String.join("; ", failures);
+    throw refused == ips.size() ? new ConnectException(why) : new IOException(why);
   }
 
   private Outcome open(Way way, InetAddress ip) throws InterruptedException {
@@ -139,10 +149,17 @@ final class Connector {
                 done -> {
                   if (!done.isSuccess()) {
                     String why = Connections.reason(done.cause());
-                    outcome.complete(new Outcome.Failed(Refusal.BROKEN_OFF, why));
+                    outcome.complete(new Outcome.Failed(kind(done.cause()), why));
                   }
                 });
     // The handshake has a time limit of its own. But its timer ends when the network is closed.
     return outcome.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
+  }
+
+  /// {@return why a TCP connection could not be opened}
+  private static Refusal kind(Throwable cause) {
+    return cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)
+        ? Refusal.NOBODY_LISTENS
+        : Refusal.BROKEN_OFF;
   }
 }

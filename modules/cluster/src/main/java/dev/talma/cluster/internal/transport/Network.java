@@ -22,7 +22,8 @@ public interface Network extends AutoCloseable {
   Optional<Session> session(NodeId peer);
 
   /// {@return a session with the node at an address; opens one if there is none} If no session can
-  /// be opened, the future fails with an [java.io.IOException] that says why.
+  /// be opened, the future fails with an [java.io.IOException] that says why. It is a
+  /// [java.net.ConnectException] if no process listens at the address.
   ///
   /// @param address the address; a host name is resolved again at each call, and all its IP
   ///   addresses are tried

@@ -33,7 +33,9 @@ public enum Refusal {
   /// The refusing node does not forward the connection to the given address, or cannot connect to
   /// this address. This happens after each crash, because the other nodes still try to reach the
   /// crashed node.
-  NOT_FORWARDED(13, false);
+  NOT_FORWARDED(13, false),
+  /// The operating system has refused the connection, because no process listens at the address.
+  NOBODY_LISTENS(14, false);
 
   private final byte code;
   private final boolean alarming;

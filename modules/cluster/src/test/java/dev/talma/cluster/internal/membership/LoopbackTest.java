@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.membership;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.membership.TestNodes.TestNode;
 import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +43,19 @@ class LoopbackTest {
     }
     nodes.agree(all.toArray(TestNode[]::new));
     nodes.awaitTogether(all.toArray(TestNode[]::new));
+  }
+
+  @Test
+  void memberWhosePortRefusesIsSuspectedUntilItIsRemoved() {
+    TestNode a = nodes.start("a", 0);
+    TestNode b = nodes.start("b", 0);
+    nodes.agree(a, b);
+    nodes.awaitTogether(a, b);
+    nodes.awaitHandled(a);
+    b.network.close();
+    nodes.awaitSuspicions(a, Map.of(b.id(), Suspicion.REFUSED));
+    a.follow(2, a);
+    nodes.awaitSuspicions(a, Map.of());
   }
 
   @Test

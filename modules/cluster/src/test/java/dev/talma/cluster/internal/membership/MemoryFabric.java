@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.transport.SessionListener;
 import dev.talma.cluster.internal.transport.StubSession;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,6 +59,16 @@ final class MemoryFabric implements AutoCloseable {
     if (pipe != null && pipe.isCut()) {
       pipe.end("silent");
     }
+  }
+
+  /// Lets a new process take the address of a node, while the sessions of the node stay open.
+  void vacate(Network network) {
+    run(() -> nodes.remove(network.address()));
+  }
+
+  /// Lets the address of a node accept connections again, after [#vacate].
+  void occupy(Network network) {
+    run(() -> nodes.put(network.address(), (Node) network));
   }
 
   void heal() {
@@ -145,7 +156,7 @@ final class MemoryFabric implements AutoCloseable {
     private void connect(Address to, Optional<Node> relay, CompletableFuture<Session> result) {
       Node other = nodes.get(to);
       if (ended || other == null || other == this) {
-        result.completeExceptionally(new IOException("Connection refused: " + to));
+        result.completeExceptionally(new ConnectException("Connection refused: " + to));
       } else if (new Pipe(this, other, relay).isCut()) {
         thread.schedule(
             () -> result.completeExceptionally(new IOException("Timed out: " + to)),

@@ -5,6 +5,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.SessionListener;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -36,12 +38,14 @@ final class TestNodes implements AutoCloseable {
   /// A node that records its events.
   static final class TestNode implements Membership.Listener {
     final List<String> events = new CopyOnWriteArrayList<>();
+    final List<Map<NodeId, Suspicion>> suspicions = new CopyOnWriteArrayList<>(List.of(Map.of()));
     final Membership membership;
     final Network network;
 
     TestNode(Opener opener, NodeId id, Address address, List<Address> seeds) {
       membership = new Membership(id, seeds, Timing.local(), this);
       network = opener.open(id, address, membership);
+      membership.onSuspicions(suspicions::add);
       membership.start(network);
       membership.publish("name", id.name());
     }
@@ -66,6 +70,11 @@ final class TestNodes implements AutoCloseable {
       return other.id().name().equals(membership.values(other.id()).get("name"))
           && (other == this || network.session(other.id()).isPresent())
           && membership.reaches(other.id());
+    }
+
+    /// Returns whether this node has ever suspected the other node for the given reason.
+    boolean hasSuspected(TestNode other, Suspicion why) {
+      return suspicions.stream().anyMatch(all -> all.get(other.id()) == why);
     }
 
     /// Follows a view with the given members.
@@ -124,6 +133,18 @@ final class TestNodes implements AutoCloseable {
     await(
         "all know each other",
         () -> Stream.of(nodes).allMatch(node -> Stream.of(nodes).allMatch(node::knows)));
+  }
+
+  /// Waits until a node has exactly the given suspicions.
+  void awaitSuspicions(TestNode node, Map<NodeId, Suspicion> expected) {
+    await(node.id() + " suspects " + expected, () -> node.suspicions.getLast().equals(expected));
+  }
+
+  /// Waits until a node has handled the views and sessions that it has got so far.
+  void awaitHandled(TestNode node) {
+    String mark = UUID.randomUUID().toString();
+    node.membership.publish("mark", mark);
+    await("handled", () -> mark.equals(node.membership.values(node.id()).get("mark")));
   }
 
   @Override
