@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Starts the [actors of a type that always run][ActorType#withAlwaysRunning(String...)], and
 /// starts them again when they have ended.
@@ -17,19 +18,36 @@ final class AlwaysRunning {
   /// The [steps][Names#step(String, String)] of the actors.
   private final List<String> steps;
 
-  /// The thread that has most recently started actors.
-  private volatile Thread starter = Thread.ofVirtual().unstarted(() -> {});
+  /// How many looks were requested, and are not finished.
+  private final AtomicInteger requests = new AtomicInteger();
 
-  private AlwaysRunning(LocalSystem system, ActorType<?> type) {
+  AlwaysRunning(LocalSystem system, ActorType<?> type) {
     this.system = system;
     this.type = type;
     this.steps = type.alwaysRunning().stream().map(name -> Names.step(type.name(), name)).toList();
   }
 
   /// Called when the system gets to know a type.
-  static void begin(LocalSystem system, ActorType<?> type) {
-    if (!type.alwaysRunning().isEmpty()) {
-      new AlwaysRunning(system, type).lookThenWait(FIRST_PAUSE);
+  void begin() {
+    lookThenWait(FIRST_PAUSE);
+  }
+
+  /// Starts the actors that do not run, on a separate thread. If that thread is still at work, for
+  /// example in a slow factory, it looks once more afterwards.
+  void lookNow() {
+    if (requests.getAndIncrement() == 0) {
+      Threads.virtual("talma-always-running", system.loader, this::lookAsRequested).start();
+    }
+  }
+
+  private void lookAsRequested() {
+    try {
+      for (int taken = requests.get(); taken > 0; taken = requests.addAndGet(-taken)) {
+        look();
+      }
+    } catch (Error failure) { // the next request must start a thread again
+      requests.set(0);
+      throw failure;
     }
   }
 
@@ -49,9 +67,8 @@ final class AlwaysRunning {
       var _ = system.time().schedulePoll(pause, again);
       return;
     }
-    if (!starter.isAlive()) { // a slow factory may still run on the last thread
-      starter = Threads.virtual("talma-always-running", system.loader, this::look);
-      starter.start();
+    if (requests.get() == 0) {
+      lookNow();
     }
     var _ = system.time().schedule(pause, again);
   }

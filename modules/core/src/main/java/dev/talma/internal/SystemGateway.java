@@ -51,6 +51,11 @@ public final class SystemGateway implements Gateway {
     system.begin();
   }
 
+  @Override
+  public void ownersChanged() {
+    system.typedActors().ownersChanged();
+  }
+
   /// See [Gateway#aboutToBlock()].
   public static void aboutToBlock() {
     Dispatcher.aboutToBlock();

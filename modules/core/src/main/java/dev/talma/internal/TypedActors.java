@@ -7,6 +7,7 @@ import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.durable.UnnamedActorException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
@@ -34,6 +35,8 @@ final class TypedActors {
 
   /// The tasks that wait until a type is known, by the name of the type.
   private final Map<String, List<Runnable>> awaited = new ConcurrentHashMap<>();
+
+  private final List<AlwaysRunning> alwaysRunning = new CopyOnWriteArrayList<>();
 
   /// The references to names, by their steps. A cluster has its own references.
   private final WeakTable<String, NamedRef<?>> references = new WeakTable<>();
@@ -79,8 +82,21 @@ final class TypedActors {
     if (type.isDurable()) {
       system.durable(type).startDueActors(type);
     }
-    AlwaysRunning.begin(system, type);
+    if (!type.alwaysRunning().isEmpty()) {
+      var keeper = new AlwaysRunning(system, type);
+      alwaysRunning.add(keeper);
+      keeper.begin();
+    }
     runAwaited(type.name());
+  }
+
+  /// See [dev.talma.remote.Gateway#ownersChanged()].
+  void ownersChanged() {
+    alwaysRunning.forEach(AlwaysRunning::lookNow);
+    DurableSystem durable = system.durableIfAny();
+    if (durable != null) {
+      durable.ownersChanged();
+    }
   }
 
   /// Runs a task as soon as this system knows a type. The task must not wait.

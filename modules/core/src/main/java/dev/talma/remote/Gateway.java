@@ -45,6 +45,10 @@ public interface Gateway {
   /// if they get no messages.
   void begin();
 
+  /// Call this when named actors may have got other owner nodes. The system then looks at once for
+  /// the actors that have to run even if they get no messages.
+  void ownersChanged();
+
   /// Call this when the node leaves, before it waits for the end of its actors. If the JVM shuts
   /// down, the node does not wait for actors that have called `System.exit`.
   void aboutToClose();

@@ -30,6 +30,9 @@ final class DueActors {
   private final Map<String, Job> searches = new ConcurrentHashMap<>();
   private final Job cleanUp;
 
+  /// How often a process with actors of the store may have crashed.
+  private final AtomicInteger crashes = new AtomicInteger();
+
   /// The timer for the next search. Guarded by the lock of this object.
   private @Nullable Cancellable next;
 
@@ -82,6 +85,12 @@ final class DueActors {
     }
   }
 
+  /// Searches at once, and also finds the actors that a crashed process has left unfinished.
+  void searchAfterCrash() {
+    crashes.incrementAndGet();
+    searches.values().forEach(Job::request);
+  }
+
   /// Sets the timer first. So if a test moves its clock meanwhile, the searches see the new time.
   private void requestAll() {
     if (requestAfter(PERIOD)) {
@@ -96,7 +105,7 @@ final class DueActors {
 
   private void run(DueSearch search) {
     Instant begin = system.host.time().now();
-    boolean hasMore = search.run();
+    boolean hasMore = search.run(crashes.get());
     if (hasMore && requestAfter(SOON) && !system.host.time().now().isBefore(begin.plus(SOON))) {
       requestJobs();
     }

@@ -38,6 +38,7 @@ final class DueSearch {
   private Map<ActorId, Long> started = Map.of();
 
   private boolean isFirst = true;
+  private int knownCrashes;
 
   DueSearch(ActorType<?> type, DurableSystem system) {
     this.type = type;
@@ -46,10 +47,12 @@ final class DueSearch {
 
   /// {@return whether more actors have to run soon than were started}
   ///
+  /// @param crashes grows whenever another process may have crashed
   /// @throws CompletionException if the store fails
-  boolean run() {
-    // the first search also finds actors that had unconfirmed messages when the last process ended
-    Duration ahead = isFirst ? DueActors.AFTER_CRASH : DueActors.PERIOD;
+  boolean run(int crashes) {
+    // after the end of a process, also find the actors that had unconfirmed messages there
+    Duration ahead = isFirst || crashes != knownCrashes ? DueActors.AFTER_CRASH : DueActors.PERIOD;
+    knownCrashes = crashes;
     if (isFirst) {
       isFirst = false;
       reportRefusal();

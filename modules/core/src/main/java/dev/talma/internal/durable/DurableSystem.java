@@ -88,6 +88,11 @@ public final class DurableSystem {
     dueActors.add(type);
   }
 
+  /// Starts the actors that have to run now, because their former node may have crashed.
+  public void ownersChanged() {
+    dueActors.searchAfterCrash();
+  }
+
   /// See [dev.talma.ActorSystem#parkedWork()].
   public ParkedWork parkedWork() {
     requireFormat2("Parked work");

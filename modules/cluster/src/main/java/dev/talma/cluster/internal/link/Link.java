@@ -25,6 +25,7 @@ public final class Link {
   private boolean lost;
 
   private volatile boolean isNew;
+  private volatile boolean isRetired;
 
   public Link(
       Pipe pipe, Peer codec, Addresses addresses, SystemMessages systemMessages, Intake intake) {
@@ -35,10 +36,21 @@ public final class Link {
     this.intake = intake;
   }
 
-  /// Returns whether messages and watches that have waited for this link still have to be sent.
-  /// Later messages must not overtake them.
-  public boolean isNew() {
-    return isNew;
+  /// Returns whether messages for named actors may use this link. They may not while the link is
+  /// new, because the watches that have waited for the link go first.
+  public boolean isUsable() {
+    return !isNew && !isRetired;
+  }
+
+  /// Called when the other node was removed from the members. From now on, messages for named
+  /// actors wait for the next owner.
+  public void retire() {
+    isRetired = true;
+  }
+
+  /// Returns whether [#retire()] was called.
+  public boolean isRetired() {
+    return isRetired;
   }
 
   public void isNew(boolean now) {

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -219,6 +220,28 @@ public final class Pipe {
         }
       }
     }
+  }
+
+  /// Removes frames that no session has got yet. So the other node has not received them for
+  /// certain. {@return the removed frames, in order}
+  ///
+  /// @param selected selects the frames; it must not block
+  public synchronized List<Session.Frame> withdraw(Predicate<Session.Frame> selected) {
+    List<Session.Frame> withdrawn = new ArrayList<>();
+    for (int i = 0, count = waiting.size(); i < count; i++) {
+      Session.Frame frame = waiting.remove();
+      if (i >= returned && selected.test(frame)) {
+        withdrawn.add(frame);
+        bytes -= frame.bytes().length;
+      } else {
+        waiting.add(frame);
+      }
+    }
+    if (!withdrawn.isEmpty()) {
+      waits = !waiting.isEmpty();
+      proceed();
+    }
+    return withdrawn;
   }
 
   private Lost takeAll() {

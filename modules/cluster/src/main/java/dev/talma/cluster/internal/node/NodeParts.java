@@ -323,6 +323,7 @@ final class NodeParts {
         // accepted this node, and may have sent actors to it. So the links that work stay.
         boolean stays = !former.contains(id) && hasSession(each.id());
         if (!each.id().equals(id) && !view.keeps(former, each.id()) && !stays) {
+          actors.removed(each.id());
           sessions.lost(each.id(), "it is no member any more for " + id);
         }
       }

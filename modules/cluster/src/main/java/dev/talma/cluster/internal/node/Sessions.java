@@ -131,6 +131,10 @@ final class Sessions implements SessionListener {
       }
     }
     bySession.put(session, contact);
+    List<Session.Frame> abandoned = contact.link.pipe().withdraw(Session.Frame::isAbandoned);
+    if (!abandoned.isEmpty()) {
+      contact.reader.add(new Pipe.Lost(abandoned, 0)::report);
+    }
     switch (contact.link.pipe().opened(session)) {
       case FITS -> {
         membership.opened(session);

@@ -79,11 +79,17 @@ public final class Correlations {
   /// @param last the number of the last ask before the loss
   private record Loss(long last, String why) {}
 
-  /// Adds an ask. {@return its number}
+  /// {@return the number for a new ask}
+  long nextNumber() {
+    return next.incrementAndGet();
+  }
+
+  /// Adds an ask. From now on, the ask fails if the responder is lost.
   ///
+  /// @param correlation the result of [#nextNumber()]
   /// @param responder the node to which the request is about to be sent
-  long register(PendingReply reply, Class<?> request, NodeId responder, Object target) {
-    long correlation = next.incrementAndGet();
+  void register(
+      long correlation, PendingReply reply, Class<?> request, NodeId responder, Object target) {
     waiting.put(
         correlation,
         new Waiting(reply, request, Custody.of(responder), target, "it was lost", Map.of()));
@@ -92,7 +98,6 @@ public final class Correlations {
     if (why != null) {
       end(correlation, why);
     }
-    return correlation;
   }
 
   /// Removes an ask whose request was not sent. Returns false if its outcome was reported already.

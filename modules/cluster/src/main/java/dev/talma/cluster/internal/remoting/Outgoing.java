@@ -22,9 +22,10 @@ import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /// Encodes messages and signals for other nodes, and gives them to the network.
 public final class Outgoing {
@@ -76,7 +77,8 @@ public final class Outgoing {
     }
   }
 
-  /// An encoded message or signal. The bytes fit only one link, and are not sent yet.
+  /// An encoded message or signal. The bytes fit only one link, and are not sent yet. Until they
+  /// are, the loss of the other node does not fail the ask. So a draft can simply be dropped.
   public static final class Draft {
     private final Link link;
     private final Parcel.Kind kind;
@@ -108,8 +110,16 @@ public final class Outgoing {
   /// The ask of a message that is sent to another node.
   ///
   /// @param ticket empty if the message is no request
-  /// @param own whether the reply comes to this node, which has added the ask to [Correlations]
-  private record Asked(Optional<Ticket> ticket, boolean own) {}
+  /// @param own whether the reply comes to this node
+  /// @param register adds an own ask to [Correlations]
+  private record Asked(Optional<Ticket> ticket, boolean own, Runnable register) {
+    static final Asked NOTHING = of(Optional.empty());
+
+    /// {@return the ask of another node}
+    static Asked of(Optional<Ticket> given) {
+      return new Asked(given, false, () -> {});
+    }
+  }
 
   /// Encodes a message or a signal for an actor of another node. Encoding calls code of the
   /// program, such as the accessors of records. So the caller must hold no lock.
@@ -130,27 +140,22 @@ public final class Outgoing {
       boolean moved) {
     Parcel.Kind kind = parcel.kind();
     Asked asked = asked(link, parcel, ref, handedOver);
-    try {
-      boolean hasReason = kind == Parcel.Kind.STOP || kind == Parcel.Kind.EXIT;
-      Letter letter =
-          new Letter(
-              kind,
-              target,
-              parcel.from(),
-              kind.isMessage() ? parcel.message() : "",
-              asked.ticket,
-              hasReason ? Optional.of(parcel.reason()) : Optional.empty(),
-              trace(link, parcel, ref));
-      byte[] bytes = Wire.letter(link, letter, source, moved, self);
-      Session.Frame frame =
-          moved
-              ? new NoteFrame(bytes, traffic)
-              : new LetterFrame(bytes, parcel, ref, traffic, () -> takeBack(asked));
-      return new Draft(link, kind, asked, frame, !handedOver);
-    } catch (RuntimeException | Error notSendable) {
-      boolean _ = takeBack(asked);
-      throw notSendable;
-    }
+    boolean hasReason = kind == Parcel.Kind.STOP || kind == Parcel.Kind.EXIT;
+    Letter letter =
+        new Letter(
+            kind,
+            target,
+            parcel.from(),
+            kind.isMessage() ? parcel.message() : "",
+            asked.ticket,
+            hasReason ? Optional.of(parcel.reason()) : Optional.empty(),
+            trace(link, parcel, ref));
+    byte[] bytes = Wire.letter(link, letter, source, moved, self);
+    Session.Frame frame =
+        moved
+            ? new NoteFrame(bytes, traffic)
+            : new LetterFrame(bytes, parcel, ref, target, source, traffic, () -> takeBack(asked));
+    return new Draft(link, kind, asked, frame, !handedOver);
   }
 
   /// {@return the trace of a message; empty if the other node would refuse the trace}
@@ -174,11 +179,19 @@ public final class Outgoing {
     if (draft.patient && draft.link.pipe().isLong()) {
       return Session.Offer.FULL;
     }
+    draft.asked.register.run();
     if (post.isSure(draft.kind, draft.called)) {
       sendSurely(draft.link, draft.frame);
       return Session.Offer.ACCEPTED;
     }
-    Session.Offer offer = post.offer(draft.link, draft.frame);
+    Session.Offer offer = Session.Offer.FULL;
+    try {
+      offer = post.offer(draft.link, draft.frame);
+    } finally {
+      if (offer == Session.Offer.FULL) {
+        boolean _ = takeBack(draft.asked);
+      }
+    }
     if (offer == Session.Offer.ACCEPTED) {
       handedOver(draft);
     }
@@ -197,22 +210,37 @@ public final class Outgoing {
     handedOver(draft);
   }
 
-  /// Cancels an encoded message.
+  /// Takes back the messages and signals for named actors that wait in the queue of a link, and
+  /// were never sent. This method calls no code of the program. {@return them, in order}
   ///
-  /// @param draft the message; null if it is not encoded
-  /// @return false if the other node was lost and the asker has got a failure already. The message
-  ///   is a dead letter then
-  public boolean takeBack(@Nullable Draft draft, Parcel parcel, ActorRef<?> ref) {
-    if (draft == null || takeBack(draft.asked)) {
-      return true;
-    }
-    parcel.deadLetter(ref, DeadLetter.Reason.NODE_LOST);
-    return false;
+  /// @param selected selects the actors
+  public List<Unsent> withdraw(Link link, Predicate<Target.Named> selected) {
+    return link
+        .pipe()
+        .withdraw(
+            frame ->
+                frame instanceof LetterFrame letter
+                    && letter.address() instanceof Target.Named named
+                    && selected.test(named))
+        .stream()
+        .map(frame -> ((LetterFrame) frame).withdrawn())
+        .toList();
+  }
+
+  /// Returns whether a parcel is a request whose asker has stopped waiting.
+  public static boolean isAbandoned(Parcel parcel) {
+    return parcel.ask().filter(ask -> !ask.isOpen()).isPresent();
+  }
+
+  /// Reports that a request is not sent, because its asker has stopped waiting.
+  public static void abandoned(Parcel parcel, ActorRef<?> ref) {
+    parcel.undeliverable(ref, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
   }
 
   /// Sends an encoded message or signal. If there is no room, the message or signal waits in the
   /// queue.
   public void sendSurely(Draft draft) {
+    draft.asked.register.run();
     sendSurely(draft.link, draft.frame);
     handedOver(draft);
   }
@@ -254,17 +282,20 @@ public final class Outgoing {
   }
 
   private Asked asked(Link link, Parcel parcel, ActorRef<?> ref, boolean handedOver) {
-    Optional<PendingReply> ask = parcel.ask();
-    Optional<Ticket> given = ask.filter(_ -> handedOver).flatMap(Outgoing::given);
-    return given.isPresent() || ask.isEmpty()
-        ? new Asked(given, false)
-        : new Asked(ask.map(own -> ticket(link, parcel, own, ref)), true);
-  }
-
-  private Ticket ticket(Link link, Parcel parcel, PendingReply ask, ActorRef<?> ref) {
-    long correlation =
-        correlations.register(ask, SystemMessages.answeredAs(parcel.message()), link.peer(), ref);
-    return Ticket.of(self, correlation, ask.nanosLeft());
+    PendingReply ask = parcel.ask().orElse(null);
+    if (ask == null) {
+      return Asked.NOTHING;
+    }
+    Optional<Ticket> given = handedOver ? given(ask) : Optional.empty();
+    if (given.isPresent()) {
+      return Asked.of(given);
+    }
+    long number = correlations.nextNumber();
+    Class<?> request = SystemMessages.answeredAs(parcel.message());
+    return new Asked(
+        Optional.of(Ticket.of(self, number, ask.nanosLeft())),
+        true,
+        () -> correlations.register(number, ask, request, link.peer(), ref));
   }
 
   /// {@return the ticket of an ask from another node; empty if this node must keep the ticket} This

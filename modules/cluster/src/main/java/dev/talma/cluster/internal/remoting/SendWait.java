@@ -41,14 +41,12 @@ public final class SendWait {
     return outgoing.post().outbound();
   }
 
-  private boolean isOpen() {
-    return parcel.ask().filter(ask -> !ask.isOpen()).isEmpty();
-  }
-
   /// Returns whether the sender may wait. If the message is a request whose asker has stopped
   /// waiting, the result is false.
   public boolean isWorthIt() {
-    return isOpen() && outbound().whenFull() == Outbound.WhenFull.WAIT && Post.mayBlock();
+    return !Outgoing.isAbandoned(parcel)
+        && outbound().whenFull() == Outbound.WhenFull.WAIT
+        && Post.mayBlock();
   }
 
   /// Waits a little.
@@ -78,29 +76,26 @@ public final class SendWait {
     if (now - end <= 0 && isWorthIt()) {
       Gateway.aboutToBlock();
       LockSupport.parkNanos(this, PAUSE_NANOS);
-      requireNotInterrupted(draft);
+      requireNotInterrupted();
       return true;
     }
-    if (outgoing.takeBack(draft, parcel, ref)) {
-      giveUp(why);
-    }
+    giveUp(why);
     return false;
   }
 
   /// Called after a wait.
   ///
   /// @throws SendInterruptedException if the thread was interrupted
-  public void requireNotInterrupted(Outgoing.@Nullable Draft draft) {
+  public void requireNotInterrupted() {
     if (Thread.currentThread().isInterrupted()) {
-      boolean _ = outgoing.takeBack(draft, parcel, ref);
       throw new SendInterruptedException(
           "The thread was interrupted while it waited to send to " + ref + "; nothing was sent");
     }
   }
 
   private void giveUp(String why) {
-    if (!isOpen()) {
-      parcel.undeliverable(ref, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
+    if (Outgoing.isAbandoned(parcel)) {
+      Outgoing.abandoned(parcel, ref);
     } else if (outbound().whenFull() == Outbound.WhenFull.DROP || !Post.mayWait()) {
       parcel.undeliverable(ref, DeadLetter.Reason.OVERFLOW, new AskFailure.Full(ref));
     } else {

@@ -125,24 +125,22 @@ public final class Desk {
     parcel.undeliverable(ref, DeadLetter.Reason.NODE_LOST, new AskFailure.Refused(why));
   }
 
-  /// Encodes a parcel for another node.
-  Item.Prepared forward(Item.OfParcel item, Link link, boolean moved) {
+  /// Encodes a parcel for another node. {@return a task that sends it}
+  Runnable forward(Item.OfParcel item, Link link, boolean moved) {
     Parcel parcel = item.parcel();
     NamedRoute to = item.to();
     try {
       Outgoing.Draft draft =
           outgoing.write(link, parcel, to.ref(), to.target(), item.source(), true, moved);
       parcel.taken();
-      return new Item.Prepared(
-          () -> {
-            if (item.source().equals(outgoing.self())) {
-              namedLinks.sends(parcel, to.target(), link.peer());
-            }
-            outgoing.sendSurely(draft);
-          },
-          () -> outgoing.takeBack(draft, parcel, to.ref()));
+      return () -> {
+        if (item.source().equals(outgoing.self())) {
+          namedLinks.sends(parcel, to.target(), link.peer());
+        }
+        outgoing.sendSurely(draft);
+      };
     } catch (TalmaException notSendable) {
-      return new Item.Prepared(() -> refuse(parcel, to.ref(), notSendable), () -> true);
+      return () -> refuse(parcel, to.ref(), notSendable);
     }
   }
 }

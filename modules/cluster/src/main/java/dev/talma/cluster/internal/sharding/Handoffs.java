@@ -240,10 +240,9 @@ final class Handoffs implements Mover.Actors {
     content
         .state()
         .ifPresent(
-            state ->
-                new Item.OfState(activation.to(), state).prepare(desk, link, true).send().run());
+            state -> new Item.OfState(activation.to(), state).prepare(desk, link, true).run());
     for (Item item : content.items()) {
-      item.prepare(desk, link, true).send().run();
+      item.prepare(desk, link, true).run();
     }
     desk.traffic().movedOut();
   }
@@ -276,9 +275,15 @@ final class Handoffs implements Mover.Actors {
   // --- reviews
 
   @Override
+  public void recall() {
+    actors.backlog().recall();
+  }
+
+  @Override
   public void review() {
     activations.all().forEach(this::review);
     actors.watches().renew();
+    actors.reviewed();
   }
 
   /// Decides again what happens to an actor and its messages.

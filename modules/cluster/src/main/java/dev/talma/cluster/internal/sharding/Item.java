@@ -10,7 +10,6 @@ import dev.talma.cluster.internal.link.StartFailure;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
-import java.util.function.BooleanSupplier;
 
 /// A message or a signal for a named actor, or the state of a named actor. No method blocks.
 public sealed interface Item {
@@ -27,17 +26,11 @@ public sealed interface Item {
   /// Called if the actor has ended before it could get this item.
   void ended(Desk desk, ActorRef<?> former);
 
-  /// An item that is encoded for another node.
-  ///
-  /// @param send sends the item, without blocking
-  /// @param cancel is called if the item is not sent; returns false if the item is over, because
-  ///   its asker has got a failure already
-  record Prepared(Runnable send, BooleanSupplier cancel) {}
-
-  /// Encodes this item for another node. This method calls code of the program.
+  /// Encodes this item for another node. This method calls code of the program. {@return a task
+  /// that sends the item, without blocking}
   ///
   /// @param moved whether the item is sent together with the actor
-  Prepared prepare(Desk desk, Link link, boolean moved);
+  Runnable prepare(Desk desk, Link link, boolean moved);
 
   /// Called if this node is closed while the item still waits here.
   void closed(Desk desk, ActorRef<?> ref, String why);
@@ -72,7 +65,7 @@ public sealed interface Item {
     }
 
     @Override
-    public Prepared prepare(Desk desk, Link link, boolean moved) {
+    public Runnable prepare(Desk desk, Link link, boolean moved) {
       return desk.forward(this, link, moved);
     }
 
@@ -121,8 +114,8 @@ public sealed interface Item {
     }
 
     @Override
-    public Prepared prepare(Desk desk, Link link, boolean moved) {
-      return new Prepared(desk.outgoing().state(link, to.target(), value, moved), () -> true);
+    public Runnable prepare(Desk desk, Link link, boolean moved) {
+      return desk.outgoing().state(link, to.target(), value, moved);
     }
 
     @Override

@@ -50,6 +50,11 @@ public final class Mover {
     /// Keeps the actors of a step, because the step is over.
     void cancel(Step step);
 
+    /// Takes back the unsent messages whose actors have another owner now. Unlike the other
+    /// methods, this method is called under the write lock, so that no later message overtakes
+    /// them.
+    void recall();
+
     /// Decides again about all named actors and waiting messages on this node.
     void review();
   }
@@ -98,6 +103,16 @@ public final class Mover {
 
   void leave(long stamp) {
     lock.unlockRead(stamp);
+  }
+
+  /// Runs a task while no message is routed. The task must not wait or run code of the program.
+  void exclusively(Runnable task) {
+    long stamp = lock.writeLock();
+    try {
+      task.run();
+    } finally {
+      lock.unlockWrite(stamp);
+    }
   }
 
   public Routing routing() {
@@ -165,9 +180,8 @@ public final class Mover {
           try {
             actors().review(); // messages and watches may have waited for this link
           } finally {
-            long written = lock.writeLock(); // so that the next review sees all that has waited
-            link.isNew(false);
-            lock.unlockWrite(written);
+            exclusively(
+                () -> link.isNew(false)); // so that the next review sees all that has waited
           }
           actors().review();
         });
@@ -197,12 +211,7 @@ public final class Mover {
   }
 
   private void apply(Function<Placement, List<Action>> event) {
-    long stamp = lock.writeLock();
-    try {
-      event.apply(placement).forEach(this::perform);
-    } finally {
-      lock.unlockWrite(stamp);
-    }
+    exclusively(() -> event.apply(placement).forEach(this::perform));
   }
 
   private void perform(Action action) {
@@ -212,7 +221,10 @@ public final class Mover {
       case Action.Send(Step step, int part) -> worker.add(() -> actors().send(step, part));
       case Action.Drop(Step step, int part) -> worker.add(() -> actors().drop(step, part));
       case Action.Cancel(Step step) -> worker.add(() -> actors().cancel(step));
-      case Action.Review() -> worker.add(() -> actors().review());
+      case Action.Review() -> {
+        actors().recall();
+        worker.add(() -> actors().review());
+      }
       case Action.Report(Set<Arrived> all) -> report.accept(all);
     }
   }

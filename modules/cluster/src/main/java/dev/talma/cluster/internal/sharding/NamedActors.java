@@ -8,12 +8,15 @@ import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
 import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Owners;
+import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.Links;
 import dev.talma.cluster.internal.link.StartFailure;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.UnknownType;
 import dev.talma.cluster.internal.placement.Place;
+import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.remoting.Outgoing;
 import dev.talma.cluster.internal.remoting.Post;
 import dev.talma.cluster.internal.remoting.SendWait;
@@ -45,7 +48,12 @@ public final class NamedActors implements Activations.Relatives {
   private final Activations activations;
   private final Handoffs handoffs;
   private final NamedWatches watches;
+  private final Backlog backlog;
   private final WeakTable<Target.Named, Handle<?>> known = new WeakTable<>();
+
+  /// The view at the last review; null if no named actors could run then. Only the thread of the
+  /// [Mover] uses this field.
+  private @Nullable View reviewed;
 
   public NamedActors(
       String clusterName, Map<String, ActorType<?>> types, Desk desk, Links links, Mover mover) {
@@ -57,6 +65,7 @@ public final class NamedActors implements Activations.Relatives {
     this.activations = new Activations(desk, this);
     this.handoffs = new Handoffs(this, activations, desk, links, mover);
     this.watches = new NamedWatches(this, desk, mover, activations);
+    this.backlog = new Backlog(this, desk, links, mover);
     mover.begin(handoffs);
   }
 
@@ -66,6 +75,10 @@ public final class NamedActors implements Activations.Relatives {
 
   public NamedWatches watches() {
     return watches;
+  }
+
+  Backlog backlog() {
+    return backlog;
   }
 
   public Activations activations() {
@@ -146,9 +159,6 @@ public final class NamedActors implements Activations.Relatives {
     /// The sender has nothing left to do.
     record Done() implements Outcome {}
 
-    /// Something has changed meanwhile. Try again.
-    record Again() implements Outcome {}
-
     /// There is no room, no link or no view yet. Try again a little later.
     ///
     /// @param why the reason in words, for the sender
@@ -170,7 +180,6 @@ public final class NamedActors implements Activations.Relatives {
     record Lost(Outgoing.Draft draft) implements Outcome {}
 
     Outcome DONE = new Done();
-    Outcome AGAIN = new Again();
   }
 
   /// Sends a message or a signal to a named actor. May block.
@@ -216,24 +225,14 @@ public final class NamedActors implements Activations.Relatives {
         case Outcome.Starting(Activation activation) -> {
           Gateway.aboutToBlock();
           activation.awaitStart();
-          wait.requireNotInterrupted(draft);
+          wait.requireNotInterrupted();
         }
         case Outcome.Lost(Outgoing.Draft lost) -> {
           desk.outgoing().lost(lost);
           return;
         }
-        case Outcome.Unwritten(Link link) -> {
-          if (!desk.outgoing().takeBack(draft, parcel, to.ref())) {
-            return;
-          }
-          draft = desk.outgoing().write(link, parcel, to.ref(), to.target());
-        }
-        case Outcome.Again() -> {
-          if (!desk.outgoing().takeBack(draft, parcel, to.ref())) {
-            return;
-          }
-          draft = null;
-        }
+        case Outcome.Unwritten(Link link) ->
+            draft = desk.outgoing().write(link, parcel, to.ref(), to.target());
         case Outcome.Wait(String why) -> {
           if (!wait.pause(draft, why)) {
             return;
@@ -261,25 +260,35 @@ public final class NamedActors implements Activations.Relatives {
     long stamp = mover.enter();
     try {
       Place place = to.place(mover.routing());
-      if (place instanceof Place.There(NodeId owner, _)) {
-        return forward(to, parcel, draft, wait, owner);
-      }
-      if (draft != null) {
-        return Outcome.AGAIN;
-      }
       if (place instanceof Place.Nowhere(String why)) {
         throw refusal(parcel, why);
       }
-      if (place == Place.UNKNOWN
-          && parcel.kind().isMessage()
-          && parcel.ask().isEmpty()
-          && Post.mayBlock()) {
-        return new Outcome.Wait("this node has not joined the cluster yet");
+      boolean isMessage = parcel.kind().isMessage();
+      if (place == Place.UNKNOWN) {
+        return isMessage && parcel.ask().isEmpty() && Post.mayBlock()
+            ? new Outcome.Wait("this node has not joined the cluster yet")
+            : hold(to, parcel);
       }
-      return here(to, parcel, place == Place.HERE);
+      if (backlog.holds(to.target())) {
+        if (isMessage && wait.isWorthIt()) {
+          return new Outcome.Wait("earlier messages still wait for the node of the actor");
+        }
+        if (backlog.addBehind(new Item.OfParcel(to, parcel, desk.outgoing().self()))) {
+          return Outcome.DONE;
+        }
+      }
+      return place instanceof Place.There(NodeId owner, _)
+          ? forward(to, parcel, draft, wait, owner)
+          : here(to, parcel, place == Place.HERE);
     } finally {
       mover.leave(stamp);
     }
+  }
+
+  /// Lets a message wait on this node, while its sender goes on.
+  private Outcome hold(NamedRoute to, Parcel parcel) {
+    backlog.add(new Item.OfParcel(to, parcel, desk.outgoing().self()));
+    return Outcome.DONE;
   }
 
   private Outcome here(NamedRoute to, Parcel parcel, boolean open) {
@@ -316,19 +325,12 @@ public final class NamedActors implements Activations.Relatives {
 
   private Outcome forward(
       NamedRoute to, Parcel parcel, Outgoing.@Nullable Draft draft, SendWait wait, NodeId owner) {
-    Optional<Link> link = links.find(owner);
+    Optional<Link> link = links.find(owner).filter(Link::isUsable);
     boolean isMessage = parcel.kind().isMessage();
-    if (link.isEmpty() || link.get().isNew()) {
-      if (draft != null) {
-        return Outcome.AGAIN;
-      }
+    if (link.isEmpty()) {
       return isMessage && wait.isWorthIt()
           ? new Outcome.Wait("there is no connection with " + owner.name() + " yet")
-          : here(to, parcel, false); // the message waits here, and its sender goes on
-    }
-    if (isMessage && wait.isWorthIt() && !link.get().pipe().isConnected()) {
-      // if the owner is lost, the message goes to the next owner
-      return new Outcome.Wait("there is no connection with " + owner.name());
+          : hold(to, parcel);
     }
     if (isMessage && link.get().isBusy(to.target())) {
       return new Outcome.Wait(link.get().busyText());
@@ -383,7 +385,11 @@ public final class NamedActors implements Activations.Relatives {
     }
   }
 
-  private void take(Item item, boolean moved, boolean open) {
+  /// Gives an item to an actor of this node, or keeps it for the actor. The caller holds the read
+  /// lock.
+  ///
+  /// @param open whether the actor may run on this node now
+  void take(Item item, boolean moved, boolean open) {
     while (true) {
       Activation activation =
           item.starts() || !open
@@ -438,7 +444,7 @@ public final class NamedActors implements Activations.Relatives {
       try {
         place = item.to().place(mover.routing());
         if (place instanceof Place.There(NodeId owner, _)) {
-          link = links.find(owner);
+          link = links.find(owner).filter(there -> !there.isRetired());
         }
         if (link.isEmpty() && !(place instanceof Place.Nowhere)) {
           take(item, false, place == Place.HERE); // perhaps until the two nodes are connected
@@ -451,19 +457,38 @@ public final class NamedActors implements Activations.Relatives {
         item.refuse(desk, item.to().ref(), why);
         return;
       }
-      Item.Prepared prepared = item.prepare(desk, link.orElseThrow(), false);
+      Runnable send = item.prepare(desk, link.orElseThrow(), false);
       long stamp = mover.enter();
       try {
         if (item.to().place(mover.routing()).equals(place)) {
-          prepared.send().run();
+          send.run();
           return;
         }
       } finally {
         mover.leave(stamp);
       }
-      if (!prepared.cancel().getAsBoolean()) {
-        return;
-      }
+    }
+  }
+
+  // --- changes of the owners
+
+  /// Called before the link with a removed member is closed. The messages for named actors that
+  /// were not sent to that member go to the next owners.
+  public void removed(NodeId member) {
+    links.find(member).ifPresent(backlog::retire);
+  }
+
+  /// Called on the thread of the [Mover] at the end of a review.
+  void reviewed() {
+    backlog.flush();
+    Routing routing = mover.routing();
+    View former = reviewed;
+    View view = routing.owners().filter(_ -> routing.isReady()).map(Owners::view).orElse(null);
+    reviewed = view;
+    if (view != null
+        && (former == null || !view.hasSamePlaces(former))
+        && mover.leaving().isEmpty()) {
+      desk.gateway().ownersChanged();
     }
   }
 
@@ -509,13 +534,18 @@ public final class NamedActors implements Activations.Relatives {
     return handoffs.busy();
   }
 
-  /// Called when the other nodes have removed this node. Ends all named actors of this node.
+  /// Called when the other nodes have removed this node. Ends all named actors of this node. Unsent
+  /// messages are dropped, because their senders may have successors whose messages have arrived
+  /// already.
   public void dropAll(String why) {
+    mover.exclusively(() -> links.all().forEach(backlog::recallAll));
+    backlog.clear().forEach(item -> item.refuse(desk, item.to().ref(), why));
     handoffs.dropAll(why);
   }
 
   /// Called when this node is closed. Reports all waiting messages as lost.
   public void close(String why) {
+    backlog.clear().forEach(item -> item.closed(desk, item.to().ref(), why));
     for (Activation each : activations.all()) {
       if (!each.isActive()) {
         each.end().forEach(item -> item.closed(desk, each.to().ref(), why));

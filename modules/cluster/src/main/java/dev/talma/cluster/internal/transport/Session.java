@@ -38,6 +38,11 @@ public interface Session {
     default void uncertain() {
       lost();
     }
+
+    /// {@return whether this frame is a request whose asker has stopped waiting}
+    default boolean isAbandoned() {
+      return false;
+    }
   }
 
   /// The result of offering a frame.

@@ -41,7 +41,7 @@ import java.util.stream.Collectors;
 /// One node of a cluster, for tests. There is no network. A test can add a connection that only
 /// records the frames. The test also decides which view the node follows.
 public final class OneNode implements AutoCloseable {
-  private static final NodeId SELF = new NodeId("node-1", "a");
+  static final NodeId SELF = new NodeId("node-1", "a");
   private static final NodeId PEER = new NodeId("node-2", "b");
 
   private volatile boolean lease = true;
@@ -123,7 +123,8 @@ public final class OneNode implements AutoCloseable {
     follow(SELF, PEER);
   }
 
-  private void follow(NodeId... ids) {
+  /// Lets the node follow a view with the given members. No actor moves.
+  void follow(NodeId... ids) {
     List<AgreedMember> members =
         Arrays.stream(ids)
             .map(id -> new AgreedMember(id, new Address("x", 1), 1, Set.of(), 1, false))
@@ -173,7 +174,7 @@ public final class OneNode implements AutoCloseable {
     Schema schema = Schema.of(List.of(protocol));
     return new Link(
         session.newPipe(),
-        schema.peer(schema.table(), PEER.name()),
+        schema.peer(schema.table(), session.peer().name()),
         new AddressBook(SELF, "one", gateway, processes, actors),
         new SystemMessages(List.of()),
         new Intake(Long.MAX_VALUE, new AtomicInteger(), _ -> {}));

@@ -76,7 +76,7 @@ class CorrelationsTest {
   private final Asker asker = new Asker();
 
   private long ask() {
-    return correlations.register(asker, String.class, B, "target");
+    return register(correlations, asker);
   }
 
   private static void assertClosed(Asker asker) {
@@ -98,14 +98,14 @@ class CorrelationsTest {
               @Override
               public void failed(AskFailure failure) {}
             });
-    long _ = correlations.register(elsewhere, String.class, B, "target");
+    long _ = register(correlations, elsewhere);
     correlations.close("closed");
     correlations.lost(B, "b is gone");
     assertClosed(asker);
     elsewhere.assertWaits(); // the other node notices that this node is lost, and tells the asker
 
     Asker late = new Asker();
-    long _ = correlations.register(late, String.class, B, "target");
+    long _ = register(correlations, late);
     assertClosed(late);
     assertEquals(0, correlations.size());
   }
@@ -320,7 +320,7 @@ class CorrelationsTest {
       }
       Asker waits = new Asker();
       Correlations all = new Correlations();
-      long ask = all.register(waits, String.class, B, "target");
+      long ask = register(all, waits);
       List<Integer> order = new ArrayList<>();
       for (int i = 1; i < way.size(); i++) {
         order.add(i);
@@ -336,5 +336,11 @@ class CorrelationsTest {
       all.lost(way.getLast(), "last");
       waits.assertLost("last");
     }
+  }
+
+  private static long register(Correlations in, PendingReply asker) {
+    long number = in.nextNumber();
+    in.register(number, asker, String.class, B, "target");
+    return number;
   }
 }
