@@ -26,6 +26,7 @@ const TOPICS = {
     'Running durable actors': 'docs/durable/operation.md',
     'Promises of durable actors': 'docs/durable/promises.md',
     'The cluster': 'docs/cluster/README.md',
+    'Addresses and keys': 'docs/cluster/addresses.md',
   },
   'In production': {
     Checklist: 'docs/production.md',
