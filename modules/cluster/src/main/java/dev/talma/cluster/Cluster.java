@@ -184,6 +184,10 @@ public interface Cluster extends ActorSystem {
   /// becomes the leader. The former leader remains a candidate. If it becomes the leader again, it
   /// runs the task again.
   ///
+  /// When the node leaves, it interrupts the task, and [Lease#isHeld()] becomes false. The node
+  /// keeps the lease until the task has ended, at most for the [leave
+  /// timeout][ClusterSettings#leaveTimeout()].
+  ///
   /// Let the task return only at the end of its work for good: when it returns, this node gives the
   /// lease back, and does not become the leader again. Then the task runs on the next node. If the
   /// task throws an exception, this node logs the exception, and another node can become the

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Cancellable;
 import dev.talma.SystemClosedException;
+import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -233,6 +235,71 @@ class LeaseTest {
           "The name of a lease has 1 to 255 characters; this one has " + length, e.getMessage());
       assertThrows(IllegalArgumentException.class, () -> node.lead(name, _ -> {}));
     }
+  }
+
+  @Test
+  @Tag("C-42")
+  void leavingNodeKeepsLeaseUntilTaskHasEnded() throws Exception {
+    var release = new CompletableFuture<Void>();
+    try (var cluster = DevelopmentCluster.start(2)) {
+      Cluster leaver = cluster.node(1);
+      Lease lease = leadWithoutEnd(leaver, release);
+      Cancellable _ = stand(cluster.node(0));
+      Thread leaving = Thread.ofVirtual().start(() -> cluster.leave(leaver));
+      Await.until("the task is told to end", () -> !lease.isHeld());
+      Await.until("all names have moved", () -> cluster.node(0).shares().size() == 1);
+      assertFalse(leaving.join(Duration.ofMillis(300)), "the node waits for the task");
+      assertTrue(leaders.isEmpty(), leaders::toString);
+      release.complete(null);
+      assertTrue(nextLeader().token() > lease.token());
+      leaving.join();
+    } finally {
+      release.complete(null);
+    }
+  }
+
+  @Test
+  @Tag("C-42")
+  void leaveTimeoutEndsWaitForTask() throws Exception {
+    var release = new CompletableFuture<Void>();
+    try (var cluster = DevelopmentCluster.start(1, s -> s.withLeaveTimeout(SHORT))) {
+      Lease lease = leadWithoutEnd(cluster.node(0), release);
+      cluster.node(0).close();
+      assertFalse(lease.isHeld());
+    } finally {
+      release.complete(null);
+    }
+  }
+
+  @Test
+  void taskThatClosesItsNodeDoesNotWaitForItself() throws Exception {
+    Duration endless = Duration.ofHours(1);
+    try (var cluster = DevelopmentCluster.start(1, s -> s.withLeaveTimeout(endless))) {
+      Cluster node = cluster.node(0);
+      var heldAfterClose = new CompletableFuture<Boolean>();
+      Cancellable _ =
+          node.lead(
+              "work",
+              lease -> {
+                node.close();
+                heldAfterClose.complete(lease.isHeld());
+              });
+      assertFalse(heldAfterClose.get(LONG.toSeconds(), TimeUnit.SECONDS));
+    }
+  }
+
+  /// Makes a node the leader, with a task that ignores interrupts.
+  private static Lease leadWithoutEnd(Cluster node, CompletableFuture<Void> release)
+      throws Exception {
+    var begun = new CompletableFuture<Lease>();
+    Cancellable _ =
+        node.lead(
+            "work",
+            lease -> {
+              begun.complete(lease);
+              release.join();
+            });
+    return begun.get(LONG.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test

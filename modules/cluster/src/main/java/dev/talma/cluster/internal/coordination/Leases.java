@@ -43,6 +43,12 @@ public final class Leases {
   /// The threads that wait to lead, or lead now. A cancelled thread is not in this set.
   private final Set<Thread> candidates = new HashSet<>();
 
+  /// The threads that run the task of a leader now, cancelled or not.
+  private final Set<Thread> leaders = new HashSet<>();
+
+  /// Whether this node is about to leave.
+  private boolean resigned;
+
   private long tickets;
   private @Nullable String closed;
 
@@ -87,7 +93,9 @@ public final class Leases {
     @Override
     public boolean isHeld() {
       synchronized (Leases.this) {
-        return token > 0 && !over && isValid.getAsBoolean();
+        // A leaving node keeps the lease of a leader, but the task has to notice that it must end.
+        boolean mustEnd = resigned && worker != null;
+        return token > 0 && !over && !mustEnd && isValid.getAsBoolean();
       }
     }
 
@@ -217,7 +225,9 @@ public final class Leases {
       long start = System.nanoTime();
       Throwable failure = null;
       try {
-        task.run(wish);
+        if (beginTask(thread)) {
+          task.run(wish);
+        }
       } catch (Exception | Error e) {
         failure = e;
       }
@@ -225,9 +235,10 @@ public final class Leases {
         // the task may notice the end of the lease before `follow` is called
         boolean lost = wish.lost || !isValid.getAsBoolean();
         wish.worker = null;
+        leaders.remove(thread);
         end(wish);
         boolean _ = Thread.interrupted(); // the interrupt was for the task
-        if (!candidates.contains(thread) || (failure == null && !lost)) {
+        if (!isCandidate(thread) || (failure == null && !lost)) {
           return;
         }
         failure = lost ? null : failure;
@@ -239,6 +250,15 @@ public final class Leases {
         Thread.sleep(BACKOFF.delay(failures++, ThreadLocalRandom.current()));
       }
     }
+  }
+
+  private synchronized boolean isCandidate(Thread thread) {
+    return !resigned && candidates.contains(thread);
+  }
+
+  /// {@return false if the candidature has ended while the thread got its lease}
+  private synchronized boolean beginTask(Thread thread) {
+    return isCandidate(thread) && leaders.add(thread);
   }
 
   // --- events
@@ -266,10 +286,19 @@ public final class Leases {
     }
   }
 
-  /// Called when this node is about to leave. Ends the tasks of leaders now, while this node can
-  /// still send their last messages.
+  /// Called when this node is about to leave. Tells the tasks of leaders to end now, while this
+  /// node can still send their last messages. A task keeps its lease until it has ended. If a task
+  /// closes its own node, its thread is not interrupted, because that thread has to wait for the
+  /// leave.
   public synchronized void resign() {
+    resigned = true;
+    candidates.remove(Thread.currentThread());
     List.copyOf(candidates).forEach(this::cancel);
+  }
+
+  /// Returns whether the task of a leader still runs, on another thread than the calling one.
+  public synchronized boolean hasLeaders() {
+    return leaders.stream().anyMatch(thread -> thread != Thread.currentThread());
   }
 
   /// Called when this node is closed.

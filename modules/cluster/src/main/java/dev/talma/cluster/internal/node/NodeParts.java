@@ -480,12 +480,13 @@ final class NodeParts {
     allClose = true;
   }
 
-  /// Moves all named actors to other nodes, and waits until they have moved, at most for the leave
-  /// timeout.
+  /// Moves all named actors to other nodes, and ends the tasks of leaders. Waits for both, at most
+  /// for the leave timeout.
   void leave() {
     if (mover.closed().isPresent()) {
       return; // this node was refused, or has left before
     }
+    long begin = System.nanoTime();
     leases.resign();
     mover.leave(closedNow());
     views.say(report -> report.with(Report.Phase.LEAVES));
@@ -498,6 +499,12 @@ final class NodeParts {
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+    Duration rest = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
+    if (!await(() -> !leases.hasLeaders(), rest)) {
+      LOG.warn(
+          "This node leaves, although the task of a leader has not ended. Another node may run the"
+              + " task at the same time");
     }
   }
 
