@@ -93,6 +93,8 @@
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <jackson.version>3.3.0</jackson.version>
     <netty.version>4.2.16.Final</netty.version>
+    <scalecube.version>2.7.10</scalecube.version>
+    <reactor.version>3.9.0</reactor.version>
     <micrometer.version>1.18.0</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <spring-boot.version>4.2.0</spring-boot.version>
@@ -157,6 +159,16 @@
         <groupId>io.netty</groupId>
         <artifactId>netty-handler</artifactId>
         <version>${netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.scalecube</groupId>
+        <artifactId>scalecube-cluster</artifactId>
+        <version>${scalecube.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.projectreactor</groupId>
+        <artifactId>reactor-core</artifactId>
+        <version>${reactor.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -394,7 +406,7 @@
             <configuration>
               <legacyMode>true</legacyMode>
               <!-- what the modules do not export -->
-              <excludePackageNames>*.internal:*.internal.*:dev.talma.remote:dev.talma.codec.format</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.talma.remote:dev.talma.codec.format:io.scalecube.*</excludePackageNames>
               <additionalOptions>
                 <!-- The source path of the plugin has module-info.java files. This folder has no sources. -->
                 <additionalOption>-sourcepath</additionalOption>

@@ -32,6 +32,17 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
+    <!-- ScaleCube's jars share packages, which a module path does not allow. So the build copies the
+         needed classes into this module, and programs do not get these jars. -->
+    <dependency>
+      <groupId>io.scalecube</groupId>
+      <artifactId>scalecube-cluster</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -61,4 +72,34 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>scalecube</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>io.scalecube</includeGroupIds>
+              <!-- Probes and gossip. Not the membership protocol, and not the codecs, which use Java
+                   serialization. -->
+              <includes>
+                **/fdetector/*.class, **/gossip/*.class, **/ClusterMath.class, **/Member.class,
+                **/MemberStatus.class, **/MembershipEvent*.class, **/Message.class,
+                **/Message$*.class, **/Transport.class
+              </includes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -27,6 +27,7 @@ const TOPICS = {
     'Promises of durable actors': 'docs/durable/promises.md',
     'The cluster': 'docs/cluster/README.md',
     'Addresses and keys': 'docs/cluster/addresses.md',
+    'Failure detection and gossip': 'docs/cluster/failure-detection.md',
   },
   'In production': {
     Checklist: 'docs/production.md',

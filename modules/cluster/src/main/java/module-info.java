@@ -1,4 +1,5 @@
 /// Clusters of nodes: each node can reach the named actors of all nodes.
+@SuppressWarnings("requires-automatic") // Reactor has no module descriptor
 module dev.talma.cluster {
   requires transitive dev.talma;
   requires transitive dev.talma.codec;
@@ -7,7 +8,9 @@ module dev.talma.cluster {
   requires io.netty.common;
   requires io.netty.handler;
   requires io.netty.transport;
+  requires org.reactivestreams;
   requires org.slf4j;
+  requires reactor.core;
   requires static org.jspecify;
 
   exports dev.talma.cluster;

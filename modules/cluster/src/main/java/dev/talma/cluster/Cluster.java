@@ -213,6 +213,13 @@ public interface Cluster extends ActorSystem {
   /// {@return counts of the messages and actors that went between this node and other nodes}
   ClusterCounters clusterCounters();
 
+  /// {@return how many messages this node has sent to other nodes to keep the cluster together}
+  /// These are probes, gossip, heartbeats, and the messages about views and leases. They are not
+  /// part of [#clusterCounters()].
+  default long controlMessages() {
+    return 0;
+  }
+
   /// Leaves the cluster in good order, and closes this node. The named actors move to other nodes
   /// with their waiting messages. After the named actors have moved, all other actors of this node
   /// stop, and their last messages are sent. Closing takes at most the sum of

@@ -7,6 +7,8 @@ import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Founders;
 import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.membership.MemberFrame.Step;
+import dev.talma.cluster.internal.transport.AnswerFrame;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
@@ -15,53 +17,54 @@ import dev.talma.cluster.internal.transport.SessionListener;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Finds the other nodes, keeps a session with each of them, and spreads the small values that
-/// nodes publish. This class does not decide which nodes are members: [#follow(View)] tells it the
-/// members.
+/// Finds the other nodes, keeps a session with each of them, probes them, and spreads the small
+/// values that nodes publish. This class does not decide which nodes are members: [#follow(View)]
+/// tells it the members.
 ///
 /// A node first connects to its seeds. The seeds tell it the agreed view, which contains the
 /// addresses of all members.
 ///
 /// *Threading*: every thread may call the public methods. The thread of [Loop] does the work.
 public final class Membership implements SessionListener, AutoCloseable {
-  /// The greatest size of all published keys and values of a node together, in bytes of UTF-8.
-  private static final int MAX_BYTES = 4096;
-
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
 
-  /// The first byte of each frame with the values that a node has published.
-  private static final byte KIND = 1;
+  private static final Duration SHORTEST_PROBE = Duration.ofMillis(100);
+  private static final Duration LONGEST_PROBE = Duration.ofSeconds(1);
 
-  private static final Duration TOGETHER = Duration.ofMillis(20);
-  private static final Published NOTHING = new Published(0, Map.of());
+  /// How many probes a node makes within a lease, if the limits above allow it.
+  private static final int PROBES_PER_LEASE = 6;
 
   private final NodeId self;
   private final List<Address> seeds;
-  private final Listener listener;
+  private final Duration probeInterval;
   private final Loop loop;
   private final Map<NodeId, Session> sessions = new ConcurrentHashMap<>();
-  private final Map<NodeId, Published> published = new ConcurrentHashMap<>();
+  private final PublishedValues published;
   private final Suspicions suspicions = new Suspicions();
+  private final Silences silences;
   private final Mesh mesh;
   private final Rejoin rejoin;
 
-  private @Nullable View view;
-  private boolean publishing;
-  private volatile Map<String, String> own = Map.of();
+  /// The members of the last view.
+  private Set<NodeId> members = Set.of();
+
+  /// Null until there is another node, so that a single node does not load ScaleCube and Reactor.
+  private @Nullable Swim swim;
+
   private volatile @Nullable Network network;
 
   /// Gets changes of other nodes and of this node, one after the other. The methods must not block.
@@ -89,9 +92,16 @@ public final class Membership implements SessionListener, AutoCloseable {
   public Membership(NodeId self, List<Address> seeds, Timing timing, Listener listener) {
     this.self = self;
     this.seeds = List.copyOf(seeds);
-    this.listener = listener;
-    published.put(self, NOTHING);
+    probeInterval =
+        Duration.ofMillis(
+            Math.clamp(
+                timing.lease().toMillis() / PROBES_PER_LEASE,
+                SHORTEST_PROBE.toMillis(),
+                LONGEST_PROBE.toMillis()));
     loop = new Loop(self.name());
+    published = new PublishedValues(self, loop, listener, this::spread);
+    silences =
+        new Silences(loop, probeInterval.dividedBy(2), timing.lease(), this::ping, suspicions);
     mesh = new Mesh(loop, this::network, sessions, timing.lease(), listener, suspicions);
     rejoin = new Rejoin(loop, this::network, timing.rejoinInterval());
   }
@@ -138,7 +148,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   ///
   /// @param node the node
   public Map<String, String> values(NodeId node) {
-    return published.getOrDefault(node, NOTHING).values();
+    return published.of(node).values();
   }
 
   /// Called when the nodes have agreed on a new view. From then on, this node keeps a session with
@@ -148,25 +158,84 @@ public final class Membership implements SessionListener, AutoCloseable {
   public void follow(View next) {
     loop.execute(
         () -> {
-          List<AgreedMember> former = view == null ? List.of() : view.members();
-          view = next;
-          for (AgreedMember each : former) {
-            if (!next.contains(each.id()) && !each.id().equals(self)) {
-              mesh.remove(each.id());
-              forget(each.id());
+          Set<NodeId> former = members;
+          members = next.members().stream().map(AgreedMember::id).collect(Collectors.toSet());
+          for (NodeId each : former) {
+            if (!members.contains(each) && !each.equals(self)) {
+              mesh.remove(each);
+              silences.remove(each);
+              swim().remove(each);
+              forget(each);
             }
           }
-          next.members().stream()
-              .filter(each -> !each.id().equals(self))
-              .forEach(each -> mesh.add(each.id(), each.address()));
+          List<AgreedMember> others =
+              next.members().stream().filter(each -> !each.id().equals(self)).toList();
+          others.forEach(each -> mesh.add(each.id(), each.address()));
+          for (AgreedMember each : others) { // after the mesh, because the first call takes time
+            swim().add(each.id());
+            silences.add(each.id());
+          }
+          sessions.values().forEach(this::tellProbed);
         });
   }
 
   /// Forgets the values of a node that is no member, and has no session with this node.
   private void forget(NodeId node) {
-    if (!sessions.containsKey(node) && (view == null || !view.contains(node))) {
-      published.remove(node);
+    if (!isKnown(node)) {
+      published.forget(node);
     }
+  }
+
+  private boolean isKnown(NodeId node) {
+    return members.contains(node) || sessions.containsKey(node);
+  }
+
+  /// Returns whether this node and another node are both members. Then probes and gossip run
+  /// between them.
+  private boolean isFellow(NodeId node) {
+    return members.contains(self) && members.contains(node);
+  }
+
+  /// Sends a frame if there is a session with room. The senders of all frames expect losses.
+  private void send(NodeId node, MemberFrame frame) {
+    Session session = sessions.get(node);
+    if (session != null) {
+      byte[] bytes = MemberFormat.write(frame);
+      boolean isAck = frame instanceof MemberFrame.Probe probe && probe.step() == Step.ACK;
+      var _ = session.offer(Lane.CONTROL, isAck ? new AnswerFrame(bytes) : new ControlFrame(bytes));
+    }
+  }
+
+  // --- probes
+
+  private Swim swim() {
+    if (swim == null) {
+      swim = new Swim(self, loop, probeInterval, this::send, this::version, this::probed);
+    }
+    return swim;
+  }
+
+  private long version() {
+    return published.of(self).version();
+  }
+
+  private void probed(NodeId member, boolean answered) {
+    if (answered) {
+      silences.answered(member);
+    } else {
+      silences.unanswered(member);
+    }
+  }
+
+  private void ping(NodeId member) {
+    send(
+        member,
+        new MemberFrame.Probe(
+            Step.PING, UUID.randomUUID(), self, member, Optional.empty(), version()));
+  }
+
+  private void tellProbed(Session session) {
+    session.probed(isFellow(session.peer()));
   }
 
   // --- published values
@@ -180,7 +249,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   public void publish(String key, String value) {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(value, "value");
-    change(values -> values.put(key, value));
+    published.change(values -> values.put(key, value));
   }
 
   /// Removes a published value.
@@ -188,59 +257,20 @@ public final class Membership implements SessionListener, AutoCloseable {
   /// @param key the name of the value
   public void unpublish(String key) {
     Objects.requireNonNull(key, "key");
-    change(values -> values.remove(key));
+    published.change(values -> values.remove(key));
   }
 
-  private synchronized void change(Consumer<Map<String, String>> change) {
-    Map<String, String> next = new HashMap<>(own);
-    change.accept(next);
-    int size =
-        next.entrySet().stream().mapToInt(e -> bytes(e.getKey()) + bytes(e.getValue())).sum();
-    if (size > MAX_BYTES) {
-      throw new IllegalArgumentException(
-          "The published values of this node would have "
-              + size
-              + " bytes with this, but all keys and values together may have "
-              + MAX_BYTES
-              + ": it is for small values such as a version or a zone. Nothing was changed");
+  /// Spreads new values of this node: by gossip to the members, and directly to other nodes.
+  private void spread(Published own) {
+    if (members.contains(self) && members.size() > 1) {
+      swim().spread(own);
     }
-    own = Map.copyOf(next);
-    loop.execute(
-        () -> {
-          if (!publishing) {
-            publishing = true;
-            var _ = loop.after(TOGETHER, this::publishNow);
-          }
-        });
+    sessions.keySet().stream().filter(peer -> !isFellow(peer)).forEach(this::sendValues);
   }
 
-  private static int bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length;
-  }
-
-  private void publishNow() {
-    publishing = false;
-    Published now = new Published(published.getOrDefault(self, NOTHING).version() + 1, own);
-    learn(self, now);
-    sessions.values().forEach(this::sendValues);
-  }
-
-  private void learn(NodeId node, Published next) {
-    Published before = published.get(node);
-    if (before == null || next.version() > before.version()) {
-      published.put(node, next);
-      Map<String, String> former = before == null ? Map.of() : before.values();
-      if (!next.values().equals(former)) {
-        listener.published(node, former);
-      }
-    }
-  }
-
-  private void sendValues(Session session) {
-    Published now = published.getOrDefault(self, NOTHING);
-    if (now.version() > 0
-        && session.offer(Lane.CONTROL, ControlFrame.of(KIND, now.encode())) == Session.Offer.FULL) {
-      var _ = loop.after(TOGETHER, () -> sendValues(session));
+  private void sendValues(NodeId node) {
+    if (version() > 0) {
+      send(node, new MemberFrame.Values(published.of(self)));
     }
   }
 
@@ -264,7 +294,8 @@ public final class Membership implements SessionListener, AutoCloseable {
             return;
           }
           mesh.changed(session.peer());
-          sendValues(session);
+          tellProbed(session);
+          sendValues(session.peer());
         });
   }
 
@@ -283,18 +314,32 @@ public final class Membership implements SessionListener, AutoCloseable {
     if (lane != Lane.CONTROL) {
       return;
     }
-    byte[] bytes = ByteBufUtil.getBytes(frame);
-    loop.execute(
-        () -> {
-          try {
-            if (bytes.length == 0 || bytes[0] != KIND) {
-              throw new IOException("it is of no known kind");
-            }
-            learn(session.peer(), Published.decode(ByteBuffer.wrap(bytes, 1, bytes.length - 1)));
-          } catch (IOException e) {
-            LOG.warn("A control frame from {} is dropped: {}", session.peer(), e.getMessage());
-          }
-        });
+    try {
+      MemberFrame decoded = MemberFormat.read(ByteBufUtil.getBytes(frame));
+      loop.execute(() -> handle(session.peer(), decoded));
+    } catch (IOException e) {
+      LOG.warn("A control frame from {} is dropped: {}", session.peer(), e.getMessage());
+    }
+  }
+
+  private void handle(NodeId peer, MemberFrame frame) {
+    silences.answered(peer);
+    switch (frame) {
+      case MemberFrame.Values(Published values) -> published.learn(peer, values);
+      case MemberFrame.ValuesWanted() -> sendValues(peer);
+      case MemberFrame.Rumour rumour -> {
+        if (!rumour.origin().equals(self) && isKnown(rumour.origin())) {
+          published.learn(rumour.origin(), rumour.published());
+          swim().received(peer, rumour);
+        }
+      }
+      case MemberFrame.Probe probe -> {
+        swim().received(probe);
+        if (probe.version() > published.of(peer).version()) { // this node has missed a rumour
+          send(peer, new MemberFrame.ValuesWanted());
+        }
+      }
+    }
   }
 
   /// Ends the membership.

@@ -26,6 +26,13 @@ final class Suspicions {
     }
   }
 
+  /// Ends the suspicion that a member is silent.
+  void answered(NodeId member) {
+    if (present.get(member) == Suspicion.SILENT) {
+      clear(member);
+    }
+  }
+
   /// Ends every suspicion of a member.
   void clear(NodeId member) {
     if (present.remove(member) != null) {

@@ -242,6 +242,11 @@ public final class ClusterNode implements Cluster, Extension {
     return parts.traffic.counters();
   }
 
+  @Override
+  public long controlMessages() {
+    return parts.controlFrames();
+  }
+
   // --- the extension
 
   @Override

@@ -108,7 +108,7 @@ final class NodeParts {
   private final Versions versions;
   private final JoinCheck joinCheck;
   private volatile boolean allClose;
-  private @Nullable Network network;
+  private @Nullable NettyNetwork network;
 
   /// Runs the checks that are repeated every second. This thread may run code of the program.
   private final ScheduledExecutorService checks =
@@ -216,6 +216,10 @@ final class NodeParts {
       throw new IllegalStateException(id + " does not listen yet");
     }
     return network.address();
+  }
+
+  long controlFrames() {
+    return network == null ? 0 : network.controlFrames();
   }
 
   // --- the start

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Checks whether the peer of a session is alive: bytes must arrive from it, and it must accept the
@@ -12,18 +13,29 @@ import java.util.function.Consumer;
 /// If this node has received nothing for one heartbeat interval, it sends a ping. The peer answers
 /// with a pong. Because both nodes do this, bytes flow in both directions.
 ///
+/// If [probes][Session#probed] check the peer, silence counts only after this node has sent a frame
+/// that needs an answer. So an idle session costs no messages. If the session is dead, the next
+/// message or probe stays unanswered, and starts the pings.
+///
 /// All sessions of a process with the same interval check at the same moments. So an idle thread
 /// wakes up once for all its sessions, and not once for each session.
 final class Heartbeat {
   private final EventLoop loop;
   private final Sender sender;
   private final Consumer<String> dead;
+  private final BooleanSupplier isProbed;
   private final long interval;
   private final long limit;
   private final long pace;
 
   /// When the last bytes arrived.
   private long heardAt;
+
+  /// The number of [Sender#questions()] when the last bytes arrived.
+  private long answered;
+
+  /// The last time when the peer sent bytes, or had no reason to send any.
+  private long silentSince;
 
   private long pingedAt;
 
@@ -35,7 +47,13 @@ final class Heartbeat {
   private long checkedAt;
   private Future<?> next;
 
-  Heartbeat(EventLoop loop, Sender sender, NetworkSettings settings, Consumer<String> dead) {
+  Heartbeat(
+      EventLoop loop,
+      Sender sender,
+      NetworkSettings settings,
+      BooleanSupplier isProbed,
+      Consumer<String> dead) {
+    this.isProbed = isProbed;
     this.loop = loop;
     this.sender = sender;
     this.dead = dead;
@@ -44,6 +62,7 @@ final class Heartbeat {
     this.pace = Math.max(interval / 2, 1_000_000);
     long now = System.nanoTime();
     heardAt = now;
+    silentSince = now;
     pingedAt = now;
     acceptedAt = now;
     checkedAt = now;
@@ -65,6 +84,8 @@ final class Heartbeat {
 
   void heard() {
     heardAt = System.nanoTime();
+    silentSince = heardAt;
+    answered = sender.questions();
   }
 
   private void check() {
@@ -78,11 +99,14 @@ final class Heartbeat {
       accepted = sender.accepted();
       acceptedAt = now;
     }
-    if (!stoodStill && now - heardAt > limit) {
-      dead.accept("the peer has sent nothing for " + text(now - heardAt));
+    if (isProbed.getAsBoolean() && sender.questions() == answered) {
+      silentSince = now;
+    }
+    if (!stoodStill && now - silentSince > limit) {
+      dead.accept("the peer has sent nothing for " + text(now - silentSince));
     } else if (now - acceptedAt > limit) {
       dead.accept("the peer has read nothing for " + text(now - acceptedAt));
-    } else if (now - heardAt >= interval && now - pingedAt >= interval) {
+    } else if (now - silentSince >= interval && now - pingedAt >= interval) {
       pingedAt = now;
       sender.ping();
     }

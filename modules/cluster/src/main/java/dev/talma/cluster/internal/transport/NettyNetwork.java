@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 
 /// Implements the network with TCP and the library Netty.
@@ -129,7 +130,14 @@ public final class NettyNetwork implements Network {
               settings.versions(), settings.cluster(), self, address, settings.limits().maxFrame());
       var scope =
           new SessionScope(
-              settings, tls, hello, greeting, new Peers(self), listener, new Complaints());
+              settings,
+              tls,
+              hello,
+              greeting,
+              new Peers(self),
+              listener,
+              new Complaints(),
+              new LongAdder());
       var entrance = new Entrance(scope);
       known.complete(entrance);
       port.config().setAutoRead(true);
@@ -189,6 +197,11 @@ public final class NettyNetwork implements Network {
         .filter(session -> mayBeRelayed || !session.isRelayed())
         .map(session -> CompletableFuture.<Session>completedFuture(session))
         .orElseGet(() -> connector.connect(way));
+  }
+
+  /// {@return how many pings, pongs and frames of [Session.Lane#CONTROL] this node has sent}
+  public long controlFrames() {
+    return scope.controlFrames().sum();
   }
 
   Entrance entrance() {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the frames of a session to its connection. This class copies many small frames into one
@@ -33,7 +34,11 @@ final class Sender {
   private final Outbox messages;
   private final Deque<Frame> unconfirmed = new ArrayDeque<>();
   private final AtomicLong confirmed = new AtomicLong();
+  private final LongAdder controlFrames;
   private long unconfirmedBytes;
+
+  /// How many frames were written after which the peer has to send something.
+  private long questions;
 
   /// The part that has to be written next, because it had no room in the last buffer.
   private @Nullable Part next;
@@ -66,7 +71,9 @@ final class Sender {
     }
   }
 
-  Sender(Channel channel, boolean tls, Outbox control, Outbox messages) {
+  /// @param controlFrames counts the pings, the pongs, and the frames of [Session.Lane#CONTROL]
+  Sender(Channel channel, boolean tls, Outbox control, Outbox messages, LongAdder controlFrames) {
+    this.controlFrames = controlFrames;
     this.channel = channel;
     this.tls = tls;
     this.control = control;
@@ -167,10 +174,12 @@ final class Sender {
   private @Nullable Part next() {
     if (pongDue) {
       pongDue = false;
+      controlFrames.increment();
       return Part.of(Wire.PONG, new byte[0]);
     }
     if (pingDue) {
       pingDue = false;
+      controlFrames.increment();
       return Part.of(Wire.PING, new byte[0]);
     }
     if (confirmationDue > 0) {
@@ -181,6 +190,8 @@ final class Sender {
     Frame urgent = control.next();
     if (urgent != null) {
       boolean _ = control.release(1, urgent.bytes().length);
+      controlFrames.increment();
+      questions += urgent instanceof AnswerFrame ? 0 : 1;
       return Part.of(Wire.CONTROL, urgent.bytes());
     }
     return longFrame == null ? message() : piece(longFrame);
@@ -192,6 +203,7 @@ final class Sender {
       return null;
     }
     byte[] bytes = message.bytes();
+    questions++;
     unconfirmed.add(message);
     unconfirmedBytes += bytes.length;
     if (bytes.length <= PIECE) {
@@ -220,6 +232,11 @@ final class Sender {
   /// {@return how many frames the peer has confirmed}
   long confirmed() {
     return confirmed.get();
+  }
+
+  /// {@return how many frames were written after which the peer has to send something}
+  long questions() {
+    return questions;
   }
 
   /// {@return how many bytes the operating system has accepted}

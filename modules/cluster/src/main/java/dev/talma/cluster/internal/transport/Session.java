@@ -98,6 +98,12 @@ public interface Session {
     return false;
   }
 
+  /// Says whether probes check the peer regularly. If so, an idle session has no heartbeats: the
+  /// session is checked only after this node has sent a frame, and has received nothing since.
+  ///
+  /// @param now whether probes check the peer; false for a new session
+  default void probed(boolean now) {}
+
   /// {@return whether the session is open}
   boolean isOpen();
 

@@ -1,6 +1,7 @@
 package dev.talma.cluster.internal.transport;
 
 import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 
 /// The objects that all sessions of a network share.
@@ -12,6 +13,7 @@ import java.util.function.IntFunction;
 /// @param peers the sessions
 /// @param listener gets the events of all sessions
 /// @param complaints logs errors
+/// @param controlFrames counts the control frames that all sessions have sent
 record SessionScope(
     NetworkSettings settings,
     Optional<TlsSource> tls,
@@ -19,4 +21,5 @@ record SessionScope(
     IntFunction<byte[]> greeting,
     Peers peers,
     SessionListener listener,
-    Complaints complaints) {}
+    Complaints complaints,
+    LongAdder controlFrames) {}

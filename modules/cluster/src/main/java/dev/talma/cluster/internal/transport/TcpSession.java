@@ -52,6 +52,7 @@ final class TcpSession implements Session, FrameSink {
   private final AtomicBoolean woken = new AtomicBoolean();
 
   private volatile String why = "";
+  private volatile boolean probed;
   private volatile @Nullable Heartbeat heartbeat;
 
   /// A long frame that arrives in pieces.
@@ -79,7 +80,8 @@ final class TcpSession implements Session, FrameSink {
     NetworkSettings settings = scope.settings();
     this.control = new Outbox(settings.limits().control());
     this.messages = new Outbox(settings.limits().messages());
-    this.sender = new Sender(channel, scope.tls().isPresent(), control, messages);
+    this.sender =
+        new Sender(channel, scope.tls().isPresent(), control, messages, scope.controlFrames());
   }
 
   @Override
@@ -120,6 +122,11 @@ final class TcpSession implements Session, FrameSink {
   @Override
   public boolean isRelayed() {
     return relayed;
+  }
+
+  @Override
+  public void probed(boolean now) {
+    probed = now;
   }
 
   @Override
@@ -180,7 +187,7 @@ final class TcpSession implements Session, FrameSink {
     if (!open.get() || !channel.isActive()) {
       return; // the session has ended before it was reported, so its end is not reported either
     }
-    heartbeat = new Heartbeat(loop, sender, scope.settings(), this::giveUp);
+    heartbeat = new Heartbeat(loop, sender, scope.settings(), () -> probed, this::giveUp);
     Complaints.aside("{}: opened", this);
     tell(() -> scope.listener().opened(this));
     sender.start();

@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.transport.SessionListener;
 import dev.talma.cluster.internal.transport.StubSession;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -15,11 +16,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// A network in memory. A test can cut connections, and crash nodes. One thread runs all nodes, so
 /// the fields need no lock.
@@ -32,6 +36,8 @@ final class MemoryFabric implements AutoCloseable {
           1, Thread.ofPlatform().daemon().name("memory-fabric").factory());
   private final Map<Address, Node> nodes = new HashMap<>();
   private final Set<Set<Address>> cuts = new HashSet<>();
+  private final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
+  private Predicate<Sent> isLost = _ -> false;
 
   MemoryFabric() {
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -69,6 +75,39 @@ final class MemoryFabric implements AutoCloseable {
   /// Lets the address of a node accept connections again, after [#vacate].
   void occupy(Network network) {
     run(() -> nodes.put(network.address(), (Node) network));
+  }
+
+  /// From now on, loses the frames for which a condition is true, although the sessions stay open.
+  void lose(Predicate<Sent> condition) {
+    run(() -> isLost = condition);
+  }
+
+  /// {@return how many frames were sent so far for which a condition is true}
+  long count(Predicate<Sent> condition) {
+    return sent.stream().filter(condition).count();
+  }
+
+  /// A frame that a node has sent.
+  record Sent(NodeId from, NodeId to, MemberFrame frame) {
+    boolean isBetween(NodeId one, NodeId other) {
+      return involves(one) && involves(other);
+    }
+
+    boolean involves(NodeId node) {
+      return from.equals(node) || to.equals(node);
+    }
+
+    boolean is(MemberFrame.Step step) {
+      return frame instanceof MemberFrame.Probe probe && probe.step() == step;
+    }
+  }
+
+  static MemberFrame decode(byte[] bytes) {
+    try {
+      return MemberFormat.read(bytes);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   void heal() {
@@ -259,7 +298,9 @@ final class MemoryFabric implements AutoCloseable {
       }
       thread.execute(
           () -> {
-            if (!pipe.ended && !pipe.isCut()) {
+            Sent next = new Sent(here.self, there.self, decode(frame.bytes()));
+            sent.add(next);
+            if (!pipe.ended && !pipe.isCut() && !isLost.test(next)) {
               there.tell(
                   () ->
                       there.listener.received(

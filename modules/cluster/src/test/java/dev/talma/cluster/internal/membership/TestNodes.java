@@ -18,15 +18,23 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Starts nodes for tests. Each node publishes its name, so that a test can find out which other
 /// nodes know this node.
 final class TestNodes implements AutoCloseable {
   private final Opener opener;
+  private final Timing timing;
   private final List<TestNode> all = new ArrayList<>();
 
   TestNodes(Opener opener) {
+    this(opener, Timing.local());
+  }
+
+  TestNodes(Opener opener, Timing timing) {
+    this.timing = timing;
     this.opener = opener;
   }
 
@@ -42,8 +50,8 @@ final class TestNodes implements AutoCloseable {
     final Membership membership;
     final Network network;
 
-    TestNode(Opener opener, NodeId id, Address address, List<Address> seeds) {
-      membership = new Membership(id, seeds, Timing.local(), this);
+    TestNode(Opener opener, Timing timing, NodeId id, Address address, List<Address> seeds) {
+      membership = new Membership(id, seeds, timing, this);
       network = opener.open(id, address, membership);
       membership.onSuspicions(suspicions::add);
       membership.start(network);
@@ -114,13 +122,24 @@ final class TestNodes implements AutoCloseable {
 
   TestNode start(String name, int port, List<Address> seeds) {
     NodeId id = new NodeId(name, Integer.toString(all.size()));
-    TestNode node = new TestNode(opener, id, new Address("127.0.0.1", port), seeds);
+    TestNode node = new TestNode(opener, timing, id, new Address("127.0.0.1", port), seeds);
     all.add(node);
     return node;
   }
 
   void await(String what, BooleanSupplier condition) {
     Await.until(what + ": " + all, Duration.ofSeconds(20), condition::getAsBoolean);
+  }
+
+  /// Starts nodes without seeds, and waits until they are members that know each other.
+  List<TestNode> form(int count, IntUnaryOperator port) {
+    TestNode[] started =
+        IntStream.range(0, count)
+            .mapToObj(i -> start("n" + i, port.applyAsInt(i)))
+            .toArray(TestNode[]::new);
+    agree(started);
+    awaitTogether(started);
+    return List.of(started);
   }
 
   /// Lets the given nodes follow a view in which they are the members.

@@ -182,6 +182,24 @@ final class HostileTest {
     }
   }
 
+  /// The session of the peer "y" has heartbeats. It ends while the probed session stays.
+  @Test
+  @Tag("C-54")
+  void probedSessionIsCheckedOnlyAfterFrameWithoutAnswer() throws Exception {
+    var a = nodes.start("a", Nodes.hasty());
+    try (var probed = raw(a).joined("x")) {
+      Session session = a.ears().next(Heard.Opened.class).session();
+      session.probed(true);
+      session.offer(Lane.CONTROL, new AnswerFrame(new byte[1]));
+      try (var other = raw(nodes.start("b", Nodes.hasty())).joined("y")) {
+        assertTrue(other.isClosedByPeer());
+      }
+      assertTrue(session.isOpen());
+      session.offer(Lane.CONTROL, new ControlFrame(new byte[1]));
+      assertTrue(probed.isClosedByPeer());
+    }
+  }
+
   @Test
   @Tag("C-31")
   void peerThatReadsNothingIsDisconnected() throws Exception {
