@@ -155,9 +155,12 @@ public final class ClusterSettings {
   /// that are seeds themselves. If there is no cluster yet, a majority of the seeds creates it. A
   /// node without seeds creates a cluster alone.
   ///
-  /// @param value the seeds, each as `host:port`
+  /// @param value the seeds, each as `host:port`. A text may contain several seeds, as for
+  ///   [Address#parseAll(String)]. Spaces, empty texts and repeated seeds are ignored
+  /// @throws IllegalArgumentException if a seed is no address
   public ClusterSettings withSeeds(String... value) {
-    List<String> seeds = List.of(value);
+    List<String> seeds =
+        Address.parseAll(String.join(",", List.of(value))).stream().map(Address::toString).toList();
     return with(copy -> copy.seeds = seeds);
   }
 

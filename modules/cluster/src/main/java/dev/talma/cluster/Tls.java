@@ -35,7 +35,8 @@ public final class Tls {
   /// @param certificate a PEM file with the certificate of this node, followed by the intermediate
   ///   certificates, if any. If the certificate restricts its use, it must allow the use by a
   ///   server and by a client
-  /// @param key a PEM file with the private key, as PKCS#8 (`BEGIN PRIVATE KEY`), not encrypted
+  /// @param key a PEM file with the private key, not encrypted: `BEGIN PRIVATE KEY`, `BEGIN RSA
+  ///   PRIVATE KEY` or `BEGIN EC PRIVATE KEY`. It may be the file of the certificate
   /// @param authority a PEM file with the certificate of the authority; while you replace the
   ///   authority, the file contains the certificates of the old and the new authority
   /// @throws IllegalArgumentException if a file cannot be read, has another format, or does not
@@ -44,6 +45,16 @@ public final class Tls {
     var tls = new Tls(certificate, key, authority, false);
     PemFiles.read(tls).check(tls);
     return tls;
+  }
+
+  /// {@return TLS settings from two files; otherwise as [#pem(Path, Path, Path)]}
+  ///
+  /// @param certificateAndKey a PEM file with the certificate of this node and its private key, in
+  ///   any order
+  /// @param authority a PEM file with the certificate of the authority
+  /// @throws IllegalArgumentException if the files cannot be used
+  public static Tls pem(Path certificateAndKey, Path authority) {
+    return pem(certificateAndKey, certificateAndKey, authority);
   }
 
   /// {@return these settings with a check of host names} When this node connects to another node,

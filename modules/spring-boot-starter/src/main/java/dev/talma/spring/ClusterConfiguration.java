@@ -96,10 +96,13 @@ class ClusterConfiguration {
               .formatted(wanted.bundle()));
     }
     String prefix = "spring.ssl.bundle.pem." + wanted.bundle();
+    Path certificate =
+        file(prefix + ".keystore.certificate", bundle.getKeystore().getCertificate());
+    String key = bundle.getKeystore().getPrivateKey();
     Tls tls =
         Tls.pem(
-            file(prefix + ".keystore.certificate", bundle.getKeystore().getCertificate()),
-            file(prefix + ".keystore.private-key", bundle.getKeystore().getPrivateKey()),
+            certificate,
+            key == null ? certificate : file(prefix + ".keystore.private-key", key),
             file(prefix + ".truststore.certificate", bundle.getTruststore().getCertificate()));
     return wanted.verifyHostNames() ? tls.verifyingHostNames() : tls;
   }

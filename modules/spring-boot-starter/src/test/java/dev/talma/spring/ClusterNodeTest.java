@@ -7,6 +7,7 @@ import dev.talma.cluster.Certificates;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.Tls;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +42,7 @@ class ClusterNodeTest {
       runner
           .withPropertyValues(
               "talma.cluster.node=second",
-              "talma.cluster.seeds=" + first.address(),
+              "talma.cluster.seeds=, " + first.address() + " ,,",
               "talma.cluster.roles=edge,office",
               "talma.cluster.lease=5s",
               "talma.cluster.ssl.bundle=nodes",
@@ -74,6 +75,35 @@ class ClusterNodeTest {
                   .rootCause()
                   .hasMessageContaining("An address is host:port");
             });
+  }
+
+  @Test
+  void wrongSeedNamesItsProperty() {
+    runner
+        .withPropertyValues("talma.cluster.seeds=127.0.0.1:1, 8001")
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .hasStackTraceContaining("talma.cluster.seeds")
+                    .hasStackTraceContaining("but this is \"8001\""));
+  }
+
+  @Test
+  void certificateFileMayContainKey(@TempDir Path folder) throws Exception {
+    Tls tls = Certificates.create(folder, List.of(Certificates.Node.parse("nodes"))).getFirst();
+    Path both = folder.resolve("both.pem");
+    Files.writeString(both, Files.readString(tls.key()) + Files.readString(tls.certificate()));
+    runner
+        .withPropertyValues(
+            "talma.cluster.rejoin-interval=20ms",
+            "talma.cluster.ssl.bundle=nodes",
+            "spring.ssl.bundle.pem.nodes.keystore.certificate=" + both,
+            "spring.ssl.bundle.pem.nodes.truststore.certificate=" + tls.authority())
+        .run(
+            context ->
+                assertThat(context.getBean(Cluster.class).awaitReady(Duration.ofSeconds(30)))
+                    .isTrue());
   }
 
   @Test

@@ -42,10 +42,7 @@ record NodeOptions(
   static NodeOptions parse(List<String> arguments) throws UsageException {
     CommandLine line = CommandLine.parse(arguments, VALUED, FLAGS);
     line.noRest();
-    List<String> seeds = line.all("seed");
-    for (String seed : seeds) {
-      Address _ = address(seed, "--seed");
-    }
+    List<String> seeds = seeds(line);
     Optional<String> advertise = line.find("advertise");
     return new NodeOptions(
         line.get("name"),
@@ -57,6 +54,19 @@ record NodeOptions(
         line.all("roles").stream().flatMap(each -> Arrays.stream(each.split(",", -1))).toList(),
         line.has("insecure"),
         line.has("attached"));
+  }
+
+  /// {@return the seeds of all options `--seed`, each of which may have a list}
+  ///
+  /// @throws UsageException if a seed is no address
+  static List<String> seeds(CommandLine line) throws UsageException {
+    try {
+      return Address.parseAll(String.join(",", line.all("seed"))).stream()
+          .map(Address::toString)
+          .toList();
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--seed: " + e.getMessage());
+    }
   }
 
   /// {@return the port that a text contains}

@@ -37,14 +37,11 @@ final class Visitor implements AutoCloseable {
   ///
   /// @throws ToolException if the options are wrong, or if no node answers
   static Visitor join(CommandLine line) throws ToolException, InterruptedException {
-    List<String> seeds = line.all("seed");
+    List<String> seeds = NodeOptions.seeds(line);
     if (seeds.isEmpty()) {
       throw new UsageException("--seed is missing: where is a node of the cluster?");
     }
     Address first = NodeOptions.address(seeds.getFirst(), "--seed");
-    for (String seed : seeds) {
-      Address _ = NodeOptions.address(seed, "--seed");
-    }
     String host = line.find("bind").orElseGet(() -> towards(first));
     ClusterSettings made =
         ExampleTypes.known(ClusterSettings.defaults())

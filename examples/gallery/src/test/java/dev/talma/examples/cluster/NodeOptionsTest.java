@@ -36,6 +36,12 @@ class NodeOptionsTest {
   }
 
   @Test
+  void seedOptionTakesList() throws Exception {
+    var line = List.of("--name", "a", "--port", "1", "--seed", "b:1, c:2,", "--seed", "");
+    assertEquals(List.of("b:1", "c:2"), NodeOptions.parse(line).seeds());
+  }
+
+  @Test
   void optionsSetNameAddressesSeedsRolesAndSecurity() throws Exception {
     NodeOptions options =
         parse(

@@ -10,6 +10,7 @@ import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.membership.MemberFrame.Step;
 import dev.talma.cluster.internal.transport.AnswerFrame;
 import dev.talma.cluster.internal.transport.ControlFrame;
+import dev.talma.cluster.internal.transport.HostNames;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.Session.Lane;
@@ -49,7 +50,6 @@ public final class Membership implements SessionListener, AutoCloseable {
   private static final int PROBES_PER_LEASE = 6;
 
   private final NodeId self;
-  private final List<Address> seeds;
   private final Duration probeInterval;
   private final Loop loop;
   private final Map<NodeId, Session> sessions = new ConcurrentHashMap<>();
@@ -91,7 +91,6 @@ public final class Membership implements SessionListener, AutoCloseable {
   /// @param listener gets the changes
   public Membership(NodeId self, List<Address> seeds, Timing timing, Listener listener) {
     this.self = self;
-    this.seeds = List.copyOf(seeds);
     probeInterval =
         Duration.ofMillis(
             Math.clamp(
@@ -103,7 +102,7 @@ public final class Membership implements SessionListener, AutoCloseable {
     silences =
         new Silences(loop, probeInterval.dividedBy(2), timing.lease(), this::ping, suspicions);
     mesh = new Mesh(loop, this::network, sessions, timing.lease(), listener, suspicions);
-    rejoin = new Rejoin(loop, this::network, timing.rejoinInterval());
+    rejoin = new Rejoin(loop, this::network, seeds, timing.rejoinInterval(), HostNames::resolve);
   }
 
   private Network network() {
@@ -123,7 +122,7 @@ public final class Membership implements SessionListener, AutoCloseable {
   ///   beginning
   public void start(Network started) {
     network = started;
-    loop.execute(() -> rejoin.seeds(seeds));
+    loop.execute(rejoin::start);
   }
 
   /// {@return the nodes that can create a cluster, according to the seeds}

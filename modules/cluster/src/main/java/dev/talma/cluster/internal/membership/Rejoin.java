@@ -3,16 +3,18 @@ package dev.talma.cluster.internal.membership;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Founders;
+import dev.talma.cluster.internal.membership.Seed.Endpoint;
+import dev.talma.cluster.internal.transport.HostNames;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.VersionMisfitException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,76 +36,84 @@ final class Rejoin {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
   private static final Duration FIRST_WAIT = Duration.ofMillis(100);
 
+  /// The time between two look-ups of a name whose nodes are all connected. The name may get
+  /// further nodes.
+  private static final Duration CONNECTED_WAIT = Duration.ofSeconds(5);
+
   private final Loop loop;
   private final Supplier<Network> network;
   private final Duration interval;
-  private final List<Seed> seeds = new ArrayList<>();
+  private final Resolver resolver;
+  private final Map<Address, Entry> entries = new LinkedHashMap<>();
   private Duration wait = FIRST_WAIT;
-
-  /// How many seeds have the address of this node itself.
-  private int own;
-
-  private volatile Founders founders = Founders.alone();
+  private volatile Founders founders;
   private volatile Optional<String> refusal = Optional.empty();
 
+  /// Looks up the IP addresses of a host. It may block.
+  interface Resolver {
+    List<InetAddress> resolve(String host) throws UnknownHostException;
+  }
+
   /// @param interval the longest pause between two tries
-  Rejoin(Loop loop, Supplier<Network> network, Duration interval) {
+  Rejoin(
+      Loop loop,
+      Supplier<Network> network,
+      List<Address> seeds,
+      Duration interval,
+      Resolver resolver) {
     this.loop = loop;
     this.network = network;
     this.interval = interval;
+    this.resolver = resolver;
+    seeds.forEach(seed -> entries.put(seed, new Entry(seed)));
+    founders = seeds.isEmpty() ? Founders.alone() : new Founders(entries.size(), false, Set.of());
   }
 
-  private static final class Seed {
+  /// An entry of the list of seeds.
+  private static final class Entry {
     final Address address;
-    final boolean isName;
-    final Map<Address, Session> sessions = new HashMap<>();
-    final Set<Address> trying = new HashSet<>();
 
-    /// For the address of each node that has no version of the protocol in common with this node:
-    /// the reason in words.
-    final Map<Address, String> misfits = new HashMap<>();
+    /// The result of the last successful look-up.
+    Seed seed;
 
-    /// The resolved addresses.
-    Set<Address> addresses = Set.of();
+    /// For each endpoint, the last session. It says which node was there, even if it has ended.
+    final Map<Endpoint, Session> sessions = new HashMap<>();
 
-    /// Whether one of the resolved addresses was that of this node.
-    volatile boolean isOwn;
+    final Set<Endpoint> trying = new HashSet<>();
+
+    /// For each endpoint whose node has no version of the protocol in common with this node: the
+    /// reason in words.
+    final Map<Endpoint, String> misfits = new HashMap<>();
+
+    boolean isLookingUp;
+    long lookedUpAt;
 
     /// Whether failed tries are not logged as warnings, because the seed was reached before, or a
     /// warning was logged already.
     boolean quiet;
 
-    Seed(Address address) {
+    Entry(Address address) {
       this.address = address;
-      this.isName = isName(address.host());
+      this.seed = Seed.unresolved(address, false);
     }
 
-    private static boolean isName(String host) {
-      try {
-        InetAddress _ = InetAddress.ofLiteral(host);
-        return false;
-      } catch (IllegalArgumentException e) {
-        return true;
-      }
-    }
-
-    boolean isConnected(Address resolved) {
-      Session session = sessions.get(resolved);
-      return session != null && session.isOpen();
+    boolean isMissing(Endpoint endpoint) {
+      Session session = sessions.get(endpoint);
+      return !endpoint.isOwn() && (session == null || !session.isOpen());
     }
   }
 
-  void seeds(List<Address> addresses) {
-    for (Address address : addresses) {
-      if (address.equals(network.get().address())) {
-        own++;
-      } else {
-        seeds.add(new Seed(address));
-      }
+  /// Begins to connect with the seeds.
+  void start() {
+    Address own = network.get().address();
+    Entry entry = entries.get(own);
+    if (entry != null) {
+      entry.seed = Seed.unresolved(own, true); // even if its name is not in the DNS yet
     }
-    count();
-    if (!seeds.isEmpty()) {
-      lookAtAll();
+    if (!entries.isEmpty()) {
+      count();
+      entries.values().forEach(this::lookUp);
+      var _ = loop.after(Loop.about(nextWait()), this::lookAtAll);
     }
   }
 
@@ -119,108 +129,136 @@ final class Rejoin {
     return refusal;
   }
 
-  /// Counts the addresses of the seeds, and the nodes that were reached there.
+  /// Counts the nodes for which the seeds stand. A node counts once: by its identity if this node
+  /// has met it, and otherwise by its IP address.
   private void count() {
-    int count = own;
-    boolean hasSelf = own > 0;
+    NodeId self = network.get().self();
+    Map<Address, NodeId> met = new HashMap<>();
+    Map<Address, String> misfits = new HashMap<>();
     Set<NodeId> reached = new HashSet<>();
-    List<String> misfits = new ArrayList<>();
-    for (Seed seed : seeds) {
-      count += Math.max(seed.isOwn ? 0 : 1, seed.addresses.size()) + (seed.isOwn ? 1 : 0);
-      hasSelf |= seed.isOwn;
-      misfits.addAll(seed.misfits.values());
-      seed.sessions.values().removeIf(session -> !session.isOpen());
-      seed.sessions.values().forEach(session -> reached.add(session.peer()));
+    for (Entry entry : entries.values()) {
+      entry.sessions.forEach((endpoint, session) -> met.put(endpoint.key(), session.peer()));
+      entry.sessions.values().stream().filter(Session::isOpen).forEach(s -> reached.add(s.peer()));
+      entry.misfits.forEach((endpoint, why) -> misfits.put(endpoint.key(), why));
+      entry.seed.endpoints().stream().filter(Endpoint::isOwn).forEach(e -> met.put(e.key(), self));
     }
-    founders = count == 0 ? Founders.alone() : new Founders(count, hasSelf, reached);
+    Set<Address> unknown = new HashSet<>();
+    for (Entry entry : entries.values()) {
+      List<Address> keys = entry.seed.endpoints().stream().map(Endpoint::key).toList();
+      long known = keys.stream().filter(met::containsKey).map(met::get).distinct().count();
+      long others = Math.max(0, entry.seed.nodes() - known);
+      keys.stream().filter(key -> !met.containsKey(key)).limit(others).forEach(unknown::add);
+    }
+    int count = Set.copyOf(met.values()).size() + unknown.size();
+    founders = new Founders(count, met.containsValue(self), reached);
+    long unfit =
+        misfits.keySet().stream()
+            .filter(key -> unknown.contains(key) || met.containsKey(key))
+            .count();
     refusal =
-        2 * (count - misfits.size()) > count ? Optional.empty() : misfits.stream().findFirst();
+        2 * (count - unfit) > count ? Optional.empty() : misfits.values().stream().findFirst();
+  }
+
+  private Duration nextWait() {
+    Duration next = wait;
+    Duration twice = wait.multipliedBy(2);
+    wait = twice.compareTo(interval) < 0 ? twice : interval;
+    return next;
   }
 
   private void lookAtAll() {
-    var _ = loop.after(Loop.about(wait), this::lookAtAll); // first, so that no error ends the loop
-    Duration twice = wait.multipliedBy(2);
-    wait = twice.compareTo(interval) < 0 ? twice : interval;
-    for (Seed seed : seeds) {
-      // A host name may stand for several nodes, so one session is not enough.
-      if (seed.isName || !seed.isConnected(seed.address)) {
-        look(seed);
+    // first, so that no error ends the loop
+    var _ = loop.after(Loop.about(nextWait()), this::lookAtAll);
+    for (Entry entry : entries.values()) {
+      boolean isOld = System.nanoTime() - entry.lookedUpAt > CONNECTED_WAIT.toNanos();
+      if (entry.seed.endpoints().stream().anyMatch(entry::isMissing)
+          || (isOld && HostNames.isName(entry.address.host()))) {
+        lookUp(entry);
       }
     }
   }
 
-  private void look(Seed seed) {
-    Thread.startVirtualThread(
-        () -> {
-          Set<Address> resolved = resolve(seed); // the look-up may block
-          loop.execute(
-              () -> {
-                seed.addresses = resolved;
-                seed.misfits.keySet().retainAll(resolved);
-                resolved.forEach(address -> connect(seed, address));
-                count();
-              });
-        });
+  private void lookUp(Entry entry) {
+    if (!entry.isLookingUp) {
+      entry.isLookingUp = true;
+      Seed last = entry.seed;
+      Thread.startVirtualThread(
+          () -> {
+            Seed[] found = {last};
+            try {
+              found[0] = resolve(entry.address);
+            } catch (UnknownHostException e) { // the connection fails, too, and its error says why
+              LOG.trace("To be tried again", e);
+            } finally {
+              loop.execute(() -> lookedUp(entry, found[0]));
+            }
+          });
+    }
   }
 
-  /// {@return the IP addresses of a host name, except this node's own address} Each IP address may
-  /// belong to another node. If the host name has only one IP address, the result contains the host
-  /// name instead.
-  private Set<Address> resolve(Seed seed) {
-    Address address = seed.address;
-    Set<Address> all = new LinkedHashSet<>();
+  private Seed resolve(Address seed) throws UnknownHostException {
+    Network started = network.get();
+    Address own = started.address();
+    List<InetAddress> ips = resolver.resolve(seed.host());
+    List<InetAddress> advertised = seed.equals(own) ? ips : advertised(own, seed.port());
+    return Seed.of(
+        seed,
+        ips,
+        ip -> advertised.contains(ip) || started.listensAt(new InetSocketAddress(ip, seed.port())));
+  }
+
+  /// {@return the IP addresses at which other nodes reach this node with a port}
+  private List<InetAddress> advertised(Address own, int port) {
     try {
-      InetAddress[] ips = InetAddress.getAllByName(address.host());
-      for (InetAddress ip : ips) {
-        if (isOwn(ip, address.port())) {
-          seed.isOwn = true;
-        } else {
-          all.add(ips.length == 1 ? address : new Address(ip.getHostAddress(), address.port()));
-        }
-      }
+      return own.port() == port ? resolver.resolve(own.host()) : List.of();
     } catch (UnknownHostException e) {
-      LOG.trace("To be tried again", e);
-      all.add(address); // the connection attempt then fails, too, and its error says why
+      return List.of();
     }
-    return all;
   }
 
-  private boolean isOwn(InetAddress ip, int port) throws UnknownHostException {
-    Address here = network.get().address();
-    return port == here.port() && ip.equals(InetAddress.getByName(here.host()));
+  private void lookedUp(Entry entry, Seed seed) {
+    entry.isLookingUp = false;
+    entry.lookedUpAt = System.nanoTime();
+    entry.seed = seed;
+    entry.sessions.keySet().retainAll(seed.endpoints());
+    entry.misfits.keySet().retainAll(seed.endpoints());
+    seed.endpoints().forEach(endpoint -> connect(entry, endpoint));
+    count();
   }
 
-  private void connect(Seed seed, Address address) {
-    if (!seed.isConnected(address) && seed.trying.add(address)) {
+  private void connect(Entry entry, Endpoint endpoint) {
+    if (entry.isMissing(endpoint) && entry.trying.add(endpoint)) {
       var _ =
           network
               .get()
-              .connect(address)
+              .connect(endpoint.address())
               .whenComplete(
-                  (session, failure) -> loop.execute(() -> tried(seed, address, session, failure)));
+                  (session, failure) ->
+                      loop.execute(() -> tried(entry, endpoint, session, failure)));
     }
   }
 
   private void tried(
-      Seed seed, Address address, @Nullable Session session, @Nullable Throwable failure) {
-    seed.trying.remove(address);
+      Entry entry, Endpoint endpoint, @Nullable Session session, @Nullable Throwable failure) {
+    entry.trying.remove(endpoint);
+    if (!entry.seed.endpoints().contains(endpoint)) {
+      return; // the name has other IP addresses by now
+    }
+    entry.misfits.remove(endpoint);
     if (session != null) {
-      seed.sessions.put(address, session);
-      seed.misfits.remove(address);
-      seed.quiet = true;
+      entry.sessions.put(endpoint, session);
+      entry.quiet = true;
       count();
       return;
     }
-    seed.sessions.remove(address);
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof VersionMisfitException misfit) {
-      seed.misfits.put(address, String.valueOf(misfit.getMessage()));
-    } else {
-      seed.misfits.remove(address);
+      entry.misfits.put(endpoint, String.valueOf(misfit.getMessage()));
     }
     count();
-    if (!seed.quiet && wait.equals(interval)) {
-      seed.quiet = true;
+    Address address = endpoint.address();
+    if (!entry.quiet && wait.equals(interval)) {
+      entry.quiet = true;
       LOG.warn(
           "The seed {} cannot be reached; it is tried every {} ms. {}",
           address,

@@ -235,14 +235,14 @@ final class NodeParts {
     }
     LOG.info(
         "The node {} of the cluster {} listens, and other nodes reach it at {}, {} TLS."
-            + " Its roles are {}, its weight is {}, and its seeds are {}",
+            + " Its roles are {}, and its weight is {}{}",
         settings.node(),
         settings.clusterName(),
         address(),
         settings.tls().isPresent() ? "with" : "without",
         new TreeSet<>(settings.roles()),
         settings.weight(),
-        settings.seeds());
+        settings.seeds().isEmpty() ? "" : ". Its seeds are " + settings.seeds());
     membership.start(network);
     Map<String, String> roles = new HashMap<>();
     types.forEach((name, type) -> roles.put(name, type.role().orElse("")));
@@ -252,7 +252,7 @@ final class NodeParts {
   }
 
   private void logMissingSeeds() {
-    if (views.view().isEmpty() && mover.closed().isEmpty()) {
+    if (!settings.seeds().isEmpty() && views.view().isEmpty() && mover.closed().isEmpty()) {
       LOG.warn(
           "This node has not joined a cluster for {} s. It keeps trying its seeds, {}. Until then,"
               + " no named actors can be reached",

@@ -12,7 +12,10 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -163,6 +166,24 @@ public final class NettyNetwork implements Network {
   @Override
   public Address address() {
     return scope.self().address();
+  }
+
+  @Override
+  public boolean listensAt(InetSocketAddress there) {
+    if (!(port.localAddress() instanceof InetSocketAddress bound)
+        || bound.getPort() != there.getPort()) {
+      return false;
+    }
+    InetAddress ip = there.getAddress();
+    try {
+      return bound.getAddress().isAnyLocalAddress()
+          ? ip.isLoopbackAddress()
+              || ip.isAnyLocalAddress()
+              || NetworkInterface.getByInetAddress(ip) != null
+          : bound.getAddress().equals(ip);
+    } catch (SocketException e) {
+      return false; // the interfaces cannot be listed, so only the advertised address counts
+    }
   }
 
   @Override

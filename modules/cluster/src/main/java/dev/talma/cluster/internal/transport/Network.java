@@ -2,6 +2,7 @@ package dev.talma.cluster.internal.transport;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,6 +16,13 @@ public interface Network extends AutoCloseable {
 
   /// {@return the address at which other nodes reach this node, with its real port}
   Address address();
+
+  /// {@return whether the port of this node accepts the connections to an IP address and a port}
+  ///
+  /// @param there the IP address and the port
+  default boolean listensAt(InetSocketAddress there) {
+    return false;
+  }
 
   /// {@return the open session with a peer; empty if there is none}
   ///

@@ -9,7 +9,6 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The settings of a node's network.
 ///
@@ -114,13 +113,13 @@ public record NetworkSettings(
   ///
   /// @throws IOException if there is no such IP address
   List<InetAddress> allowed(Address to) throws IOException {
-    InetAddress[] all;
+    List<InetAddress> all;
     try {
-      all = InetAddress.getAllByName(to.host());
+      all = HostNames.resolve(to.host());
     } catch (UnknownHostException e) {
       throw new IOException("the host name is not known", e);
     }
-    List<InetAddress> allowed = Stream.of(all).filter(this::allows).toList();
+    List<InetAddress> allowed = all.stream().filter(this::allows).toList();
     if (allowed.isEmpty()) {
       throw new IOException("without TLS a node connects to the loopback interface only");
     }

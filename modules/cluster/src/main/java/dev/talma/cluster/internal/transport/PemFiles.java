@@ -38,7 +38,9 @@ public record PemFiles(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
   private static final int LONGEST = 1 << 20;
   private static final Pattern KEY =
-      Pattern.compile("-----BEGIN ([A-Z ]*)PRIVATE KEY-----([A-Za-z0-9+/=\\s]*)-----END");
+      Pattern.compile("-----BEGIN ([A-Z ]*)PRIVATE KEY-----(.*?)-----END", Pattern.DOTALL);
+  private static final Pattern CERTIFICATE =
+      Pattern.compile("-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE-----", Pattern.DOTALL);
 
   /// {@return the contents of the files}
   ///
@@ -55,7 +57,7 @@ public record PemFiles(
     try {
       var found =
           CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(bytes(file, what)));
+              .generateCertificates(new ByteArrayInputStream(onlyCertificates(bytes(file, what))));
       if (found.isEmpty()) {
         throw new CertificateException("there is no BEGIN CERTIFICATE");
       }
@@ -66,6 +68,18 @@ public record PemFiles(
     }
   }
 
+  /// {@return the certificates of a file without its other blocks, such as a key; the whole file if
+  /// it has no certificate in PEM form}
+  private static byte[] onlyCertificates(byte[] file) {
+    String blocks =
+        CERTIFICATE
+            .matcher(new String(file, StandardCharsets.ISO_8859_1))
+            .results()
+            .map(block -> block.group() + "\n")
+            .collect(Collectors.joining());
+    return blocks.isEmpty() ? file : blocks.getBytes(StandardCharsets.ISO_8859_1);
+  }
+
   static PrivateKey key(Path file, PublicKey of) {
     Matcher found = KEY.matcher(new String(bytes(file, "key"), StandardCharsets.ISO_8859_1));
     if (!found.find()) {
@@ -73,7 +87,13 @@ public record PemFiles(
           "The key file " + file + " holds no private key in PEM form (BEGIN PRIVATE KEY)");
     }
     String form = found.group(1) + "PRIVATE KEY";
-    if (!form.equals("PRIVATE KEY")) {
+    if (form.startsWith("ENCRYPTED") || found.group(2).contains("Proc-Type:")) {
+      throw new IllegalArgumentException(
+          "The key file %s holds an encrypted key. Remove its password: openssl pkey -in OLD -out NEW"
+              .formatted(file));
+    }
+    boolean isTraditional = form.equals("RSA PRIVATE KEY") || form.equals("EC PRIVATE KEY");
+    if (!isTraditional && !form.equals("PRIVATE KEY")) {
       throw new IllegalArgumentException(
           ("The key file %s holds a key of the form \"%s\". Turn it into PKCS#8:"
                   + " openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW")
@@ -82,7 +102,7 @@ public record PemFiles(
     try {
       byte[] der = Base64.getMimeDecoder().decode(found.group(2));
       return KeyFactory.getInstance(of.getAlgorithm())
-          .generatePrivate(new PKCS8EncodedKeySpec(der));
+          .generatePrivate(new PKCS8EncodedKeySpec(isTraditional ? Pkcs8.wrap(der, of) : der));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "The key file %s does not hold a key of the kind of the certificate's, %s: %s"

@@ -1,18 +1,24 @@
 package dev.talma.cluster.internal.membership;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Founders;
+import dev.talma.cluster.internal.transport.HostNames;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.StubSession;
 import dev.talma.testkit.Await;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RejoinTest {
@@ -27,7 +34,73 @@ class RejoinTest {
 
   private final Loop loop = new Loop("test");
   private final Fake network = new Fake();
-  private final Rejoin rejoin = new Rejoin(loop, () -> network, Duration.ofMillis(20));
+  private final Map<String, List<String>> dns = new ConcurrentHashMap<>();
+  private Rejoin rejoin;
+
+  private void start(List<Address> seeds) {
+    rejoin = new Rejoin(loop, () -> network, seeds, Duration.ofMillis(20), this::resolve);
+    loop.execute(rejoin::start);
+  }
+
+  private List<InetAddress> resolve(String host) throws UnknownHostException {
+    if (HostNames.isName(host) && !dns.containsKey(host)) {
+      throw new UnknownHostException(host);
+    }
+    return dns.getOrDefault(host, List.of(host)).stream().map(InetAddress::ofLiteral).toList();
+  }
+
+  private void awaitFounders(int count, boolean hasSelf, int reached) {
+    Await.untilPasses(
+        Duration.ofSeconds(20),
+        () -> {
+          Founders now = rejoin.founders();
+          assertEquals(
+              List.of(count, hasSelf, reached),
+              List.of(now.count(), now.hasSelf(), now.reached().size()));
+        });
+  }
+
+  @Test
+  @Tag("C-25")
+  void hostWithIpv4AndIpv6AddressCountsOnce() {
+    dns.put("both", List.of("::1", "127.0.0.1"));
+    start(Address.parseAll("both:8888, both:1, both:9999"));
+    awaitFounders(3, true, 1);
+  }
+
+  @Test
+  @Tag("C-25")
+  void twoSeedsOfOneNodeCountOnce() {
+    dns.put("alias", List.of("127.0.0.1"));
+    dns.put("two-cards", List.of("127.0.0.2", "127.0.0.3"));
+    start(Address.parseAll("alias:9999 127.0.0.1:9999 two-cards:1 alias:8888 127.0.0.1:8888"));
+    awaitFounders(3, true, 1);
+  }
+
+  @Test
+  @Tag("C-25")
+  void nameOfSeveralNodesCountsEachOfThemOnce() {
+    dns.put("service", List.of("127.0.0.1", "127.0.0.2", "127.0.0.3", "::1", "::2", "::3"));
+    start(Address.parseAll("service:9999 127.0.0.2:9999 127.0.0.1:1"));
+    awaitFounders(4, false, 1);
+  }
+
+  @Test
+  void changedEntryIsFollowed() {
+    start(Address.parseAll("late:9999 late:8888"));
+    await("tried", () -> network.tries(new Address("late", 9999)) > 0);
+    awaitFounders(2, false, 1);
+    dns.put("late", List.of("127.0.0.2", "127.0.0.3"));
+    await("new address is tried", () -> network.tries(new Address("127.0.0.3", 9999)) > 0);
+  }
+
+  @Test
+  void nodeWithSeedsIsNeverAlone() {
+    var seeds = List.of(seed(1), seed(2));
+    assertEquals(
+        new Founders(2, false, Set.of()),
+        new Rejoin(loop, () -> network, seeds, Duration.ofMillis(20), this::resolve).founders());
+  }
 
   @AfterEach
   void end() {
@@ -36,7 +109,7 @@ class RejoinTest {
 
   @Test
   void seedIsTriedAgainWhenItsSessionHasEnded() {
-    loop.execute(() -> rejoin.seeds(List.of(seed(1), NOBODY)));
+    start(List.of(seed(1), NOBODY));
     await("found", () -> rejoin.founders().reached().size() == 1);
     network.sessions.get(seed(1)).close("over");
     await("found again", () -> network.tries(seed(1)) == 2);
@@ -47,7 +120,7 @@ class RejoinTest {
   @Test
   void seedsWithSessionAreNotLookedUpAgain() {
     List<Address> seeds = IntStream.rangeClosed(1, 50).mapToObj(RejoinTest::seed).toList();
-    loop.execute(() -> rejoin.seeds(Stream.concat(seeds.stream(), Stream.of(NOBODY)).toList()));
+    start(Stream.concat(seeds.stream(), Stream.of(NOBODY)).toList());
     await("all seeds are found", () -> rejoin.founders().reached().size() == seeds.size());
     int tries = network.tries(NOBODY);
     int questions = network.questions.get();
@@ -64,7 +137,7 @@ class RejoinTest {
     Await.until(what, Duration.ofSeconds(20), condition::getAsBoolean);
   }
 
-  /// A network that reaches every address except one.
+  /// A network that reaches every port except one. Each port is one node.
   private static final class Fake implements Network {
     final Map<Address, FakeSession> sessions = new ConcurrentHashMap<>();
     final Map<Address, Integer> tries = new ConcurrentHashMap<>();
@@ -103,7 +176,7 @@ class RejoinTest {
     @Override
     public CompletableFuture<Session> connect(Address address) {
       tries.merge(address, 1, Integer::sum);
-      if (address.equals(NOBODY)) {
+      if (address.port() == NOBODY.port()) {
         return CompletableFuture.failedFuture(new IOException("nobody there"));
       }
       FakeSession session = new FakeSession(address);

@@ -271,11 +271,11 @@ final class TlsTest {
     assertTrue(complaint(text, a.key(), a.authority()).contains(text + " holds no certificate"));
     assertTrue(
         complaint(a.certificate(), text, a.authority()).contains(text + " holds no private key"));
-    Path rsa =
+    Path dsa =
         Files.writeString(
-            folder.resolve("rsa.pem"),
-            "-----BEGIN RSA PRIVATE KEY-----\nAAAA\n-----END RSA PRIVATE KEY-----\n");
-    assertTrue(complaint(a.certificate(), rsa, a.authority()).contains("openssl pkcs8 -topk8"));
+            folder.resolve("dsa.pem"),
+            "-----BEGIN DSA PRIVATE KEY-----\nAAAA\n-----END DSA PRIVATE KEY-----\n");
+    assertTrue(complaint(a.certificate(), dsa, a.authority()).contains("openssl pkcs8 -topk8"));
     assertTrue(
         complaint(a.certificate(), b.key(), a.authority())
             .contains("is not that of the certificate"));
