@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.net.spi.InetAddressResolver;
+import java.net.spi.InetAddressResolverProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +17,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HostNamesTest {
   @Test
@@ -27,17 +35,30 @@ class HostNamesTest {
     assertTrue(all.stream().allMatch("shop-0.test"::equalsIgnoreCase));
   }
 
-  /// The other JVM has a hosts file of its own, and keeps each answer in its cache for ever.
-  @Test
-  void changedEntryIsSeenAlthoughJvmHasCachedIt(@TempDir Path folder) throws Exception {
-    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 shop-0.test\n");
+  /// The other JVM keeps each answer in its cache for ever. It gets its answers from a resolver
+  /// that ignores the case, as DNS does, or from the JVM's own hosts file.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void changedEntryIsSeenAlthoughJvmHasCachedIt(boolean hasResolver, @TempDir Path folder)
+      throws Exception {
+    Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 shop-0.test # a pod\n");
+    if (hasResolver) {
+      Path services = Files.createDirectories(folder.resolve("META-INF/services"));
+      Files.writeString(
+          services.resolve(InetAddressResolverProvider.class.getName()), Dns.class.getName());
+    }
     Process other =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djdk.net.hosts.file=" + hosts,
+                "-Dhosts=" + hosts,
+                (hasResolver ? "-Dhosts=" : "-Djdk.net.hosts.file=") + hosts,
                 "-Dsun.net.inetaddr.ttl=-1",
                 "-cp",
-                location(HostNames.class) + File.pathSeparator + location(Changer.class),
+                String.join(
+                    File.pathSeparator,
+                    location(HostNames.class),
+                    location(Changer.class),
+                    folder.toString()),
                 Changer.class.getName())
             .redirectErrorStream(true)
             .start();
@@ -49,8 +70,36 @@ class HostNamesTest {
     }
   }
 
-  private static Path location(Class<?> type) throws Exception {
-    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+  private static String location(Class<?> type) throws Exception {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+  }
+
+  /// Answers each look-up with the first address of the file.
+  public static final class Dns extends InetAddressResolverProvider implements InetAddressResolver {
+    @Override
+    public InetAddressResolver get(Configuration configuration) {
+      return this;
+    }
+
+    @Override
+    public String name() {
+      return "test";
+    }
+
+    @Override
+    public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) {
+      try {
+        String line = Files.readString(Path.of(System.getProperty("hosts")));
+        return Stream.of(InetAddress.ofLiteral(line.split(" ")[0]));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public String lookupByAddress(byte[] address) throws UnknownHostException {
+      throw new UnknownHostException();
+    }
   }
 
   /// Changes the entry, and prints the address before and after the change.
@@ -59,7 +108,7 @@ class HostNamesTest {
 
     static void main() throws Exception {
       InetAddress before = HostNames.resolve("shop-0.test").getFirst();
-      Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), "127.0.0.3 shop-0.test");
+      Files.writeString(Path.of(System.getProperty("hosts")), "127.0.0.3 shop-0.test");
       InetAddress after = before;
       for (int i = 0; i < 1000 && after.equals(before); i++) {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
