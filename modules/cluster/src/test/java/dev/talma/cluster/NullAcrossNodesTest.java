@@ -1,15 +1,11 @@
 package dev.talma.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.cluster.internal.node.ClusterNode;
-import dev.talma.cluster.internal.transport.Versions;
 import java.time.Duration;
 import java.util.Currency;
 import java.util.List;
@@ -32,17 +28,6 @@ class NullAcrossNodesTest {
           Echo.class,
           () -> Actor.handler(() -> (echo, ctx) -> ctx.reply(echo, echo.price)));
 
-  private static Cluster start(String name, Versions versions, String... seeds) {
-    return ClusterNode.join(
-        ClusterSettings.defaults()
-            .withNode(name)
-            .withTiming(Timing.local())
-            .withSeeds(seeds)
-            .withTypes(ECHO),
-        null,
-        versions);
-  }
-
   private static ActorRef<Echo> actorOn(String owner, Cluster from) {
     return from.actor(
         ECHO,
@@ -55,24 +40,13 @@ class NullAcrossNodesTest {
 
   @Test
   @Tag("CC-1")
-  void newNodesExchangeNullBesideAnOlderNode() throws InterruptedException {
-    try (Cluster old = start("old", new Versions(1, 2));
-        Cluster a = start("a", Versions.KNOWN, old.address().toString());
-        Cluster b = start("b", Versions.KNOWN, old.address().toString())) {
-      for (Cluster node : List.of(old, a, b)) {
-        assertTrue(node.awaitMembers(3, LONG));
+  void nodesExchangeNullAndConvertedValues() {
+    try (var cluster = DevelopmentCluster.start(2, ECHO)) {
+      ActorRef<Echo> echo = actorOn("node-2", cluster.node(0));
+      for (Price price :
+          List.of(new Price("tea", Currency.getInstance("EUR")), new Price(null, null))) {
+        assertEquals(price, echo.ask(new Echo(price), LONG));
       }
-      Price full = new Price("tea", Currency.getInstance("EUR"));
-      Price empty = new Price(null, null);
-      assertEquals(empty, actorOn("b", a).ask(new Echo(empty), LONG));
-      assertEquals(full, actorOn("old", a).ask(new Echo(full), LONG));
-      assertEquals(full, actorOn("b", old).ask(new Echo(full), LONG));
-      var refused =
-          assertThrows(
-              NotSendableException.class, () -> actorOn("old", a).ask(new Echo(empty), LONG));
-      assertTrue(
-          String.valueOf(refused.getMessage()).contains("old runs an older release"),
-          refused::getMessage);
     }
   }
 }

@@ -24,8 +24,9 @@ import org.junit.jupiter.api.Test;
 class RollingUpgradeTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final int COUNTERS = 200;
-  private static final Versions OLD = new Versions(1, 1);
-  private static final Versions NEW = Versions.KNOWN;
+  private static final Versions OLD = Versions.KNOWN;
+  private static final Versions NEW = new Versions(OLD.newest(), OLD.newest() + 1);
+  private static final Versions NEWEST = new Versions(NEW.newest(), NEW.newest() + 1);
 
   record Add(int amount) implements Request<Add, Integer> {}
 
@@ -138,14 +139,12 @@ class RollingUpgradeTest {
   @Tag("C-50")
   void nodeWithoutCommonVersionIsRefusedWithAdvice() throws InterruptedException {
     join("a", OLD);
-    try (Cluster newer = start("b", new Versions(2, 3))) {
+    try (Cluster newer = start("b", NEWEST)) {
       var refused = assertThrows(SystemClosedException.class, () -> newer.awaitReady(LONG));
       NodeId old = nodes.get("a").id();
-      String why =
-          "The node b cannot be a member: %s knows version 1 of the protocol between nodes, and %s"
-              + " knows the versions 2 to 3, so %s is too old for %s. Give all nodes the same release";
-      why = why.formatted(old, newer.id(), old, newer.id());
-      assertTrue(String.valueOf(refused.getMessage()).startsWith(why), refused::getMessage);
+      String why = String.valueOf(refused.getMessage());
+      assertTrue(why.contains(old + " is too old for " + newer.id()), why);
+      assertTrue(why.endsWith("give all nodes each release in between"), why);
       assertTrue(newer.awaitTermination(LONG));
     }
     assertEquals(1, nodes.get("a").members().size());
@@ -160,7 +159,7 @@ class RollingUpgradeTest {
     join("b", OLD);
     Cluster member = nodes.remove("b"); // so that the new node has only one seed
     try (member;
-        Cluster newer = start("c", new Versions(2, 2))) {
+        Cluster newer = start("c", NEWEST)) {
       var refused = assertThrows(SystemClosedException.class, () -> newer.awaitReady(LONG));
       assertTrue(
           refused.getMessage().contains(member.id() + " is too old for " + newer.id()),

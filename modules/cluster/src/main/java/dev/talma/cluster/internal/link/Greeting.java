@@ -9,16 +9,14 @@ import dev.talma.codec.format.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 
 /// The data that two nodes exchange when they connect: their types of named actors, and the table
 /// of all classes that they can send.
 ///
 /// @param kinds the types of named actors
 /// @param table the bytes of the table
-@SuppressWarnings("ArrayRecordComponent")
-public // never compared
-record Greeting(List<Kind> kinds, byte[] table) {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Greeting(List<Kind> kinds, byte[] table) {
   /// The greatest size of this data, in bytes. The handshake refuses larger data.
   private static final int LIMIT = 4 << 20;
 
@@ -50,13 +48,6 @@ record Greeting(List<Kind> kinds, byte[] table) {
   public static Greeting of(ClusterSettings settings, byte[] table) {
     return new Greeting(
         settings.types().stream().map(type -> Kind.of(type, settings)).toList(), table);
-  }
-
-  /// {@return a function that returns the bytes of the greeting for a version of the protocol}
-  public static IntFunction<byte[]> byVersion(ClusterSettings settings, Schema schema) {
-    byte[] withNulls = of(settings, schema.table(Schema.VERSION_WITH_NULLS)).bytes();
-    byte[] older = of(settings, schema.table(Schema.VERSION_WITH_NULLS - 1)).bytes();
-    return version -> version >= Schema.VERSION_WITH_NULLS ? withNulls : older;
   }
 
   public byte[] bytes() {

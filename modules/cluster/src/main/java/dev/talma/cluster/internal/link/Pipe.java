@@ -46,10 +46,6 @@ public final class Pipe {
   /// How many frames the other node has received for certain.
   private long received;
 
-  /// The [version][Session#version()] of the protocol in which both nodes write; 0 before the first
-  /// session.
-  private volatile int version;
-
   private @Nullable Session session;
   private long disconnectedAt = System.nanoTime();
   private boolean over;
@@ -78,10 +74,6 @@ public final class Pipe {
 
   public NodeId peer() {
     return peer;
-  }
-
-  public int version() {
-    return version;
   }
 
   // --- the sessions
@@ -128,7 +120,6 @@ public final class Pipe {
     received += more;
     peerId = next.peerPipe().id();
     session = next;
-    version = next.version();
     drain();
     return Fit.FITS;
   }

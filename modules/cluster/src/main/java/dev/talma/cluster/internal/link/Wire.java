@@ -65,9 +65,6 @@ public final class Wire {
 
   private static final int HAS_TRACE = 64;
 
-  /// The first version of the protocol in which a letter can have a trace.
-  public static final int VERSION_WITH_TRACES = 2;
-
   /// The greatest number of fields in a trace.
   public static final int MAX_TRACE = 64;
 

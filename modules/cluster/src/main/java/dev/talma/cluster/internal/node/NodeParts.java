@@ -55,7 +55,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +97,7 @@ final class NodeParts {
   private final NodeId id;
   private final Gateway gateway;
   private final Runnable end;
-  private final IntFunction<byte[]> greetings;
+  private final byte[] greeting;
   private final Links links = new Links();
   private final Correlations correlations = new Correlations();
   private final Outgoing outgoing;
@@ -138,7 +137,7 @@ final class NodeParts {
         new SystemMessages(types.values().stream().<Class<?>>map(ActorType::protocol).toList());
     Schema schema = Schema.ofRoots(Roots.of(settings, systemMessages));
     Greeting greeting = Greeting.of(settings, schema.table());
-    this.greetings = Greeting.byVersion(settings, schema);
+    this.greeting = greeting.bytes();
     this.outgoing =
         new Outgoing(id, links, correlations, new Post(settings.outbound(), traffic), traffic);
     Desk desk = new Desk(gateway, outgoing, traffic);
@@ -228,7 +227,7 @@ final class NodeParts {
     try {
       network =
           NettyNetwork.start(
-              NodeNetwork.settings(settings, witness, versions), id, greetings, sessions);
+              NodeNetwork.settings(settings, witness, versions), id, _ -> greeting, sessions);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "The node " + settings.node() + " cannot start: " + e.getMessage(), e);

@@ -152,7 +152,7 @@ final class Sessions implements SessionListener {
   private Contact begin(Session session) {
     NodeId peer = session.peer();
     Greeting greeting = Greeting.read(session.greeting());
-    Peer codec = schema.peer(greeting.table(), peer.name(), session.version());
+    Peer codec = schema.peer(greeting.table(), peer.name());
     Link link = linking.apply(new Pipe(peer, session.pipe().id(), room), codec);
     Reader reader =
         readers.compute(

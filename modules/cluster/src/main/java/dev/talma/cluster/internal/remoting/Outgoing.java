@@ -149,7 +149,7 @@ public final class Outgoing {
             kind.isMessage() ? parcel.message() : "",
             asked.ticket,
             hasReason ? Optional.of(parcel.reason()) : Optional.empty(),
-            trace(link, parcel, ref));
+            trace(parcel, ref));
     byte[] bytes = Wire.letter(link, letter, source, moved, self);
     Session.Frame frame =
         moved
@@ -159,10 +159,7 @@ public final class Outgoing {
   }
 
   /// {@return the trace of a message; empty if the other node would refuse the trace}
-  private static Map<String, String> trace(Link link, Parcel parcel, ActorRef<?> ref) {
-    if (link.pipe().version() < Wire.VERSION_WITH_TRACES) {
-      return Map.of();
-    }
+  private static Map<String, String> trace(Parcel parcel, ActorRef<?> ref) {
     Map<String, String> fields = parcel.traceFields(ref);
     return fields.size() > Wire.MAX_TRACE ? Map.of() : fields;
   }

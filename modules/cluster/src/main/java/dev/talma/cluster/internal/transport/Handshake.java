@@ -93,7 +93,7 @@ class Handshake implements FrameSink {
     if (relay.isPresent() && !forwarded) {
       greet(Wire.forward(way.get().to(), scope.self()));
     } else if (way.isPresent()) {
-      greet(scope.self().through(relay.map(Address::toString)).frame());
+      greet(scope.self().opening(relay.map(Address::toString)).frame());
     }
   }
 

@@ -27,12 +27,12 @@ record Hello(
     this(versions, cluster, node, address, maxFrame, Optional.empty());
   }
 
-  /// {@return a copy of this frame with another forwarding node}
+  /// {@return this frame as a node sends it when it opens a connection}
   ///
   /// @param by the address of the node that forwards the connection; empty if the connection is
   ///   direct
-  Hello through(Optional<String> by) {
-    return new Hello(versions, cluster, node, address, maxFrame, by);
+  Hello opening(Optional<String> by) {
+    return new Hello(versions.offered(), cluster, node, address, maxFrame, by);
   }
 
   /// {@return the complete frame}

@@ -9,12 +9,11 @@ import dev.talma.cluster.NodeId;
 /// @param newest the newest version
 public record Versions(int oldest, int newest) {
   /// The versions that this release knows.
-  ///
-  /// - In version 2, a message about views contains the name of each node only once, and a message
-  ///   to an actor can have a trace.
-  /// - In version 3, a field can be null, and the table of types says more about each record: see
-  ///   [dev.talma.codec.format.Schema#VERSION_WITH_NULLS].
-  public static final Versions KNOWN = new Versions(1, 3);
+  public static final Versions KNOWN = new Versions(4, 4);
+
+  /// Before this version, the nodes agreed on their views in another way. So no release knows both
+  /// this version and an older one.
+  private static final int FIRST_WITH_SUCCESSORS = 4;
 
   private static final int GREATEST = 0xFFFF;
 
@@ -46,20 +45,21 @@ public record Versions(int oldest, int newest) {
   /// @param peer the other node
   /// @param other the versions of the other node
   public String misfit(NodeId node, NodeId peer, Versions other) {
-    return "%s knows %s of the protocol between nodes, and %s knows %s, so %s is too old for %s."
-            .formatted(
-                node,
-                this,
-                peer,
-                other,
-                newest < other.newest ? node : peer,
-                newest < other.newest ? peer : node)
-        + " Give all nodes the same release of Talma. To upgrade without a stop, use each release in"
-        + " between, and begin with the next one when all nodes have the last one";
+    if (newest > other.newest) {
+      return other.misfit(peer, node, this);
+    }
+    return ("%s knows the protocol between nodes up to version %d, and %s needs at least version %d,"
+                + " so %s is too old for %s. To upgrade, stop all nodes, then start the new ones")
+            .formatted(node, newest, peer, other.oldest, node, peer)
+        + (newest < FIRST_WITH_SUCCESSORS
+            ? ""
+            : ". To upgrade without a stop, give all nodes each release in between");
   }
 
-  @Override
-  public String toString() {
-    return oldest == newest ? "version " + oldest : "the versions " + oldest + " to " + newest;
+  /// {@return the range that a node offers when it opens a connection} The range includes all older
+  /// versions. So an older node does not refuse the connection with its own, outdated advice, but
+  /// answers with its versions. Then this node refuses, and both nodes log its reason.
+  Versions offered() {
+    return new Versions(1, newest);
   }
 }

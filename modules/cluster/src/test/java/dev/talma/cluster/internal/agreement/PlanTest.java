@@ -75,12 +75,13 @@ class PlanTest {
   @Test
   @Tag("C-50")
   void nodeJoinsOnlyIfItHasVersionInCommonWithEachMember() {
-    NodeId old = id("old");
+    NodeId[] old = reports.keySet().toArray(NodeId[]::new);
+    NodeId between = id("between");
     NodeId next = id("next");
-    reports.put(old, Report.of(ADDRESS, 1, Set.of(), Map.of()).with(new Versions(1, 1)));
+    reports.put(between, Report.of(ADDRESS, 1, Set.of(), Map.of()).with(new Versions(4, 5)));
     settle();
-    assertTrue(present.contains(old));
-    reports.put(next, Report.of(ADDRESS, 1, Set.of(), Map.of()).with(new Versions(2, 3)));
+    assertTrue(present.contains(between));
+    reports.put(next, Report.of(ADDRESS, 1, Set.of(), Map.of()).with(new Versions(5, 6)));
     settle();
     assertFalse(present.contains(next));
     settle(old);

@@ -27,7 +27,7 @@ final class HelloTest {
     Hello in = hello(1, 3);
     Hello out = read(in.frame());
     assertEquals(in, out);
-    assertEquals(in.through(Optional.of("relay")), read(in.through(Optional.of("relay")).frame()));
+    assertEquals(in.opening(Optional.of("relay")), read(in.opening(Optional.of("relay")).frame()));
   }
 
   @Test

@@ -67,11 +67,8 @@ final class HostileTest {
       var answer = raw.read();
       assertEquals(Refusal.VERSION.code(), answer.payload()[0]);
       assertEquals(
-          "%s knows %s of the protocol between nodes, and x#1 knows the versions 7 to 9, so %s is too"
-                  .formatted(a.id(), Versions.KNOWN, a.id())
-              + " old for x#1. Give all nodes the same release of Talma. To upgrade without a stop,"
-              + " use each release in between, and begin with the next one when all nodes have the"
-              + " last one",
+          "%s knows the protocol between nodes up to version 4, and x#1 needs at least version 7, so %s is too old for x#1. To upgrade, stop all nodes, then start the new ones. To upgrade without a stop, give all nodes each release in between"
+              .formatted(a.id(), a.id()),
           answer.sentence());
     }
   }

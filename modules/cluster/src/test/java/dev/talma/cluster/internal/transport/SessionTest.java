@@ -35,6 +35,23 @@ final class SessionTest {
 
   @Test
   @Tag("C-50")
+  void nodeOfVersion3AndNewNodeRefuseEachOtherWithOneSentence() throws Exception {
+    var old = nodes.start("old", Nodes.with(new Versions(1, 3)));
+    var fresh = nodes.start("new", Nodes.settings());
+    for (var pair : List.of(List.of(old, fresh), List.of(fresh, old))) {
+      Throwable refused =
+          assertThrows(ExecutionException.class, () -> pair.get(0).connect(pair.get(1))).getCause();
+      assertEquals(
+          "%s knows the protocol between nodes up to version 3, and %s needs at least version 4, so %s is too old for %s. To upgrade, stop all nodes, then start the new ones"
+              .formatted(old.id(), fresh.id(), old.id(), fresh.id()),
+          refused.getMessage());
+      Nodes.until(
+          "refused", () -> pair.get(1).network().entrance().refused().containsKey(Refusal.VERSION));
+    }
+  }
+
+  @Test
+  @Tag("C-50")
   void sessionHasNewestVersionThatBothNodesKnow() throws Exception {
     var old = nodes.start("old", Nodes.with(new Versions(1, 4)));
     var fresh = nodes.start("new", Nodes.with(new Versions(3, 7)));
