@@ -69,6 +69,8 @@ public record Greeting(List<Kind> kinds, byte[] table) {
     text.ifPresent(out::text);
   }
 
+  /// {@return the greeting that some bytes contain}
+  ///
   /// @throws MalformedException if the bytes are malformed
   public static Greeting read(byte[] bytes) {
     Input in = Input.of(bytes);

@@ -98,6 +98,8 @@ public final class Wire {
 
   // --- letters
 
+  /// {@return the frame of a letter}
+  ///
   /// @param source the node of the sender
   /// @param moved whether the letter is sent together with its actor
   /// @throws NotSendableException if the letter contains a value that cannot be sent
@@ -238,6 +240,8 @@ public final class Wire {
 
   // --- states
 
+  /// {@return the frame with the state of an actor}
+  ///
   /// @throws NotSendableException if the state cannot be sent
   public static byte[] state(Link link, Target.Named target, Object state, boolean moved) {
     return frame(
@@ -260,6 +264,8 @@ public final class Wire {
 
   // --- notes
 
+  /// {@return the frame of a note}
+  ///
   /// @throws NotSendableException if the note contains a value that cannot be sent
   public static byte[] note(Link link, Note note) {
     return frame(MAX_MESSAGE, out -> note(link, note, out));

@@ -13,6 +13,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,6 +30,9 @@ final class MemberFormat {
   private static final byte VALUES_WANTED = 1;
   private static final byte RUMOUR = 2;
   private static final byte PROBE = 3;
+
+  /// The steps of a probe, by their numbers on the wire.
+  private static final List<Step> STEPS = List.of(Step.PING, Step.PING_REQUEST, Step.ACK);
 
   private MemberFormat() {}
 
@@ -58,9 +62,8 @@ final class MemberFormat {
     return bytes.toByteArray();
   }
 
-  @SuppressWarnings("EnumOrdinal") // the order of the steps is part of the protocol
   private static void write(DataOutputStream out, Probe probe) throws IOException {
-    out.writeByte(probe.step().ordinal());
+    out.writeByte(STEPS.indexOf(probe.step()));
     out.writeLong(probe.id().getMostSignificantBits());
     out.writeLong(probe.id().getLeastSignificantBits());
     write(out, probe.from());
@@ -109,11 +112,11 @@ final class MemberFormat {
 
   private static Probe probe(DataInputStream in) throws IOException {
     int step = in.readUnsignedByte();
-    if (step >= Step.values().length) {
+    if (step >= STEPS.size()) {
       throw new IOException("it is no known step of a probe");
     }
     return new Probe(
-        Step.values()[step],
+        STEPS.get(step),
         new UUID(in.readLong(), in.readLong()),
         node(in),
         node(in),

@@ -25,7 +25,7 @@ sealed interface MemberFrame {
   record Probe(Step step, UUID id, NodeId from, NodeId to, Optional<NodeId> issuer, long version)
       implements MemberFrame {}
 
-  /// The steps of a probe. Their order is part of the protocol.
+  /// The steps of a probe.
   enum Step {
     /// Asks the probed member for an answer.
     PING,

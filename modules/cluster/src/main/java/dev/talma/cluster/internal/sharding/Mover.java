@@ -273,6 +273,8 @@ public final class Mover {
     return Optional.ofNullable(closed);
   }
 
+  /// Checks that messages are still routed.
+  ///
   /// @throws SystemClosedException if [#close(String)] was called
   public void requireOpen() {
     String why = closed;
