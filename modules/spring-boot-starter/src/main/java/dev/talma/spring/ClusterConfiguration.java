@@ -6,6 +6,7 @@ import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -51,6 +52,13 @@ class ClusterConfiguration {
   @ConfigurationPropertiesBinding
   static Converter<String, Address> talmaAddressConverter() {
     return Address::parse;
+  }
+
+  /// Reads a list of addresses, which may have spaces and empty entries.
+  @Bean
+  @ConfigurationPropertiesBinding
+  static Converter<String, List<Address>> talmaAddressesConverter() {
+    return Address::parseAll;
   }
 
   @Bean(destroyMethod = "")

@@ -34,7 +34,7 @@ record ClusterProperties(
     @DefaultValue("talma") String name,
     @DefaultValue("127.0.0.1:0") Address bind,
     @Nullable Address advertised,
-    @DefaultValue List<String> seeds,
+    @DefaultValue List<Address> seeds,
     @DefaultValue List<String> roles,
     @DefaultValue("1") int weight,
     @DefaultValue("1") int minMembers,
@@ -61,7 +61,7 @@ record ClusterProperties(
     Timing leased = checks.apply(Timing.lan(), PREFIX + "lease", t -> t.withLease(lease));
     Timing timing =
         checks.apply(leased, PREFIX + "rejoin-interval", t -> t.withRejoinInterval(rejoinInterval));
-    String[] addresses = seeds.toArray(String[]::new);
+    String[] addresses = seeds.stream().map(Address::toString).toArray(String[]::new);
     ClusterSettings changed =
         settings.withNode(node.strip()).withClusterName(name).withTiming(timing);
     changed = checks.apply(changed, PREFIX + "bind", s -> s.withBind(bind.host(), bind.port()));

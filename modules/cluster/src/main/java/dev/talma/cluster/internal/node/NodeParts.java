@@ -234,14 +234,14 @@ final class NodeParts {
     }
     LOG.info(
         "The node {} of the cluster {} listens, and other nodes reach it at {}, {} TLS."
-            + " Its roles are {}, and its weight is {}{}",
+            + " Its roles are {}, its weight is {}{}",
         settings.node(),
         settings.clusterName(),
         address(),
         settings.tls().isPresent() ? "with" : "without",
         new TreeSet<>(settings.roles()),
         settings.weight(),
-        settings.seeds().isEmpty() ? "" : ". Its seeds are " + settings.seeds());
+        settings.seeds().isEmpty() ? "" : ", and its seeds are " + settings.seeds());
     membership.start(network);
     Map<String, String> roles = new HashMap<>();
     types.forEach((name, type) -> roles.put(name, type.role().orElse("")));
