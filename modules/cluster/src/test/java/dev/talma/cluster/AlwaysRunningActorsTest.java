@@ -75,6 +75,9 @@ class AlwaysRunningActorsTest {
               .orElseThrow();
       assertEquals(1, doomed.actor(type, name).ask(new Alarm.Wind(), LONG));
       cluster.crash(doomed);
+      Cluster next = cluster.node(0);
+      Await.until("it starts", LONG, () -> next.find("/alarm:" + name).isPresent());
+      assertEquals(1, next.actor(type, name).ask(new Alarm.Count(), LONG)); // its timer is set now
       time.advance(Duration.ofSeconds(1));
       Await.until("it rings", LONG, () -> "node-1".equals(running.get(name)));
     }
@@ -82,6 +85,8 @@ class AlwaysRunningActorsTest {
 
   sealed interface Alarm {
     record Wind() implements Alarm, Request<Alarm, Integer> {}
+
+    record Count() implements Alarm, Request<Alarm, Integer> {}
 
     record Ring() implements Alarm {}
   }
@@ -95,6 +100,7 @@ class AlwaysRunningActorsTest {
               ctx.remind("ring", Duration.ofSeconds(1), new Alarm.Ring());
               ctx.reply(wind, count + 1);
             }
+            case Alarm.Count asked -> ctx.reply(asked, count);
             case Alarm.Ring() -> running.put(name, ctx.system().name());
           }
           return count + 1;
