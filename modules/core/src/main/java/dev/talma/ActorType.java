@@ -203,6 +203,23 @@ public final class ActorType<M> {
     return with(copy -> copy.durable = true);
   }
 
+  /// {@return whether the actors have a [journal][#withJournal()]; false by default}
+  public boolean hasJournal() {
+    return options.hasJournal;
+  }
+
+  /// {@return a copy of this type whose actors have a [journal][Context#journal()]} It needs a store
+  /// of [format][dev.talma.durable.Store#format()] 3.
+  ///
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  public ActorType<M> withJournal() {
+    if (!options.durable) {
+      throw new IllegalStateException(
+          "The type " + name + " has no store for a journal; call durable() before withJournal()");
+    }
+    return with(copy -> copy.hasJournal = true);
+  }
+
   /// {@return the result of [#withRetries(Retries)]; empty by default: [Retries#standard()]}
   public Optional<Retries> retries() {
     return options.retries;
@@ -299,6 +316,7 @@ public final class ActorType<M> {
     private Optional<String> role = Optional.empty();
     private Optional<Duration> idleTimeout = Optional.empty();
     private boolean durable;
+    private boolean hasJournal;
     private Optional<Type> stateType = Optional.empty();
     private Optional<Retries> retries = Optional.empty();
     private boolean isInitialStateConstant;
@@ -313,6 +331,7 @@ public final class ActorType<M> {
       role = from.role;
       idleTimeout = from.idleTimeout;
       durable = from.durable;
+      hasJournal = from.hasJournal;
       stateType = from.stateType;
       retries = from.retries;
       isInitialStateConstant = from.isInitialStateConstant;

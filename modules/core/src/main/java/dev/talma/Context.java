@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.durable.Journal;
 import dev.talma.internal.Protocols;
 import java.time.Duration;
 import java.time.Instant;
@@ -246,6 +247,14 @@ public interface Context<M> extends ActorOwner {
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
   /// @throws SendInterruptedException if the thread is interrupted
   void stored();
+
+  /// {@return the appended rows of this durable actor}
+  ///
+  /// @throws IllegalStateException if the type of this actor has no
+  ///   [journal][ActorType#withJournal()]
+  default Journal journal() {
+    throw new UnsupportedOperationException(getClass().getName() + " has no journal");
+  }
 
   // --- children
 

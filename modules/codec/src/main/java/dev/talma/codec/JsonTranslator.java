@@ -9,6 +9,8 @@ import dev.talma.codec.format.UnwritableException;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,36 @@ public final class JsonTranslator implements Translator {
   ///   The message names the class and the field
   public static JsonTranslator of(ActorType<?> type, References references) {
     return new JsonTranslator(type.name(), new Json(type, references), null);
+  }
+
+  /// {@return a translator whose states are single values} See [#values()].
+  ///
+  /// @param owner the type of the actors that store the values
+  /// @param value the type of the values
+  /// @param references converts references to named actors into their type and name, and back
+  /// @throws IllegalArgumentException if a class in the values cannot be stored
+  public static JsonTranslator ofValues(
+      ActorType<?> owner, ValueType<?> value, References references) {
+    return new JsonTranslator(owner.name(), new Json(owner, value.type(), references), null);
+  }
+
+  /// {@return the states of this translator as single values}
+  ///
+  /// @param <T> the type that was given to [#ofValues]
+  public <T> ValueCodec<T> values() {
+    Json.Kind values = states();
+    return new ValueCodec<>() {
+      @Override
+      public String write(T value) {
+        return JsonTranslator.write(values, value);
+      }
+
+      @Override
+      @SuppressWarnings("unchecked") // the caller has named the type
+      public T read(String json) {
+        return (T) JsonTranslator.read(values, json);
+      }
+    };
   }
 
   /// {@return a description of the state, the messages and the replies, with the names and types of

@@ -25,7 +25,8 @@ import java.util.Optional;
 ///
 /// *Formats*: the abstract methods are format 1. A store of [format][#format()] 2 also implements
 /// the methods that say so. It can keep [parked work][ParkedWork], reads messages in pages, and
-/// deletes the rows of actors without data.
+/// deletes the rows of actors without data. A store of format 3 also keeps [journals][Journal],
+/// which workflows need.
 ///
 /// *Time*: a store keeps instants in microseconds, and cuts off nanoseconds.
 public interface Store extends AutoCloseable {
@@ -131,8 +132,8 @@ public interface Store extends AutoCloseable {
     return isOwner(owned);
   }
 
-  /// {@return which data the store can keep: 1 or 2} The default is 1. The runtime calls the
-  /// methods of format 2 only if the result is at least 2.
+  /// {@return which data the store can keep: 1, 2 or 3} The default is 1. The runtime calls the
+  /// methods of a format only if the result is at least its number.
   default int format() {
     return 1;
   }
@@ -143,7 +144,7 @@ public interface Store extends AutoCloseable {
   /// @param remarks the remarks of each change, in the same order
   /// @return the outcome of each change, in the order of the argument
   default List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// Format 2: as [#load(List, Instant)], but with only the first messages of each actor. An actor
@@ -154,7 +155,7 @@ public interface Store extends AutoCloseable {
   /// @param mostMessages the greatest number of messages for each actor
   /// @return the data of the actors, in the order of the argument
   default List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return a page of the messages that an actor has sent, in the order of their numbers} Format
@@ -167,14 +168,14 @@ public interface Store extends AutoCloseable {
   /// @param limit the greatest number of messages
   default List<StoredMessage> messages(
       ActorId sender, Optional<ActorId> receiver, long first, long last, int limit) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return the highest number of the stored messages of an actor; 0 if it has none} Format 2.
   ///
   /// @param sender the actor
   default long lastMessage(ActorId sender) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// Format 2: renews the [lease][#LEASE] of running actors that have no state, or an expired one.
@@ -183,7 +184,7 @@ public interface Store extends AutoCloseable {
   /// @param actors at most 1,000 actors
   /// @param now the present time
   default void keep(List<ActorId> actors, Instant now) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// Format 2: deletes expired states, and forgets the actors that have no data and no lease. Only
@@ -196,21 +197,21 @@ public interface Store extends AutoCloseable {
   /// @param now the present time
   /// @return whether there is more to delete
   default boolean deleteEmpty(Instant now) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return the notes on requests; empty for a request without a note} Format 2.
   ///
   /// @param requests at most 1,000 requests
   default List<Optional<RequestNote>> notes(List<RequestId> requests) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return the failures that the given actors own, without the parked work} Format 2.
   ///
   /// @param owners at most 1,000 actors
   default List<StoredFailure> failures(List<ActorId> owners) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return a page of the parked work, sorted by time, then by id} Format 2. Any thread may call
@@ -220,7 +221,7 @@ public interface Store extends AutoCloseable {
   /// @param id see `time`
   /// @param limit the greatest number of entries
   default List<StoredFailure> parkedAfter(Instant time, String id, int limit) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return the parked work with an id; empty if there is none} Format 2. Any thread may call
@@ -228,12 +229,12 @@ public interface Store extends AutoCloseable {
   ///
   /// @param id the id
   default Optional<StoredFailure> parked(String id) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// {@return the number of parked messages and reminders} Format 2. Any thread may call this.
   default long countParked() {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
   /// Format 2: deletes parked work. Any thread may call this.
@@ -241,12 +242,53 @@ public interface Store extends AutoCloseable {
   /// @param id the id
   /// @return false if no work with this id is parked
   default boolean discard(String id) {
-    throw needsFormat2();
+    throw needsFormat(2);
   }
 
-  private UnsupportedOperationException needsFormat2() {
+  /// {@return the heads of the journals of actors, in the order of the argument} Format 3. Such a
+  /// store also stores [Remarks#journal()], and does not [forget][#deleteEmpty] an actor with
+  /// entries or a label.
+  ///
+  /// @param actors at most 1,000 actors
+  default List<JournalHead> journals(List<ActorId> actors) {
+    throw needsFormat(3);
+  }
+
+  /// {@return a page of the journal of an actor, in the order of the numbers} Format 3.
+  ///
+  /// @param actor the actor
+  /// @param after the page begins after the entry with this number
+  /// @param limit the greatest number of entries
+  default List<JournalEntry> entries(ActorId actor, long after, int limit) {
+    throw needsFormat(3);
+  }
+
+  /// {@return a page of the names of the actors with a label, sorted} Format 3. Any thread may call
+  /// this.
+  ///
+  /// @param type the name of the actors' type
+  /// @param label the label
+  /// @param after the page begins after this name
+  /// @param limit the greatest number of names
+  default List<String> labelled(String type, String label, String after, int limit) {
+    throw needsFormat(3);
+  }
+
+  /// {@return a codec for single values} Format 3. See [Storage#codec] for the exceptions.
+  ///
+  /// @param owner the type of the actors that store the values
+  /// @param storedAs the name under which the store remembers the classes
+  /// @param type the present type of the values
+  /// @param references converts references to named actors into their type and name, and back
+  /// @param <T> the type of the values
+  default <T> ValueCodec<T> codec(
+      ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
+    throw needsFormat(3);
+  }
+
+  private UnsupportedOperationException needsFormat(int format) {
     return new UnsupportedOperationException(
-        "The store " + this + " does not implement this method of format 2");
+        "The store " + this + " does not implement this method of format " + format);
   }
 
   /// Closes the connections or the file. The actor system that uses the store calls this method.

@@ -15,9 +15,11 @@ import dev.talma.SendInterruptedException;
 import dev.talma.Signal;
 import dev.talma.TalmaException;
 import dev.talma.TaskResult;
+import dev.talma.durable.Journal;
 import dev.talma.internal.durable.Durability;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.Held;
+import dev.talma.spi.Metrics;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
@@ -232,6 +234,20 @@ final class ActorContext<M> implements BehaviourContext<M> {
           "The thread was interrupted while " + cell + " waited for its state to be stored");
     }
     cell.requireNotKilled();
+  }
+
+  @Override
+  public Journal journal() {
+    Journal _ = durability("Context.journal").journal();
+    return new ActorJournal(cell);
+  }
+
+  @Override
+  public void record(Consumer<? super Metrics.Recorder> event) {
+    Objects.requireNonNull(event, "event");
+    if (cell.system.instruments != null) {
+      cell.system.instruments.report(event);
+    }
   }
 
   @Override

@@ -29,7 +29,8 @@ final class Ending {
     ENDED_EVENT,
     ESCALATION,
     PLACE_IN_TREE,
-    RELATIONS
+    RELATIONS,
+    STORED_WORK
   }
 
   private static final Step[] STEPS = Step.values();
@@ -184,6 +185,11 @@ final class Ending {
         }
       }
       case RELATIONS -> tellRelations(cell, reason);
+      case STORED_WORK -> {
+        if (cell.isDurable) {
+          cell.durability().passWork(reason);
+        }
+      }
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -113,10 +114,10 @@ final class Instruments {
     }
   }
 
-  void parked(String type) {
+  void report(Consumer<? super Metrics.Recorder> event) {
     Metrics.Recorder to = recorder;
     if (to != null) {
-      run(() -> to.parked(type));
+      run(() -> event.accept(to));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.observation.ActorSnapshot;
@@ -70,6 +71,8 @@ public final class LocalSystem implements ActorSystem {
   /// Null if there is no store.
   private final @Nullable DurableSystem durable;
 
+  private final @Nullable Storage storage;
+
   /// The cluster node that this system belongs to; null for a system without a cluster. The field
   /// is set before any other code can use the system.
   private @Nullable Extension extension;
@@ -111,6 +114,8 @@ public final class LocalSystem implements ActorSystem {
     this.logContext = LogContext.isOn(settings.logContext());
     this.durable =
         settings.store().map(store -> new DurableSystem(store, new StoreHost(this))).orElse(null);
+    this.storage =
+        durable == null ? null : new SystemStorage(this, settings.store().orElseThrow(), durable);
     StackReserve.require(3);
     OpenSystems.add(this);
     try {
@@ -168,12 +173,22 @@ public final class LocalSystem implements ActorSystem {
   @Override
   public ParkedWork parkedWork() {
     if (durable == null) {
-      throw new IllegalStateException(
-          "The system \""
-              + name
-              + "\" has no store, and so no parked work; give it one with SystemSettings.withStore");
+      throw noStoreFor("parked work");
     }
     return durable.parkedWork();
+  }
+
+  Storage storage() {
+    if (storage == null) {
+      throw noStoreFor("workflows or journals");
+    }
+    return storage;
+  }
+
+  private IllegalStateException noStoreFor(String what) {
+    return new IllegalStateException(
+        "The system \"%s\" has no store, and so no %s; give it one with SystemSettings.withStore"
+            .formatted(name, what));
   }
 
   /// Whether the system has begun to stop its actors.

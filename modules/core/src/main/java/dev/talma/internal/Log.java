@@ -173,7 +173,7 @@ final class Log {
           () ->
               LOG.warn(
                   "{} does not get the results of {} calls of ctx.async or ctx.ask, because its run"
-                      + " has ended: {}. If the work must finish, let a reminder start it again",
+                      + " has ended: {}. If the work must finish, do it in a workflow",
                   cell,
                   work,
                   Texts.why(reason)));

@@ -107,7 +107,7 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public void parked(String type) {
     if (system.instruments != null) {
-      system.instruments.parked(type);
+      system.instruments.report(recorder -> recorder.parked(type));
     }
   }
 

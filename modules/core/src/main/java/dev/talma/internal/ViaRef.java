@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 final class ViaRef<M> implements ActorRef<M> {
   private static final int MOST_STEPS = 100_000;
 
-  private final LocalSystem system;
+  final LocalSystem system;
   private final String name;
   private final Supplier<? extends Optional<? extends ActorRef<M>>> lookup;
 

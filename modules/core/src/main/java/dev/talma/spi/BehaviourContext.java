@@ -132,4 +132,10 @@ public interface BehaviourContext<M> extends Context<M> {
   default Optional<ExitReason> endingReason(ActorRef<?> ref) {
     return ref.exitReason();
   }
+
+  /// Tells the [metrics][Metrics] of the system of an event. Does nothing if the system has none.
+  /// An exception of the metrics is logged.
+  ///
+  /// @param event calls a method of the recorder
+  default void record(Consumer<? super Metrics.Recorder> event) {}
 }

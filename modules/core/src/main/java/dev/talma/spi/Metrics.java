@@ -54,6 +54,22 @@ public interface Metrics {
     /// @param type the name of the type of the actor that has failed to handle the work
     default void parked(String type) {}
 
+    /// Called when a workflow has started or ended on this system, and each time that it is found
+    /// stuck. Does nothing by default.
+    ///
+    /// @param type the name of the workflow's type
+    /// @param event `started`, `done`, `failed`, `cancelled`, `abandoned` or `stuck`
+    /// @param cause why the workflow is stuck: `changed code`, or the simple name of an exception's
+    ///   class; otherwise `none`
+    default void workflow(String type, String event, String cause) {}
+
+    /// Called when an attempt of a workflow's step has ended. Does nothing by default.
+    ///
+    /// @param type the name of the workflow's type
+    /// @param succeeded whether the attempt has returned a result
+    /// @param took the time of the attempt
+    default void stepAttempted(String type, boolean succeeded, Duration took) {}
+
     /// Called once, when the system has closed. Other methods can still be called afterwards.
     void end();
   }

@@ -35,6 +35,26 @@ public interface Tracing {
   /// @param fields what [Trace#fields()] has returned on the other node
   Trace read(Map<String, String> fields);
 
+  /// Called when the current thread begins an attempt of a workflow's step. By default, it only
+  /// [resumes][Trace#resume()] the trace.
+  ///
+  /// @param start the [fields][Trace#fields()] of the trace in which the workflow was started
+  /// @param type the name of the workflow's type
+  /// @param workflow the name of the workflow
+  /// @param step the name of the step
+  /// @return is ended on the same thread when the attempt has ended
+  default Span step(Map<String, String> start, String type, String workflow, String step) {
+    return read(start).resume();
+  }
+
+  /// Lets the current thread leave its trace, so that a library's own messages make no spans. Does
+  /// nothing by default.
+  ///
+  /// @return is ended on the same thread, which returns to its trace then
+  default Span leave() {
+    return Span.NONE;
+  }
+
   /// What a tracing tool has to know about a message and its causes.
   interface Trace {
     /// The trace of a message without a trace.

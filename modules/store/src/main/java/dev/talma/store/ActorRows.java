@@ -130,9 +130,14 @@ final class ActorRows {
                     Optional.ofNullable(row.getString(5)),
                     new ArrayList<>(),
                     new ArrayList<>())));
-    if (!loaded.isEmpty()) {
+    // An actor gets its timers and messages by changes, so a new actor needs no further statement.
+    List<ActorId> changed =
+        actors.stream()
+            .filter(actor -> loaded.containsKey(actor) && loaded.get(actor).revision() > 0)
+            .toList();
+    if (!changed.isEmpty()) {
       Database database = session.database;
-      Rows names = names(actors);
+      Rows names = names(changed);
       session.read(TIMERS, names, row -> find(loaded, row).timers().add(timer(database, row)));
       loaded.values().forEach(each -> each.timers().sort(BY_TIME));
       session.read(

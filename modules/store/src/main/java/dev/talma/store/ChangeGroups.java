@@ -48,7 +48,7 @@ final class ChangeGroups {
         outcomes.put(change.actor(), new Outcome.Rejected(e));
         continue;
       }
-      long more = Limits.size(change);
+      long more = Limits.size(change, remarks.get(i));
       if (size + more > MOST && !group.isEmpty()) {
         write(group, size);
         group.clear();
@@ -65,8 +65,7 @@ final class ChangeGroups {
 
   /// If the database refuses a row, this method tries each half of the group alone.
   private void write(List<ChangeRows.Entry> group, long size) {
-    boolean isOneStatement =
-        database.writesGroupsAtOnce() && group.stream().noneMatch(ChangeRows::hasParts);
+    boolean isOneStatement = ChangeRows.isOneStatement(database, group);
     try {
       outcomes.putAll(
           sessions.run(

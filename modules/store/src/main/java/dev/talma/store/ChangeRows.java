@@ -3,6 +3,7 @@ package dev.talma.store;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
+import dev.talma.durable.JournalChange;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store.Outcome;
@@ -13,17 +14,19 @@ import dev.talma.durable.StoredTimer;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Writes changes into the tables.
 final class ChangeRows {
   /// A change that keeps an expired state does not shorten the lease of its row.
-  private static final String CHANGE =
+  private static final String UPDATE =
       """
-      update talma_state set
+      update talma_state set %s
         revision = r.revision, wake = r.wake, changed = r.changed,
         expires = case when r.kept and talma_state.body is null and talma_state.expires > r.expires
           then talma_state.expires else r.expires end,
@@ -33,6 +36,45 @@ final class ChangeRows {
         and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
       returning talma_state.type, talma_state.name\
       """;
+
+  private static final String CHANGE = UPDATE.formatted("");
+
+  /// As [#CHANGE], with journals and new timers, in one round trip. `is true` lets the server hash
+  /// the names, instead of comparing each pair.
+  private static final String CHANGE_WITH_JOURNALS =
+      """
+      with changed as (%s),
+      entries as (insert into talma_entry (type, name, number, tag, body) select * from $rows as e
+        where ((e.type, e.name) in (select type, name from changed)) is true),
+      timers as (insert into talma_timer (type, name, key, due, period, message)
+        select * from $rows as t where ((t.type, t.name) in (select type, name from changed)) is true
+        on conflict (type, name, key) do update set
+          due = excluded.due, period = excluded.period, message = excluded.message)
+      select type, name from changed\
+      """
+          .formatted(
+              UPDATE.formatted(
+                  """
+                  label = case when r.has_work is null then talma_state.label else r.label end,
+                  has_work = coalesce(r.has_work, talma_state.has_work),\
+                  """));
+
+  private static final String[] COLUMNS = {
+    "type text",
+    "name text",
+    "epoch bigint",
+    "revision bigint",
+    "wake timestamptz",
+    "expires timestamptz",
+    "changed timestamptz",
+    "kept boolean",
+    "body json",
+    "label text",
+    "has_work boolean"
+  };
+
+  /// How many of the [#COLUMNS] a statement without journals has.
+  private static final int PLAIN = 9;
 
   /// As [#CHANGE], for one row. SQLite needs a third of the time for this form.
   private static final String CHANGE_ONE =
@@ -76,12 +118,29 @@ final class ChangeRows {
   /// A change with its remarks.
   record Entry(Change change, Remarks remarks) {}
 
-  /// {@return whether a change writes to other tables than the table of the states}
-  static boolean hasParts(Entry entry) {
+  /// {@return whether one statement writes a group of changes}
+  static boolean isOneStatement(Database database, List<Entry> group) {
+    return database.writesGroupsAtOnce()
+        && (group.stream().noneMatch(ChangeRows::hasParts) || fitsChangeWithJournals(group));
+  }
+
+  private static boolean fitsChangeWithJournals(List<Entry> group) {
+    return group.stream().anyMatch(entry -> entry.remarks.journal().isPresent())
+        && group.stream().noneMatch(ChangeRows::needsFurtherStatements);
+  }
+
+  /// {@return whether a change writes more than the state of its actor}
+  private static boolean hasParts(Entry entry) {
+    return needsFurtherStatements(entry)
+        || !entry.change.timers().isEmpty()
+        || entry.remarks.journal().isPresent();
+  }
+
+  private static boolean needsFurtherStatements(Entry entry) {
     Change change = entry.change;
     return !(entry.remarks.failures().isEmpty()
         && entry.remarks.endedFailures().isEmpty()
-        && change.timers().isEmpty()
+        && entry.remarks.journal().filter(JournalChange::clears).isEmpty()
         && change.endedTimers().isEmpty()
         && change.sent().isEmpty()
         && change.confirmed().isEmpty()
@@ -92,33 +151,17 @@ final class ChangeRows {
   /// Writes a group of changes. {@return the outcome for each actor}
   static Map<ActorId, Outcome> write(Session session, List<Entry> entries) throws SQLException {
     List<Change> group = entries.stream().map(Entry::change).toList();
-    Rows rows =
-        new Rows(
-            "type text",
-            "name text",
-            "epoch bigint",
-            "revision bigint",
-            "wake timestamptz",
-            "expires timestamptz",
-            "changed timestamptz",
-            "kept boolean",
-            "body json");
-    Instant now = Instant.now();
-    for (Change change : group) {
-      rows.add(
-          change.actor().type(),
-          Texts.write(change.actor().name()),
-          change.epoch(),
-          change.revision(),
-          change.wake().orElse(null),
-          change.expires().orElse(null),
-          now,
-          change.state() instanceof StateChange.Kept,
-          change.state() instanceof StateChange.Replaced(String text) ? text : null);
-    }
+    boolean hasAll = session.database.writesGroupsAtOnce() && fitsChangeWithJournals(entries);
+    Rows rows = states(entries, hasAll);
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
-    if (session.database.writesGroupsAtOnce()) {
-      session.read(CHANGE, rows, row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored()));
+    Session.RowReader stored = row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored());
+    if (hasAll) {
+      session.read(
+          CHANGE_WITH_JOURNALS,
+          List.of(rows, JournalRows.entries(entries), timers(entries)),
+          stored);
+    } else if (session.database.writesGroupsAtOnce()) {
+      session.read(CHANGE, rows, stored);
     } else {
       int[] changed = session.runEach(CHANGE_ONE, rows.values);
       for (int i = 0; i < changed.length; i++) {
@@ -129,13 +172,14 @@ final class ChangeRows {
     }
     List<Entry> withParts =
         entries.stream()
-            .filter(entry -> hasParts(entry) && outcomes.containsKey(entry.change.actor()))
+            .filter(
+                entry -> !hasAll && hasParts(entry) && outcomes.containsKey(entry.change.actor()))
             .toList();
     if (!withParts.isEmpty()) {
       writeParts(session, withParts);
     }
     if (outcomes.size() < group.size()) {
-      session.read(REPEATED, rows, row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored()));
+      session.read(REPEATED, hasAll ? states(entries, false) : rows, stored);
       for (Change change : group) {
         outcomes.putIfAbsent(change.actor(), new Outcome.NotOwner());
       }
@@ -143,11 +187,53 @@ final class ChangeRows {
     return outcomes;
   }
 
-  /// Writes the timers, messages, replies and failures of the changed actors.
-  private static void writeParts(Session session, List<Entry> entries) throws SQLException {
+  private static Rows states(List<Entry> entries, boolean withJournals) {
+    Rows rows = new Rows(withJournals ? COLUMNS : Arrays.copyOf(COLUMNS, PLAIN));
+    Instant now = Instant.now();
+    for (Entry entry : entries) {
+      Change change = entry.change;
+      @Nullable Object[] row = {
+        change.actor().type(),
+        Texts.write(change.actor().name()),
+        change.epoch(),
+        change.revision(),
+        change.wake().orElse(null),
+        change.expires().orElse(null),
+        now,
+        change.state() instanceof StateChange.Kept,
+        change.state() instanceof StateChange.Replaced(String text) ? text : null
+      };
+      if (withJournals) {
+        Optional<JournalChange> journal = entry.remarks.journal();
+        row = Arrays.copyOf(row, COLUMNS.length);
+        row[PLAIN] = journal.flatMap(JournalChange::label).map(Texts::write).orElse(null);
+        row[PLAIN + 1] = journal.map(JournalChange::hasWork).orElse(null);
+      }
+      rows.add(row);
+    }
+    return rows;
+  }
+
+  private static Rows timers(List<Entry> entries) {
     Rows timers =
         new Rows(
             "type text", "name text", "key text", "due timestamptz", "period text", "message json");
+    for (Entry entry : entries) {
+      for (StoredTimer timer : entry.change.timers()) {
+        timers.add(
+            entry.change.actor().type(),
+            Texts.write(entry.change.actor().name()),
+            Texts.write(timer.key()),
+            timer.due(),
+            timer.period().map(Duration::toString).orElse(null),
+            timer.message());
+      }
+    }
+    return timers;
+  }
+
+  /// Writes the timers, messages, replies, failures and journals of the changed actors.
+  private static void writeParts(Session session, List<Entry> entries) throws SQLException {
     Rows endedTimers = new Rows("type text", "name text", "key text");
     Rows messages =
         new Rows(
@@ -165,15 +251,6 @@ final class ChangeRows {
       Change change = entry.change;
       String type = change.actor().type();
       String name = Texts.write(change.actor().name());
-      for (StoredTimer timer : change.timers()) {
-        timers.add(
-            type,
-            name,
-            Texts.write(timer.key()),
-            timer.due(),
-            timer.period().map(Duration::toString).orElse(null),
-            timer.message());
-      }
       for (String key : change.endedTimers()) {
         endedTimers.add(type, name, Texts.write(key));
       }
@@ -194,12 +271,13 @@ final class ChangeRows {
       change.lateReplies().forEach(reply -> add(lateReplies, entry, reply));
     }
     session.write(END_TIMERS, endedTimers);
-    session.write(ADD_TIMERS, timers);
+    session.write(ADD_TIMERS, timers(entries));
     session.write(CONFIRM_MESSAGES, confirmed);
     session.write(ADD_MESSAGES, messages);
     session.write(ADD_REPLIES, replies);
     session.write(REPLACE_REPLIES, lateReplies);
     FailureRows.write(session, entries.stream().map(Entry::remarks).toList());
+    JournalRows.write(session, entries);
   }
 
   private static Rows replies() {

@@ -66,7 +66,8 @@ final class Cleaning {
       """
       delete from talma_state as s
       where (type, name) in (select r.type, r.name from $rows as r)
-        and (body is null or expires <= ?) and wake is null and revision <= ?
+        and (body is null or expires <= ?) and wake is null and revision <= ? and label is null
+        and not exists (select 1 from talma_entry as e where e.type = s.type and e.name = s.name)
         and not exists (select 1 from talma_timer as t where t.type = s.type and t.name = s.name)
         and not exists (select 1 from talma_message as m where m.type = s.type and m.name = s.name)
         and not exists (select 1 from talma_failure as f where f.type = s.type and f.name = s.name)\

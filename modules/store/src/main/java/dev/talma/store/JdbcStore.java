@@ -5,6 +5,8 @@ import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
@@ -15,6 +17,8 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
 import dev.talma.store.Session.Mode;
 import dev.talma.store.Sessions.Patience;
 import java.time.Duration;
@@ -61,7 +65,17 @@ final class JdbcStore implements Store {
 
   @Override
   public Translator translator(ActorType<?> type, References references) {
-    JsonTranslator translator = JsonTranslator.of(type, references);
+    return compared(type, type.name(), JsonTranslator.of(type, references));
+  }
+
+  @Override
+  public <T> ValueCodec<T> codec(
+      ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
+    String key = Schemas.keyOfValues(owner.name(), storedAs);
+    return compared(owner, key, JsonTranslator.ofValues(owner, type, references)).values();
+  }
+
+  private JsonTranslator compared(ActorType<?> type, String key, JsonTranslator translator) {
     if (type.isDurable()) {
       tables.require(type.name());
     } else {
@@ -69,8 +83,8 @@ final class JdbcStore implements Store {
     }
     Schemas.Comparison comparison =
         sessions.write(
-            "read the schemas of " + type.name(),
-            session -> Schemas.compare(session, database, type.name(), translator));
+            "read the schemas of " + key,
+            session -> Schemas.compare(session, database, type.name(), key, translator));
     if (comparison.problem().isPresent()) {
       throw new UnreadableStateException(comparison.problem().get());
     }
@@ -220,6 +234,27 @@ final class JdbcStore implements Store {
     return tables.exist(Set.of());
   }
 
+  // --- journals
+
+  @Override
+  public List<JournalHead> journals(List<ActorId> actors) {
+    return readFor("read the journals of actors", session -> JournalRows.heads(session, actors));
+  }
+
+  @Override
+  public List<JournalEntry> entries(ActorId actor, long after, int limit) {
+    return readFor(
+        "read the journal of " + actor, session -> JournalRows.page(session, actor, after, limit));
+  }
+
+  @Override
+  public List<String> labelled(String type, String label, String after, int limit) {
+    return tables.exist(Set.of(type))
+        ? sessions.read(
+            "list actors", session -> JournalRows.labelled(session, type, label, after, limit))
+        : List.of();
+  }
+
   // --- clean-up
 
   @Override
@@ -271,7 +306,7 @@ final class JdbcStore implements Store {
 
   @Override
   public int format() {
-    return 2;
+    return 3;
   }
 
   @Override

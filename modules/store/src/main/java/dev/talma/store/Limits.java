@@ -3,6 +3,8 @@ package dev.talma.store;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange.Replaced;
+import dev.talma.durable.JournalChange;
+import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
@@ -35,6 +37,9 @@ final class Limits {
     if (change.state() instanceof Replaced(String text)) {
       checkText(() -> "The state of " + actor, text);
     }
+    for (JournalEntry entry : entries(remarks)) {
+      checkText(() -> "The entry " + entry.number() + " in the journal of " + actor, entry.json());
+    }
     checkKeys(actor, "timer", change.timers(), StoredTimer::key);
     for (StoredTimer timer : change.timers()) {
       if (timer.key().length() > Texts.LONGEST_KEY) {
@@ -56,7 +61,7 @@ final class Limits {
   }
 
   /// {@return the number of characters in a change}
-  static long size(Change change) {
+  static long size(Change change, Remarks remarks) {
     long size = change.state() instanceof Replaced(String text) ? text.length() : 0;
     for (StoredTimer timer : change.timers()) {
       size += timer.message().length();
@@ -67,7 +72,14 @@ final class Limits {
     for (StoredReply reply : replies(change)) {
       size += reply.reply().length();
     }
+    for (JournalEntry entry : entries(remarks)) {
+      size += entry.json().length();
+    }
     return size;
+  }
+
+  private static List<JournalEntry> entries(Remarks remarks) {
+    return remarks.journal().map(JournalChange::entries).orElse(List.of());
   }
 
   private static List<StoredReply> replies(Change change) {

@@ -2,6 +2,9 @@ package dev.talma.store;
 
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
+import dev.talma.durable.JournalChange;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
@@ -10,8 +13,10 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -31,6 +36,13 @@ final class MemoryRows {
   final NavigableMap<Long, StoredMessage> outbox = new TreeMap<>();
   final Map<String, StoredReply> replies = new HashMap<>();
   final Map<String, RequestNote> notes = new HashMap<>();
+  final List<JournalEntry> journal = new ArrayList<>();
+  Optional<String> label = Optional.empty();
+  private boolean hasWork;
+
+  JournalHead head() {
+    return new JournalHead(journal.size(), label, hasWork);
+  }
 
   Loaded loaded(int mostMessages) {
     return new Loaded(
@@ -73,7 +85,13 @@ final class MemoryRows {
     }
     boolean isOver = expires != null && (state == null || !expires.isAfter(now.minus(Store.LEASE)));
     keep(now);
-    if (isOver && wake == null && timers.isEmpty() && outbox.isEmpty() && !hasFailures) {
+    boolean hasJournal = !journal.isEmpty() || label.isPresent();
+    if (isOver
+        && wake == null
+        && timers.isEmpty()
+        && outbox.isEmpty()
+        && !hasFailures
+        && !hasJournal) {
       epoch = 0;
       revision = 0;
     }
@@ -118,6 +136,16 @@ final class MemoryRows {
       replies.replace(reply.request(), kept(reply));
     }
     notes.putAll(remarks.notes());
+    remarks.journal().ifPresent(this::apply);
+  }
+
+  private void apply(JournalChange change) {
+    if (change.clears()) {
+      journal.clear();
+    }
+    journal.addAll(change.entries());
+    label = change.label();
+    hasWork = change.hasWork();
   }
 
   private static StoredReply kept(StoredReply reply) {

@@ -4,6 +4,8 @@ import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
@@ -16,6 +18,8 @@ import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
@@ -126,16 +131,26 @@ public final class MemoryStore implements Store {
 
   @Override
   public Translator translator(ActorType<?> type, References references) {
-    JsonTranslator translator = JsonTranslator.of(type, references);
+    return compared(type, type.name(), JsonTranslator.of(type, references));
+  }
+
+  @Override
+  public <T> ValueCodec<T> codec(
+      ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
+    String key = Schemas.keyOfValues(owner.name(), storedAs);
+    return compared(owner, key, JsonTranslator.ofValues(owner, type, references)).values();
+  }
+
+  private JsonTranslator compared(ActorType<?> type, String key, JsonTranslator translator) {
     return call(
         () -> {
-          List<String> known = schemas.computeIfAbsent(type.name(), _ -> new ArrayList<>());
+          List<String> known = schemas.computeIfAbsent(key, _ -> new ArrayList<>());
           JsonTranslator.Refusal refusal = translator.withHistory(known).refusal().orElse(null);
           if (refusal != null) {
             if (hasValues(type.name())) {
               throw new UnreadableStateException(
                   "The store in memory has values of the type %s that the present classes cannot read: %s"
-                      .formatted(type.name(), refusal.reason()));
+                      .formatted(key, refusal.reason()));
             }
             known.clear();
           }
@@ -208,8 +223,12 @@ public final class MemoryStore implements Store {
   }
 
   private NavigableMap<Long, StoredMessage> outbox(ActorId sender) {
-    MemoryRows entry = entries.get(sender);
-    return entry == null ? Collections.emptyNavigableMap() : entry.outbox;
+    return rowsOf(sender).outbox;
+  }
+
+  /// {@return the rows of an actor, for reading}
+  private MemoryRows rowsOf(ActorId actor) {
+    return Objects.requireNonNullElseGet(entries.get(actor), MemoryRows::new);
   }
 
   @Override
@@ -387,10 +406,33 @@ public final class MemoryStore implements Store {
                 each -> each.owner().equals(message.sender()) && each.number() == message.number());
   }
 
-  /// {@return 2}
+  /// {@return 3}
   @Override
   public int format() {
-    return 2;
+    return 3;
+  }
+
+  @Override
+  public List<JournalHead> journals(List<ActorId> actors) {
+    return call(() -> actors.stream().map(actor -> rowsOf(actor).head()).toList());
+  }
+
+  @Override
+  public List<JournalEntry> entries(ActorId actor, long after, int limit) {
+    return call(() -> rowsOf(actor).journal.stream().skip(after).limit(limit).toList());
+  }
+
+  @Override
+  public List<String> labelled(String type, String label, String after, int limit) {
+    return call(
+        () ->
+            entries.keySet().stream()
+                .filter(actor -> actor.type().equals(type) && actor.name().compareTo(after) > 0)
+                .filter(actor -> rowsOf(actor).label.equals(Optional.of(label)))
+                .map(ActorId::name)
+                .sorted()
+                .limit(limit)
+                .toList());
   }
 
   @Override

@@ -131,7 +131,7 @@ final class Postgres implements Database {
       // a waiting change of a table would block all other nodes
       case "impatient" -> "set local lock_timeout = '5s'";
       case "writable" ->
-          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure in row exclusive mode";
+          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry in row exclusive mode";
       case "exists" ->
           "select 1 from pg_tables where schemaname = current_schema and tablename = ?";
       // a comparison that no index serves, so that the index of the times is used

@@ -30,6 +30,11 @@ final class Schemas {
 
   private Schemas() {}
 
+  /// {@return the key for the classes of single values} The name of an actor type has no space.
+  static String keyOfValues(String type, String storedAs) {
+    return type + " " + storedAs;
+  }
+
   /// The result of a comparison.
   ///
   /// @param translator knows the stored schemas
@@ -38,13 +43,16 @@ final class Schemas {
 
   /// Compares the present schema of an actor type with the schemas under which values of the type
   /// were stored. Stores the present schema if it is new, and not refused.
+  ///
+  /// @param type the name of the actor type
+  /// @param key the value of the column `type`: the name of the actor type, or a [#keyOfValues]
   static Comparison compare(
-      Session session, Database database, String type, JsonTranslator translator)
+      Session session, Database database, String type, String key, JsonTranslator translator)
       throws SQLException {
     session.read("$impatient", _ -> {});
     session.read("$lock", _ -> {});
     NavigableMap<Long, String> schemas = new TreeMap<>();
-    session.read(SCHEMAS, row -> schemas.put(row.getLong(1), row.getString(2)), type);
+    session.read(SCHEMAS, row -> schemas.put(row.getLong(1), row.getString(2)), key);
     JsonTranslator informed = translator.withHistory(List.copyOf(schemas.values()));
     JsonTranslator.Refusal refusal = informed.refusal().orElse(null);
     if (refusal != null) {
@@ -56,17 +64,17 @@ final class Schemas {
             If you do not need any value of this store, delete the database. \
             If no such value is left, delete row %d of this type in talma_schema\
             """
-                .formatted(database.name(), type, refusal.reason(), row);
+                .formatted(database.name(), key, refusal.reason(), row);
         return new Comparison(informed, Optional.of(problem));
       }
-      session.write(FORGET_SCHEMAS, type);
+      session.write(FORGET_SCHEMAS, key);
       schemas.clear();
       informed = translator.withHistory(List.of());
     }
     if (!schemas.containsValue(translator.schema())) {
       Rows rows = new Rows("type text", "number bigint", "since timestamptz", "body json");
       long number = schemas.isEmpty() ? 1 : schemas.lastKey() + 1;
-      rows.add(type, number, Instant.now(), translator.schema());
+      rows.add(key, number, Instant.now(), translator.schema());
       session.write(ADD_SCHEMA, rows);
     }
     return new Comparison(informed, Optional.empty());

@@ -6,7 +6,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -80,6 +83,25 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
         int _ = run(translated, parameters, reader);
       }
     }
+  }
+
+  /// Runs a statement with several tables of parameters, which may be empty. Each `$rows` in the
+  /// statement stands for the next table. The database must [write groups at
+  /// once][Database#writesGroupsAtOnce].
+  final void read(String sql, List<Rows> tables, RowReader reader) throws SQLException {
+    Iterator<Rows> next = tables.iterator();
+    String translated =
+        translations.computeIfAbsent(
+            sql,
+            _ ->
+                translated(
+                    word -> word.equals("rows") ? database.table(next.next()) : database.word(word),
+                    sql));
+    List<@Nullable Object> all = new ArrayList<>();
+    for (Rows rows : tables.reversed()) { // the size of the first table decides on the plan
+      all.addAll(0, Arrays.asList(parameters(rows).getFirst()));
+    }
+    int _ = run(translated, all.toArray(), reader);
   }
 
   /// Runs a statement that reads rows.

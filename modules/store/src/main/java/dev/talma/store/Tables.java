@@ -101,8 +101,24 @@ final class Tables {
       alter table talma_reply add $column failure text\
       """;
 
+  private static final String JOURNALS =
+      """
+      create table if not exists talma_entry (
+        type $name not null,
+        name $name not null,
+        number bigint not null,
+        tag text not null,
+        body $json not null,
+        primary key (type, name, number)
+      );
+      alter table talma_state add $column label $name;
+      alter table talma_state add $column has_work boolean;
+      create index if not exists talma_state_label on talma_state (type, label, name)
+        where label is not null\
+      """;
+
   /// Never change a released migration: add one.
-  private static final List<String> MIGRATIONS = List.of(FIRST, FAILURES);
+  private static final List<String> MIGRATIONS = List.of(FIRST, FAILURES, JOURNALS);
 
   private static final String BEGIN =
       """

@@ -190,6 +190,10 @@ abstract class DatabaseContract extends StoreFixture {
     store.close();
     execute("drop table talma_failure");
     execute("drop table talma_migration");
+    execute("drop table talma_entry");
+    execute("drop index talma_state_label");
+    execute("alter table talma_state drop column label");
+    execute("alter table talma_state drop column has_work");
     for (String column : List.of("kind", "body", "failure")) {
       execute("alter table talma_reply drop column " + column);
     }
@@ -211,7 +215,7 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_failure");
     store = open();
     assertEquals(Optional.of("5"), load(ANN).state());
-    assertEquals("2", query("select max(number) from talma_migration"));
+    assertEquals("3", query("select max(number) from talma_migration"));
     assertEquals("1", query("select version from talma_version"), "for nodes of format 1");
   }
 

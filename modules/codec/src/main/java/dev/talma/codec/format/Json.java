@@ -30,17 +30,36 @@ public final class Json {
   /// @throws IllegalArgumentException if a class in the state or in the messages cannot be stored;
   ///   the message names the field, and says what to do
   public Json(ActorType<?> type, References references) {
+    this(
+        " of the actor type \"" + type.name() + "\"",
+        "state",
+        type.stateType(),
+        type.protocol(),
+        references);
+  }
+
+  /// Prepares the conversion for single values, which take the place of the states.
+  ///
+  /// @param owner the type of the actors that store the values
+  /// @param value the type of the values
+  /// @param references as for an actor type
+  public Json(ActorType<?> owner, Type value, References references) {
+    this(" of \"" + owner.name() + "\"", "value", Optional.of(value), String.class, references);
+  }
+
+  private Json(
+      String actors, String noun, Optional<Type> stateType, Type protocol, References references) {
     TypeWalk walk = new TypeWalk(UnaryOperator.identity(), false);
-    this.actors = " of the actor type \"" + type.name() + "\"";
-    this.state = type.stateType().map(it -> type(walk, it, "the state" + actors));
+    this.actors = actors;
+    this.state = stateType.map(it -> type(walk, it, "the " + noun + actors));
     this.recordsOfState =
         walk.shapes().values().stream()
             .filter(LocalRecord.class::isInstance)
             .map(LocalRecord.class::cast)
             .toList();
-    this.messages = type(walk, type.protocol(), "the protocol" + actors);
+    this.messages = type(walk, protocol, "the protocol" + actors);
     JsonConverters converters = new JsonConverters(references);
-    this.states = state.map(it -> kind(converters, it, "state" + actors));
+    this.states = state.map(it -> kind(converters, it, noun + actors));
     this.requests = kind(converters, messages, "message" + actors);
     for (LocalShape each : walk.shapes().values()) {
       if (each instanceof LocalRecord record && record.type instanceof Class<?> request) {

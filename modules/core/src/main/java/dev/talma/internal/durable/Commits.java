@@ -72,6 +72,9 @@ final class Commits {
   /// Whether the last stored change has left a state. It may have expired since.
   private volatile boolean hasState;
 
+  /// Whether the store has the [mark][dev.talma.durable.Journal#markWork] of this actor.
+  private volatile boolean hasWork;
+
   private int waiting;
   private int questions;
 
@@ -102,6 +105,7 @@ final class Commits {
       loaded = data;
       revision = data == null ? 0 : data.stored().revision();
       hasState = data != null && data.stored().state().isPresent();
+      hasWork = data != null && data.journal().hasWork();
       failure = why;
     }
     signal();
@@ -383,7 +387,7 @@ final class Commits {
     }
     Instant now = system.host.time().now();
     Optional<Instant> wakeAt = reminder.time();
-    if (!batch.sent.isEmpty() || outbox.hasStored()) {
+    if (!batch.sent.isEmpty() || outbox.hasStored() || batch.leavesWork(hasWork)) {
       // Whole seconds, so that most commits leave the index of the wake-up times as it is.
       Instant again = now.plus(DueActors.AFTER_CRASH).truncatedTo(ChronoUnit.SECONDS);
       wakeAt = wakeAt.filter(again::isAfter).or(() -> Optional.of(again));
@@ -461,6 +465,7 @@ final class Commits {
         revision++;
         writer = batch.nextWriter;
         hasState = batch.leavesState(hasState);
+        hasWork = batch.leavesWork(hasWork);
         storedWake = reminder;
       }
     }

@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Journal;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply.MessageId;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,23 @@ public final class Durability {
 
   /// The objects that live from one load of the state to the next.
   private record Parts(
-      StoredState state, Reminders reminders, Arrivals arrivals, Requests requests) {}
+      StoredState state,
+      Reminders reminders,
+      Arrivals arrivals,
+      Requests requests,
+      @Nullable StoredJournal journal) {
+
+    boolean hasWork() {
+      return journal != null && journal.hasWork();
+    }
+
+    void discardChanges() {
+      state.discardStep();
+      if (journal != null) {
+        journal.discardStep();
+      }
+    }
+  }
 
   /// Begins to load the stored data. Called before the actor starts.
   public Durability(ActorHost actor, ActorType<?> type, String name, DurableSystem system) {
@@ -132,7 +150,8 @@ public final class Durability {
             new StoredState(commits.type, state),
             reminders,
             new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
-            new Requests(commits, handled));
+            new Requests(commits, handled),
+            commits.type.hasJournal() ? new StoredJournal(commits, data.journal()) : null);
     commits.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     commits.outbox.begin(commits, data);
     if (aside.hasChange()) {
@@ -179,6 +198,15 @@ public final class Durability {
     }
   }
 
+  /// Called when the name of the ended actor is free. If the actor has left the mark "has work",
+  /// this method starts the next actor.
+  public void passWork(ExitReason reason) {
+    if (parts != null && !isStarting && parts.hasWork()) {
+      boolean hasCrashed = reason instanceof ExitReason.Crashed;
+      commits.system.wakeIfSoon(commits.id, commits.system.host.time().now(), !hasCrashed);
+    }
+  }
+
   /// Called when the actor has ended. If a reminder is due before the next search of the store,
   /// this method sets a timer that starts the next actor.
   public void end(boolean wasIdle) {
@@ -196,9 +224,9 @@ public final class Durability {
     }
   }
 
-  /// Whether the actor has neither unconfirmed messages nor a reminder that is due soon.
+  /// Whether the actor has no unconfirmed messages, no mark, and no reminder that is due soon.
   public boolean isAtRest() {
-    return !commits.outbox.hasStored() && !isDueWithin(DueActors.PERIOD);
+    return !commits.outbox.hasStored() && !parts().hasWork() && !isDueWithin(DueActors.PERIOD);
   }
 
   private boolean isDueWithin(Duration time) {
@@ -234,6 +262,21 @@ public final class Durability {
 
   public void deleteState() {
     parts().state.delete();
+  }
+
+  /// {@return the journal} Throws an exception if the type has none.
+  public Journal journal() {
+    StoredJournal journal = parts().journal;
+    if (journal == null) {
+      throw new IllegalStateException(
+          actor + " has no journal; call withJournal() on its ActorType");
+    }
+    return journal;
+  }
+
+  /// Blocks the actor until the store has answered a question.
+  public <T> T answerTo(CompletableFuture<T> question) {
+    return commits.answerTo(question);
   }
 
   /// Sets a reminder, or replaces the reminder with the same key.
@@ -419,7 +462,9 @@ public final class Durability {
     Parts all = parts();
     Step ending = step;
     boolean changesState = all.state.endStep(ending, present, isComplete);
-    boolean changes = changesState || !ending.sent.isEmpty() || all.reminders.hasChanged();
+    boolean changesJournal = all.journal != null && all.journal.endStep(ending);
+    boolean changes =
+        changesState || changesJournal || !ending.sent.isEmpty() || all.reminders.hasChanged();
     if (hasHandled && present == null) {
       commits.system.unsaved.handled(commits.id, commits.type, false);
     }
@@ -494,7 +539,7 @@ public final class Durability {
     finished.clear();
     commits.drop(step.outputs);
     step = new Step();
-    all.state.discardStep();
+    all.discardChanges();
     all.reminders.discardStep();
     all.requests.discardStep();
     boolean isBlameless = isInterrupted || commits.isOver();
@@ -519,7 +564,7 @@ public final class Durability {
 
   /// Called when the clean-up after a crash has run. Sends its messages, but stores no new state.
   public void endCleanUp() {
-    parts().state.discardStep();
+    parts().discardChanges();
     try {
       store(null, List.of(), true);
     } catch (RuntimeException refused) { // the store had refused a change before

@@ -10,6 +10,7 @@ import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
+import dev.talma.durable.Translator;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,8 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The store of one actor system, and all that its durable actors share.
@@ -60,10 +63,13 @@ public final class DurableSystem {
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
   public void learn(ActorType<?> type) {
     if (type.retries().isPresent()) {
-      requireFormat2("The type \"" + type.name() + "\" has withRetries, which");
+      requireFormat(2, "The type \"" + type.name() + "\" has withRetries, which");
     }
     if (type.comparesRequests()) {
-      requireFormat2("The type \"" + type.name() + "\" has withRequestComparison, which");
+      requireFormat(2, "The type \"" + type.name() + "\" has withRequestComparison, which");
+    }
+    if (type.hasJournal() && store.format() < 3) {
+      requireFormat(3, "The type \"" + type.name() + "\" is a workflow or has a journal, which");
     }
     if (!served.contains(type.name())) {
       try {
@@ -75,11 +81,11 @@ public final class DurableSystem {
     }
   }
 
-  private void requireFormat2(String feature) {
-    if (!hasFormat2()) {
+  private void requireFormat(int needed, String feature) {
+    if (store.format() < needed) {
       throw new IllegalStateException(
-          "%s needs a store of format 2, and the store %s has format 1. Implement the methods that Store.format() names"
-              .formatted(feature, store));
+          "%s needs a store of format %d, and the store %s has format %d. Implement the methods that Store.format() names"
+              .formatted(feature, needed, store, store.format()));
     }
   }
 
@@ -93,9 +99,18 @@ public final class DurableSystem {
     dueActors.searchAfterCrash();
   }
 
+  /// Calls the store in one of its threads, and repeats the call during an outage.
+  public <T> CompletableFuture<T> insist(Function<Store, T> call) {
+    return writer.insist(null, call);
+  }
+
+  public CompletableFuture<Translator> translator(ActorType<?> type) {
+    return writer.translator(type);
+  }
+
   /// See [dev.talma.ActorSystem#parkedWork()].
   public ParkedWork parkedWork() {
-    requireFormat2("Parked work");
+    requireFormat(2, "Parked work");
     return new ParkedInStore(store, host);
   }
 
@@ -166,10 +181,12 @@ public final class DurableSystem {
   }
 
   /// Starts an ended actor at a time, if the searches of the store would find it too late.
-  void wakeIfSoon(ActorId actor, Instant due, boolean wasIdle) {
+  ///
+  /// @param mayBeAtOnce false if the next actor may end at once, too
+  void wakeIfSoon(ActorId actor, Instant due, boolean mayBeAtOnce) {
     Duration delay = Duration.between(host.time().now(), due);
     Runnable wake = () -> host.inBackground("talma-reminders", () -> host.wake(actor));
-    if (wasIdle && !delay.isPositive()) {
+    if (mayBeAtOnce && !delay.isPositive()) {
       wake.run();
     } else if (delay.compareTo(DueActors.PERIOD) <= 0 && !host.isClosing()) {
       Cancellable _ =

@@ -1,6 +1,7 @@
 package dev.talma.internal.durable;
 
 import dev.talma.durable.Change;
+import dev.talma.durable.JournalChange;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store;
@@ -49,6 +50,9 @@ final class Step {
 
   /// The changed failures, by id; empty for a deleted entry.
   final Map<String, Optional<StoredFailure>> failures = new HashMap<>();
+
+  /// The change of the journal; null if the journal stays.
+  @Nullable JournalChange journal;
 
   /// The messages and reminders whose attempt fails if the store refuses this step.
   final List<Work> works = new ArrayList<>();
@@ -102,6 +106,9 @@ final class Step {
     confirmed.addAll(later.confirmed);
     later.receipts.values().forEach(this::add);
     failures.putAll(later.failures);
+    if (later.journal != null) {
+      journal = journal == null ? later.journal : StoredJournal.merged(journal, later.journal);
+    }
     works.addAll(later.works);
     wake = later.wake == null ? wake : later.wake;
     isForced |= later.isForced;
@@ -111,6 +118,7 @@ final class Step {
   boolean hasChange() {
     return state != null
         || isForced
+        || journal != null
         || !timers.isEmpty()
         || !sent.isEmpty()
         || !confirmed.isEmpty()
@@ -121,6 +129,11 @@ final class Step {
   /// Whether the store has a state after this step.
   boolean leavesState(boolean before) {
     return state == null ? before : state != DELETED;
+  }
+
+  /// Whether the store has the mark "has work" after this step.
+  boolean leavesWork(boolean before) {
+    return journal == null ? before : journal.hasWork();
   }
 
   /// {@return what this step counts for the limit of waiting steps and outputs}
@@ -163,12 +176,12 @@ final class Step {
   }
 
   Remarks remarks() {
-    if (failures.isEmpty() && receipts.isEmpty()) {
+    if (failures.isEmpty() && receipts.isEmpty() && journal == null) {
       return Remarks.none();
     }
     Map<String, RequestNote> notes = new HashMap<>();
     receipts.forEach((id, receipt) -> receipt.note.ifPresent(note -> notes.put(id, note)));
-    return new Remarks(present(failures), absent(failures), notes);
+    return new Remarks(present(failures), absent(failures), notes, Optional.ofNullable(journal));
   }
 
   private List<StoredReply> replies(boolean first) {

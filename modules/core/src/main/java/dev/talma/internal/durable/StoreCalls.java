@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
+import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
@@ -209,6 +210,7 @@ final class StoreCalls {
             ? Map.of()
             : outage.insistUnlessBlocked(() -> store.failures(changed)).stream()
                 .collect(Collectors.groupingBy(StoredFailure::owner));
+    Map<ActorId, JournalHead> journals = journals(loads, loaded);
     List<Data> data = new ArrayList<>();
     for (int i = 0; i < loads.size(); i++) {
       long last = lastMessage(actors.get(i), loaded.get(i).outbox());
@@ -218,11 +220,28 @@ final class StoreCalls {
               loaded.get(i),
               last,
               failures.getOrDefault(actors.get(i), List.of()),
+              journals.getOrDefault(actors.get(i), JournalHead.empty()),
               translator(loads.get(i).type())));
     }
     for (int i = 0; i < loads.size(); i++) {
       loads.get(i).result().complete(data.get(i));
     }
+  }
+
+  /// {@return the heads of the actors that may have used a journal}
+  private Map<ActorId, JournalHead> journals(List<StoreTask.Load> loads, List<Loaded> loaded) {
+    List<ActorId> actors =
+        IntStream.range(0, loads.size())
+            .filter(i -> loads.get(i).type().hasJournal() && loaded.get(i).revision() > 0)
+            .mapToObj(i -> loads.get(i).actor())
+            .toList();
+    if (actors.isEmpty()) {
+      return Map.of();
+    }
+    List<JournalHead> heads = outage.insistUnlessBlocked(() -> store.journals(actors));
+    return IntStream.range(0, actors.size())
+        .boxed()
+        .collect(Collectors.toMap(actors::get, heads::get));
   }
 
   private long lastMessage(ActorId actor, List<StoredMessage> page) {

@@ -25,6 +25,13 @@ final class StoreQueue {
   private static final long FIRST_PAUSE = Duration.ofMillis(50).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
 
+  /// A statement for journals costs the server as much as 20 of its rows. So while this many groups
+  /// are being served, tasks for journals gather, instead of forming small groups.
+  private static final int ENOUGH_GROUPS = 2;
+
+  /// How long they gather at most after the last group began, because its call may hang.
+  private static final long LONGEST_GATHERING = Duration.ofMillis(20).toNanos();
+
   // The lock of this object guards all fields.
 
   /// The actors whose tasks wait or are being served.
@@ -36,6 +43,7 @@ final class StoreQueue {
   /// How many groups are being served.
   private int serving;
 
+  private long lastGroupBegan;
   private boolean isServingBlocked;
   private long pause = FIRST_PAUSE;
   private long nextAttempt;
@@ -89,19 +97,30 @@ final class StoreQueue {
         isServingBlocked = true;
         return take(blocked, new Group(true));
       }
+      long wait = mayRepeat ? rest : Long.MAX_VALUE;
       if (!ready.isEmpty()) {
-        return take(ready, new Group(false));
+        long gathering = timeToGather();
+        if (gathering <= 0) {
+          return take(ready, new Group(false));
+        }
+        wait = Math.min(wait, gathering);
       }
       if (isClosed && serving == 0) {
         notifyAll();
         return null;
       }
       try {
-        TimeUnit.NANOSECONDS.timedWait(this, mayRepeat ? rest : Long.MAX_VALUE);
+        TimeUnit.NANOSECONDS.timedWait(this, wait);
       } catch (InterruptedException e) {
         // no part of the runtime interrupts this thread
       }
     }
+  }
+
+  private long timeToGather() {
+    return serving >= ENOUGH_GROUPS && ready.getFirst().tasks.getFirst().isOfJournal()
+        ? lastGroupBegan + LONGEST_GATHERING - System.nanoTime()
+        : 0;
   }
 
   private Group take(Deque<Line> from, Group group) {
@@ -116,6 +135,7 @@ final class StoreQueue {
       group.tasks.add(group.lines.getFirst().tasks.remove());
     }
     serving++;
+    lastGroupBegan = System.nanoTime();
     if (!ready.isEmpty() || !blocked.isEmpty()) {
       notify();
     }

@@ -15,6 +15,15 @@ import java.util.function.Supplier;
 sealed interface StoreTask {
   CompletableFuture<?> result();
 
+  /// Whether the task is for an actor with a journal.
+  default boolean isOfJournal() {
+    return switch (this) {
+      case Load load -> load.type().hasJournal();
+      case Save save -> save.remarks().journal().isPresent();
+      default -> false;
+    };
+  }
+
   /// A task that can share a call with the tasks of other actors.
   sealed interface Shared extends StoreTask {
     ActorId actor();

@@ -3,6 +3,7 @@ package dev.talma.internal.durable;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
+import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
@@ -72,7 +73,11 @@ final class StoreWriter {
   ///
   /// @param lastMessage the highest number of a stored message, loaded or not; 0 if there is none
   record Data(
-      Loaded stored, long lastMessage, List<StoredFailure> failures, Translator translator) {}
+      Loaded stored,
+      long lastMessage,
+      List<StoredFailure> failures,
+      JournalHead journal,
+      Translator translator) {}
 
   /// What the store has on a handled message or request.
   record Found(StoredReply reply, Optional<RequestNote> note) {}

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoredMessage;
 import java.time.Instant;
@@ -149,7 +150,8 @@ class ChannelsTest {
       List<StoredMessage> first = store.values().stream().limit(4).toList();
       var loaded = new Loaded(1, 1, Optional.empty(), List.of(), first);
       var data =
-          new StoreWriter.Data(loaded, store.isEmpty() ? 0 : store.lastKey(), List.of(), null);
+          new StoreWriter.Data(
+              loaded, store.isEmpty() ? 0 : store.lastKey(), List.of(), JournalHead.empty(), null);
       known.addAll(channels.load(data, _ -> null, new Step()));
     } else if (pending == null) { // the store serves one call of an actor at a time
       undeleted.forEach(store::remove);

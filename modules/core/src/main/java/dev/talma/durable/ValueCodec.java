@@ -1,0 +1,19 @@
+package dev.talma.durable;
+
+/// Converts the values of one [ValueType] to JSON, and back. Every thread may use a codec.
+///
+/// @param <T> the type of the values
+public interface ValueCodec<T> {
+
+  /// {@return a value as JSON}
+  ///
+  /// @param value the value
+  /// @throws IllegalArgumentException if the value cannot be stored; the message names the place
+  String write(T value);
+
+  /// {@return a value}
+  ///
+  /// @param json a result of [#write], maybe from an older version of the classes
+  /// @throws UnreadableStateException if the present classes cannot read the text
+  T read(String json);
+}

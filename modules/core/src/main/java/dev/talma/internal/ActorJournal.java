@@ -1,0 +1,46 @@
+package dev.talma.internal;
+
+import dev.talma.durable.Journal;
+import dev.talma.durable.JournalEntry;
+import java.util.List;
+import java.util.Optional;
+
+/// The journal that an actor gets. It checks the thread of each call, and stays valid when the
+/// actor loads its data again.
+record ActorJournal(ActorRuntime<?> cell) implements Journal {
+
+  private Journal stored() {
+    cell.requireSelf("Context.journal");
+    return cell.durability().journal();
+  }
+
+  @Override
+  public JournalEntry append(String tag, String json) {
+    return stored().append(tag, json);
+  }
+
+  @Override
+  public long size() {
+    return stored().size();
+  }
+
+  @Override
+  public List<JournalEntry> read(long after, int limit) {
+    return stored().read(after, limit);
+  }
+
+  @Override
+  public void clear() {
+    stored().clear();
+  }
+
+  @Override
+  public void label(Optional<String> label) {
+    stored().label(label);
+  }
+
+  @Override
+  public void markWork(boolean hasWork) {
+    stored().markWork(hasWork);
+  }
+}

@@ -1,0 +1,137 @@
+package dev.talma.internal;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.References;
+import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.Translator;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+import dev.talma.internal.durable.DurableSystem;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// The [Storage] of one system.
+public final class SystemStorage implements Storage {
+  private final LocalSystem system;
+  private final Store store;
+  private final DurableSystem durable;
+  private final References references;
+
+  /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
+  private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
+
+  private record Values(String owner, String storedAs, ValueType<?> type) {}
+
+  SystemStorage(LocalSystem system, Store store, DurableSystem durable) {
+    this.system = system;
+    this.store = store;
+    this.durable = durable;
+    this.references = new StoreHost(system);
+  }
+
+  /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
+  /// reference that they make leads to it.
+  public static Storage of(ActorSystem any) {
+    Objects.requireNonNull(any, "system");
+    if (any instanceof LocalSystem local) {
+      return local.storage();
+    }
+    if (any.via("storage", Optional::empty) instanceof ViaRef<?> reference) {
+      return reference.system.storage();
+    }
+    throw new IllegalArgumentException(
+        "The system is a " + any.getClass().getName() + " and was not made by Talma");
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the key has the type
+  public <T> ValueCodec<T> codec(ActorType<?> owner, String storedAs, ValueType<T> type) {
+    var key = new Values(owner.name(), storedAs, type);
+    CompletableFuture<ValueCodec<?>> codec = codecs.get(key);
+    if (codec == null || codec.isCompletedExceptionally()) {
+      requireJournal(owner);
+      codec =
+          codecs.compute(
+              key,
+              (_, known) ->
+                  known != null && !known.isCompletedExceptionally()
+                      ? known
+                      : durable.insist(it -> it.codec(owner, storedAs, type, references)));
+    }
+    return (ValueCodec<T>) resultOf(codec);
+  }
+
+  @Override
+  public Translator translator(String type) {
+    return resultOf(durable.translator(system.typedActors().known(new ActorId(type, "*"))));
+  }
+
+  @Override
+  public References references() {
+    return references;
+  }
+
+  @Override
+  public List<String> labelled(ActorType<?> type, String label, String after, int limit) {
+    Objects.requireNonNull(label, "label");
+    Objects.requireNonNull(after, "after");
+    if (limit < 1) {
+      throw new IllegalArgumentException("The limit of a list is at least 1, not " + limit);
+    }
+    requireJournal(type);
+    Dispatcher.aboutToBlock();
+    return store.labelled(type.name(), label, after, limit);
+  }
+
+  @Override
+  public boolean isClosing() {
+    return system.isClosing();
+  }
+
+  private void requireJournal(ActorType<?> type) {
+    if (!type.hasJournal()) {
+      throw new IllegalArgumentException(
+          "The type \"" + type.name() + "\" has no journal; call withJournal() on its ActorType");
+    }
+    durable.learn(type);
+  }
+
+  private <T> T resultOf(CompletableFuture<T> call) {
+    try {
+      if (call.isDone()) {
+        return call.join();
+      }
+      ActorCell<?> caller = Runner.currentCell();
+      if (caller != null && caller.isDurable) {
+        return caller.durability().answerTo(call);
+      }
+      Dispatcher.aboutToBlock();
+      return call.get(Nanos.of(system.settings().askTimeout()), TimeUnit.NANOSECONDS);
+    } catch (CompletionException | ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException known
+          ? known
+          : new StoreException("The store " + store + " has failed", failed);
+    } catch (TimeoutException late) {
+      throw new StoreException(
+          "The store %s has not answered within %s; nothing was changed. Try again when it works"
+              .formatted(store, Texts.of(system.settings().askTimeout())),
+          late);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new StoreException(
+          "The thread was interrupted while it waited for the store " + store, interrupted);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.talma.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.talma.durable.JournalChange;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.Store.Outcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/// Tests the methods of format 3.
+class JournalContractTest extends OnEachStore {
+  private static JournalEntry entry(long number, String tag) {
+    return new JournalEntry(number, tag, "{\"number\":" + number + "}");
+  }
+
+  private static Remarks journal(boolean clears, String label, JournalEntry... entries) {
+    var change =
+        new JournalChange(
+            clears, List.of(entries), Optional.of(label).filter(it -> !it.isEmpty()), !clears);
+    return new Remarks(List.of(), List.of(), Map.of(), Optional.of(change));
+  }
+
+  private Outcome commit(Draft draft, Remarks remarks) {
+    return store.commit(List.of(draft.change()), List.of(remarks)).getFirst();
+  }
+
+  @Test
+  void repeatedAndRefusedChangesAppendNothing() {
+    Loaded loaded = load(ANN);
+    Draft first = Draft.after(ANN, loaded, 1).timer(timer("a", NOW));
+    Remarks remarks = journal(false, "o\0pen", entry(1, "a\0\\"), entry(2, "b"));
+    assertEquals(STORED, commit(first, remarks));
+    assertEquals(STORED, commit(first, remarks));
+    assertEquals(List.of(timer("a", NOW)), load(ANN).timers());
+    Draft late = Draft.after(ANN, loaded, 2).timer(timer("late", NOW));
+    assertEquals(NOT_OWNER, commit(late, journal(false, "late", entry(3, "late"))));
+    assertEquals(List.of(timer("a", NOW)), load(ANN).timers());
+    assertEquals(List.of(entry(1, "a\0\\")), store.entries(ANN, 0, 1));
+    assertEquals(List.of(entry(2, "b")), store.entries(ANN, 1, 9));
+    assertEquals(
+        List.of(JournalHead.empty(), new JournalHead(2, Optional.of("o\0pen"), true)),
+        store.journals(List.of(BOB, ANN)));
+  }
+
+  @Test
+  void changeWithoutJournalKeepsItBesideOtherJournals() {
+    List<Loaded> loaded = store.load(List.of(ANN, BOB), NOW);
+    commit(Draft.after(ANN, loaded.get(0), 1), journal(false, "open", entry(1, "a")));
+    assertEquals(
+        List.of(STORED, STORED),
+        store.commit(
+            List.of(
+                Draft.after(ANN, loaded.get(0), 2).state("1").change(),
+                Draft.after(BOB, loaded.get(1), 1).change()),
+            List.of(Remarks.none(), journal(false, "open", entry(1, "b")))));
+    var head = new JournalHead(1, Optional.of("open"), true);
+    assertEquals(List.of(head, head), store.journals(List.of(ANN, BOB)));
+    assertEquals(List.of("ann"), store.labelled("account", "open", "", 1));
+    assertEquals(List.of("bob"), store.labelled("account", "open", "ann", 9));
+    assertEquals(List.of(), store.labelled("other", "open", "", 9));
+  }
+
+  @Test
+  void actorIsForgottenOnlyWhenItsJournalIsEmpty() {
+    Loaded loaded = load(ANN);
+    commit(
+        Draft.after(ANN, loaded, 1).expires(NOW), journal(false, "", entry(1, "a"), entry(2, "b")));
+    deleteEmpty(NOW.plus(Duration.ofDays(1)));
+    assertEquals(
+        STORED,
+        commit(Draft.after(ANN, loaded, 2).expires(NOW), journal(true, "", entry(1, "new"))));
+    assertEquals(List.of(entry(1, "new")), store.entries(ANN, 0, 9));
+    commit(Draft.after(ANN, loaded, 3).expires(NOW), journal(true, ""));
+    deleteEmpty(NOW.plus(Duration.ofDays(2)));
+    assertEquals(Optional.empty(), store.read(ANN));
+  }
+
+  @Test
+  void entryThatCannotBeStoredRefusesItsWholeChange() {
+    Remarks remarks = journal(false, "open", new JournalEntry(1, "a", "\"\0\""));
+    assertInstanceOf(
+        Outcome.Rejected.class, commit(Draft.after(ANN, load(ANN), 1).state("1"), remarks));
+    assertEquals(Optional.empty(), load(ANN).state());
+  }
+}
