@@ -25,6 +25,7 @@
     <module>modules/testkit</module>
     <module>modules/testkit-junit</module>
     <module>modules/otp</module>
+    <module>modules/workflow</module>
     <module>modules/codec</module>
     <module>modules/store</module>
     <module>modules/cluster</module>
@@ -104,6 +105,7 @@
     <preact.version>10.28.0</preact.version>
     <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <dbos.version>1.1.0-m6</dbos.version>
     <hikari.version>7.1.0</hikari.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>

@@ -30,6 +30,10 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-workflow</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-cluster</artifactId>
     </dependency>
     <dependency>

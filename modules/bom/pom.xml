@@ -71,6 +71,11 @@
       </dependency>
       <dependency>
         <groupId>dev.talma</groupId>
+        <artifactId>talma-workflow</artifactId>
+        <version>${talma.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.talma</groupId>
         <artifactId>talma-cluster</artifactId>
         <version>${talma.version}</version>
       </dependency>

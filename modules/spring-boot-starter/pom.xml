@@ -68,6 +68,11 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-workflow</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-store</artifactId>
       <optional>true</optional>
     </dependency>

@@ -27,6 +27,11 @@
       <artifactId>talma-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-workflow</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>

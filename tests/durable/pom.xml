@@ -35,6 +35,11 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-workflow</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-store</artifactId>
       <scope>test</scope>
     </dependency>

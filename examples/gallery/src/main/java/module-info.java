@@ -5,6 +5,7 @@ module dev.talma.examples {
   requires dev.talma.observer;
   requires dev.talma.otp;
   requires dev.talma.store;
+  requires dev.talma.workflow;
   requires java.net.http;
   requires jdk.httpserver;
   requires org.java_websocket;

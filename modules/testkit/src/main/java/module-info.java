@@ -2,6 +2,7 @@
 /// framework.
 module dev.talma.testkit {
   requires transitive dev.talma;
+  requires static dev.talma.workflow;
   requires static org.jspecify;
 
   exports dev.talma.testkit;

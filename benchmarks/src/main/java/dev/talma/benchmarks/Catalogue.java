@@ -35,7 +35,9 @@ final class Catalogue {
 
   /// {@return all rows, in the order of the table}
   static List<Row> rows() {
-    return Stream.of(local(), ClusterRows.all(), DurableRows.all()).flatMap(rows -> rows).toList();
+    return Stream.of(local(), ClusterRows.all(), DurableRows.all(), WorkflowRows.all())
+        .flatMap(rows -> rows)
+        .toList();
   }
 
   private static Stream<Row> local() {

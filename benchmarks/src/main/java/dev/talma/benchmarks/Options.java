@@ -44,7 +44,8 @@ record Options(
         plot               draws the row 'scale' of a file that --json has written
 
         --full             more and longer measurements, for figures to publish
-        --sides A,B        only these of pekko, pekko-events, events, loop, beam, groups, single
+        --sides A,B        only these of pekko, pekko-events, dbos, dbos-50, events, loop, beam,
+                           groups, single
         --collector NAME   g1 (the default), parallel, serial or z
         --compact-headers  with -XX:+UseCompactObjectHeaders
         --jvm OPTION       one more option for the measured JVMs; may be repeated

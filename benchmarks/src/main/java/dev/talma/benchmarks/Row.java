@@ -26,6 +26,8 @@ record Row(String name, String description, Group group, Processes processes, Li
     /// Rows about a million durable actors, reminders or messages. They run only if the user names
     /// them.
     DURABLE_SIZE("of large stores, about ten minutes each:"),
+    /// Rows about workflows. They run only if the user names them.
+    WORKFLOWS("of workflows, about two minutes each:"),
     /// Rows without targets, which run only if the user names them.
     CLASSIC("without targets:");
 

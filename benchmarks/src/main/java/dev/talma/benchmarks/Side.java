@@ -8,6 +8,10 @@ enum Side {
   /// Pekko Persistence that stores events. If a row has this system, [#PEKKO] stores states
   /// instead.
   PEKKO_EVENTS("Pekko events"),
+  /// DBOS Transact, with its default of 10 connections.
+  DBOS("DBOS"),
+  /// DBOS Transact, with 50 connections.
+  DBOS_50("DBOS, 50 connections"),
   EVENTS("Talma events"),
   LOOP("Talma loop"),
   BEAM("BEAM"),

@@ -18,7 +18,8 @@ final class Table {
   private static final double NOISY = 0.3;
 
   /// The systems with which the table compares the two styles of Talma.
-  private static final List<Side> BASELINES = List.of(Side.PEKKO, Side.GROUPS, Side.SINGLE);
+  private static final List<Side> BASELINES =
+      List.of(Side.PEKKO, Side.DBOS, Side.GROUPS, Side.SINGLE);
 
   private final Set<Side> sides;
   private final List<Result> results = new ArrayList<>();

@@ -38,6 +38,28 @@ final class PostgresDatabase implements Database {
     return server.url();
   }
 
+  /// {@return the result of a query for one number}
+  long number(String query) throws SQLException {
+    try (var connection = connect();
+        var statement = connection.createStatement();
+        var result = statement.executeQuery(query)) {
+      result.next();
+      return result.getLong(1);
+    }
+  }
+
+  /// {@return how many bytes the server has written to its log}
+  long logBytes() throws SQLException {
+    return number("select pg_current_wal_insert_lsn() - '0/0'");
+  }
+
+  void analyze() throws SQLException {
+    try (var connection = connect();
+        var statement = connection.createStatement()) {
+      statement.execute("analyze");
+    }
+  }
+
   @Override
   public Store store() {
     return Stores.postgres(source);

@@ -26,6 +26,10 @@ final class Main {
               "patterns.Saga",
               "[FILE]: books a trip or cancels all parts of it, also after kill -9"),
           new Example("pipeline", "patterns.Pipeline", "a slow stage slows down the source"),
+          new Example(
+              "checkout",
+              "practical.Checkout",
+              "[FILE]: a workflow that is killed halfway; run it twice"),
           new Example("chat-room", "practical.ChatRoom", "[--serve]: a chat for the browser"),
           new Example(
               "job-queue",

@@ -43,6 +43,10 @@ final class SystemMeters implements Metrics.Recorder {
 
   private final Map<String, LongAdder> parked = new ConcurrentHashMap<>();
 
+  private final Map<WorkflowEvent, LongAdder> workflows = new ConcurrentHashMap<>();
+
+  private record WorkflowEvent(String type, String event, String cause) {}
+
   private record Asked(String type, Metrics.AskOutcome outcome) {}
 
   SystemMeters(MeterRegistry registry, ActorSystem system) {
@@ -180,6 +184,40 @@ final class SystemMeters implements Metrics.Recorder {
         "type",
         tag);
     return count;
+  }
+
+  @Override
+  public void workflow(String type, String event, String cause) {
+    workflows.computeIfAbsent(new WorkflowEvent(tag(type), event, cause), this::count).increment();
+  }
+
+  private LongAdder count(WorkflowEvent key) {
+    LongAdder count = new LongAdder();
+    meters.counter(
+        "talma.workflows",
+        "Workflows that have started, have ended, or were found stuck",
+        count,
+        LongAdder::sum,
+        "type",
+        key.type(),
+        "event",
+        key.event(),
+        "cause",
+        key.cause());
+    return count;
+  }
+
+  @Override
+  public void stepAttempted(String type, boolean succeeded, Duration took) {
+    meters
+        .timer(
+            "talma.workflow.steps",
+            "Time of an attempt of a workflow's step",
+            "type",
+            tag(type),
+            "outcome",
+            succeeded ? "returned" : "failed")
+        .record(took);
   }
 
   private Timer commits(boolean succeeded) {

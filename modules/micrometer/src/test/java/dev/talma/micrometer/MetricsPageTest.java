@@ -10,6 +10,7 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.WorkflowType;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
@@ -19,6 +20,7 @@ import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.TreeSet;
@@ -41,6 +43,13 @@ class MetricsPageTest {
   private static final ActorType<Save> SAVED =
       ActorType.of("saved", Save.class, MetricsPageTest::saved).withState(Integer.class).durable();
 
+  private static final WorkflowType<String, String> JOB =
+      WorkflowType.of(
+          "job",
+          String.class,
+          String.class,
+          (input, flow) -> flow.step("a", String.class, _ -> input));
+
   private static Actor<Save> saved() {
     return Actor.stateful(
         () -> 0,
@@ -58,12 +67,13 @@ class MetricsPageTest {
         DevelopmentCluster.start(
             1,
             c ->
-                c.withTypes(SAVED)
+                c.withTypes(SAVED, JOB.actors())
                     .withSystem(
                         s ->
                             s.withStore(new MemoryStore())
                                 .withMetrics(new TalmaMetrics(registry))))) {
       int _ = cluster.actor(SAVED, "1").ask(new Save());
+      String _ = JOB.on(cluster.node(0), "1").start("in").result(Duration.ofMinutes(1));
       assertEquals(
           registry.getMeters().stream()
               .map(meter -> meter.getId().getName() + type(meter) + tags(meter))

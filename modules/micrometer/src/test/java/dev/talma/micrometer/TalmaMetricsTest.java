@@ -18,12 +18,14 @@ import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.testkit.TestSystem;
+import dev.talma.workflow.WorkflowType;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TalmaMetricsTest {
@@ -131,6 +133,30 @@ class TalmaMetricsTest {
           () ->
               assertEquals(
                   1, Scrape.of(registry).value("talma_work_parked_total", "type", "failing")));
+    }
+  }
+
+  @Test
+  @Tag("WF-11")
+  void stuckWorkflowIsCountedWithItsCause() {
+    var job =
+        WorkflowType.of(
+            "job",
+            String.class,
+            Integer.class,
+            (input, flow) -> Integer.valueOf(flow.step("a", String.class, _ -> input)));
+    try (ActorSystem system =
+        ActorSystem.create(
+            "jobs", s -> s.withStore(new MemoryStore()).withMetrics(new TalmaMetrics(registry)))) {
+      job.on(system, "1").start("no number");
+      Await.untilPasses(
+          () ->
+              assertEquals(
+                  1,
+                  Scrape.of(registry)
+                      .value("talma_workflows_total", "cause", "NumberFormatException")));
+      assertEquals(
+          1, Scrape.of(registry).value("talma_workflow_steps_seconds", "outcome", "returned"));
     }
   }
 

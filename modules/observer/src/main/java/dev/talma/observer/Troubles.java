@@ -167,7 +167,7 @@ final class Troubles {
         path + " has been in one message for at least " + actor.age(look).toSeconds() + " s",
         detail.append('.').toString(),
         "Its other messages wait until this one is handled. Do slow work in ctx.async, and give"
-            + " calls to other systems a timeout.",
+            + " calls to other systems a timeout. If such a call must survive a crash, start a workflow for it.",
         Optional.empty());
   }
 

@@ -22,6 +22,7 @@ final class ContextTrace implements Tracing.Trace {
   static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
 
   private static final AttributeKey<String> ACTOR = AttributeKey.stringKey("talma.actor");
+  private static final AttributeKey<String> WORKFLOW = AttributeKey.stringKey("talma.workflow");
   private static final AttributeKey<String> RPC = AttributeKey.stringKey("rpc.system.name");
   private static final AttributeKey<String> METHOD = AttributeKey.stringKey("rpc.method");
   private static final AttributeKey<String> MESSAGING = AttributeKey.stringKey("messaging.system");
@@ -128,6 +129,21 @@ final class ContextTrace implements Tracing.Trace {
   @Override
   public Tracing.Span resume() {
     return new Work(tracing, context, Span.getInvalid());
+  }
+
+  /// See [Tracing#step].
+  Tracing.Span step(String type, String workflow, String step) {
+    if (!hasSpan(context)) {
+      return resume();
+    }
+    Span span =
+        tracing
+            .tracer
+            .spanBuilder(type + "/" + step)
+            .setAttribute(WORKFLOW, workflow)
+            .setParent(context)
+            .startSpan();
+    return new Work(tracing, context.with(span), span);
   }
 
   @Override

@@ -104,6 +104,16 @@ public final class TalmaTracing implements Tracing {
   }
 
   @Override
+  public Span step(Map<String, String> start, String type, String workflow, String step) {
+    return read(start) instanceof ContextTrace trace ? trace.step(type, workflow, step) : Span.NONE;
+  }
+
+  @Override
+  public Span leave() {
+    return new Work(this, Context.root(), io.opentelemetry.api.trace.Span.getInvalid());
+  }
+
+  @Override
   public Trace read(Map<String, String> fields) {
     return ContextTrace.of(this, propagator.extract(Context.root(), fields, FIELDS));
   }

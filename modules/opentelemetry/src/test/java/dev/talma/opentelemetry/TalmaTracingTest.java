@@ -7,8 +7,12 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Done;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Store;
+import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowType;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
@@ -47,6 +51,41 @@ class TalmaTracingTest {
     try (var system = ActorSystem.create("shop", s -> s.withTracing(tracing))) {
       assertOrderIsOneTrace(system.actor(Shop.ORDER, "4711"));
     }
+  }
+
+  @Test
+  void eachStepOfWorkflowIsSpanInTheTraceOfItsStart() {
+    var trip =
+        WorkflowType.of(
+                "trip",
+                String.class,
+                String.class,
+                (input, flow) -> {
+                  flow.run("hotel", _ -> {});
+                  flow.run(flow.receive(String.class), _ -> {});
+                  return input;
+                })
+            .withMessages(String.class);
+    Store store = new MemoryStore();
+    try (var system = ActorSystem.create("shop", s -> s.withStore(store).withTracing(tracing))) {
+      var handle =
+          Spans.within(
+              OTEL.getOpenTelemetry(), "POST /trips", () -> trip.on(system, "1").start("in"));
+      Await.until("it waits", () -> handle.status().phase() == WorkflowStatus.Phase.WAITING);
+    }
+    try (var system = ActorSystem.create("shop", s -> s.withStore(store).withTracing(tracing))) {
+      trip.on(system, "1").deliver("1", "flight");
+      assertEquals("in", trip.on(system, "1").result(Duration.ofMinutes(1)));
+    }
+    assertEquals(
+        """
+        POST /trips INTERNAL
+          trip/Start CLIENT
+            trip/Start SERVER
+              trip/hotel INTERNAL
+              trip/flight INTERNAL
+        """,
+        Spans.tree(OTEL.getSpans()));
   }
 
   private sealed interface Check {

@@ -6,6 +6,8 @@ import dev.talma.SystemSettings;
 import dev.talma.durable.Store;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -25,6 +27,7 @@ class SystemConfiguration {
       Environment environment,
       ObjectProvider<ActorSystemFactory> factory,
       ObjectProvider<ActorType<?>> types,
+      BeanFactory beans,
       ObjectProvider<Metrics> metrics,
       ObjectProvider<Tracing> tracing,
       ObjectProvider<SystemSettingsCustomizer> customizers) {
@@ -33,7 +36,9 @@ class SystemConfiguration {
           SystemSettings settings =
               properties
                   .applyTo(SystemSettings.defaults(), new PropertyChecks(environment))
-                  .withTypes(types.orderedStream().toArray(ActorType[]::new));
+                  .withTypes(
+                      Stream.concat(types.orderedStream(), WorkflowTypes.actors(beans))
+                          .toArray(ActorType[]::new));
           Metrics collector = metrics.getIfAvailable();
           if (collector != null) {
             settings = settings.withMetrics(collector);

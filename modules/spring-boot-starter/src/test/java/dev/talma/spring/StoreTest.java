@@ -2,14 +2,21 @@ package dev.talma.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
@@ -38,6 +45,41 @@ class StoreTest {
     var durable = runner.withPropertyValues("talma.store.file=" + folder.resolve("actors.db"));
     durable.run(context -> assertThat(switchOn(context)).isEqualTo(1));
     durable.run(context -> assertThat(switchOn(context)).isEqualTo(2));
+  }
+
+  @Test
+  void workflowOfBeanGoesOnAfterRestartWithoutCaller() {
+    var isFirst = new AtomicBoolean(true);
+    var finished = new CompletableFuture<String>();
+    var job =
+        WorkflowType.of(
+                "job",
+                String.class,
+                Boolean.class,
+                (input, flow) ->
+                    flow.step(
+                        "a",
+                        Boolean.class,
+                        _ -> {
+                          new CountDownLatch(isFirst.get() ? 1 : 0).await();
+                          return finished.complete(input);
+                        }))
+            .withStopTimeout(Duration.ofMillis(1));
+    var durable =
+        runner
+            .withPropertyValues("talma.store.file=" + folder.resolve("actors.db"))
+            .withBean(WorkflowType.class, () -> job);
+    durable.run(context -> job.on(context.getBean(ActorSystem.class), "1").start("in"));
+    isFirst.set(false);
+    durable.run(_ -> assertThat(finished).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("in"));
+  }
+
+  @Test
+  void applicationStartsWithoutTheModuleOfWorkflows() {
+    runner
+        .withClassLoader(new FilteredClassLoader(WorkflowType.class))
+        .withPropertyValues("talma.store.file=" + folder.resolve("actors.db"))
+        .run(context -> assertThat(switchOn(context)).isEqualTo(1));
   }
 
   /// A tool such as Spring Boot's DevTools starts the application again in the same process.

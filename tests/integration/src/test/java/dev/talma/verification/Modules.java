@@ -24,17 +24,22 @@ final class Modules {
           entry("codec", Set.of("core")),
           entry("store", Set.of("core", "codec")),
           entry("otp", Set.of("core")),
-          entry("testkit", Set.of("core")),
+          entry("workflow", Set.of("core")),
+          entry("testkit", Set.of("core", "workflow")),
           entry("testkit.junit", Set.of("core", "testkit")),
           entry("opentelemetry", Set.of("core")),
           entry("cluster", Set.of("core", "codec")),
           entry("micrometer", Set.of("core", "cluster")),
           entry("observer", Set.of("core", "codec", "cluster")),
-          entry("spring", Set.of("core", "cluster", "store", "micrometer", "opentelemetry")),
+          entry(
+              "spring",
+              Set.of("core", "cluster", "store", "micrometer", "opentelemetry", "workflow")),
           entry("spring.test", Set.of("core", "spring", "store", "testkit")),
           entry("sample", Set.of("core", "spring")),
-          entry("examples", Set.of("core", "otp", "cluster", "store", "observer")),
-          entry("benchmarks", Set.of("core", "otp", "cluster", "store", "postgres", "observer")));
+          entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),
+          entry(
+              "benchmarks",
+              Set.of("core", "otp", "cluster", "store", "postgres", "observer", "workflow")));
 
   /// The packages of core, below `dev.talma`.
   private static final Set<String> CORE_PACKAGES =

@@ -7,11 +7,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.type.classreading.MetadataReader;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 
-/// Keeps the component scan of a [TalmaTest] away from all classes that do not declare actor types
-/// or settings.
+/// Keeps the component scan of a [TalmaTest] away from all classes that do not declare actor types,
+/// workflow types or settings.
 final class ActorTypesFilter extends StandardAnnotationCustomizableTypeExcludeFilter<TalmaTest> {
   private static final Set<String> WANTED =
-      Set.of("dev.talma.ActorType", "dev.talma.spring.SystemSettingsCustomizer");
+      Set.of(
+          "dev.talma.ActorType",
+          "dev.talma.workflow.WorkflowType",
+          "dev.talma.spring.SystemSettingsCustomizer");
 
   ActorTypesFilter(Class<?> testClass) {
     super(testClass);

@@ -33,12 +33,24 @@ record Audit(Map<Integer, Transfer> transfers, Map<Integer, Integer> confirmed, 
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /// {@return the booked transfers that a workflow carries}
+  List<Transfer> wires() {
+    return all(Book::paid).stream()
+        .map(transfers::get)
+        .filter(transfer -> transfer.way() == Transfer.Way.WORKFLOW)
+        .toList();
+  }
+
   /// @param parked the transfers that have left the order
   void check(Set<Integer> parked) {
     assertEquals(Set.of(), open(), "transfers that only one side has booked");
     assertEquals(List.of(), twice(all(Book::paid)), "paid twice");
     assertEquals(List.of(), twice(all(Book::got)), "credited twice");
     assertEquals(0, books.stream().mapToLong(Book::balance).sum(), "the sum of all balances");
+    assertEquals(
+        wires().stream().map(Transfer::id).sorted().toList(),
+        all(Book::wired).stream().sorted().toList(),
+        "the outcomes of workflows");
     confirmed.forEach(
         (id, number) ->
             assertEquals(

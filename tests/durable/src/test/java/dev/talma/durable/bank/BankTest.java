@@ -70,6 +70,7 @@ class BankTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Tag("DU-33")
+  @Tag("WF-18")
   @Timeout(300)
   void moneyAddsUpAfterRandomFaults(long seed) throws Exception {
     boolean isCluster = seed % 2 == 0;
@@ -98,7 +99,9 @@ class BankTest {
             }
             assertEquals(List.of(), leftovers(reader));
           });
-      audit(site).check(parked);
+      Audit audit = audit(site);
+      audit.check(parked);
+      branches.wires.check(audit.wires());
       assertEquals(List.of(), parkedWork(site));
       assertTrue(
           confirmed.size() > 50, () -> "only " + confirmed.size() + " transfers were confirmed");

@@ -1,5 +1,6 @@
 package dev.talma.durable.bank;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.Actor;
@@ -7,6 +8,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.Done;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Restart;
@@ -17,12 +19,14 @@ import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import dev.talma.spi.BehaviourContext;
+import dev.talma.workflow.Outcome;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The actors of the bank, as loops, handlers and servers. Only vaults are asked, so no two actors
 /// wait for each other.
@@ -38,6 +42,8 @@ final class Branches {
           type("handler", this::handler),
           type("server", () -> GenServer.actor(Server::new)));
 
+  final Wires wires = new Wires(this);
+
   private ActorType<Teller> type(String name, Supplier<Actor<Teller>> code) {
     return ActorType.of(
             name,
@@ -50,15 +56,20 @@ final class Branches {
   }
 
   ActorType<?>[] types() {
-    return types.toArray(ActorType<?>[]::new);
+    return Stream.concat(types.stream(), Stream.of(wires.type.actors()))
+        .toArray(ActorType<?>[]::new);
+  }
+
+  ActorType<Teller> typeOf(int number) {
+    return types.get(number % 3);
   }
 
   ActorRef<Teller> account(ActorSystem system, int number) {
-    return system.actor(types.get(number % 3), "account " + number);
+    return system.actor(typeOf(number), "account " + number);
   }
 
   ActorRef<Teller> vault(ActorSystem system, int number) {
-    return system.actor(types.get(number % 3), "vault " + number);
+    return system.actor(typeOf(number), "vault " + number);
   }
 
   ActorId escrow(Transfer transfer) {
@@ -134,10 +145,14 @@ final class Branches {
         yield book.arrived(transfer, sender, number);
       }
       case Teller.Note() -> book;
+      case Teller.Wired(Transfer transfer, Outcome<Done> outcome) -> {
+        assertEquals(Wires.fails(transfer), outcome.result().isEmpty(), outcome::toString);
+        yield book.wired(transfer);
+      }
       case Teller.Hold(Transfer transfer) -> {
         ctx.remind(
             "release", Duration.ofMillis(transfer.id() % 5 * 400L), new Teller.Due(transfer));
-        yield new Book(transfer.amount(), List.of(), List.of(), List.of());
+        yield new Book(transfer.amount(), List.of(), List.of(), List.of(), List.of());
       }
       case Teller.Due(Transfer transfer) when transfer.way() == Transfer.Way.ESCROW -> {
         credit(transfer, book, ctx);
@@ -177,6 +192,9 @@ final class Branches {
           ctx.system()
               .actor(types.get(transfer.id() % 3), escrow(transfer).name())
               .send(new Teller.Hold(transfer));
+      case WORKFLOW ->
+          wires.type.start(
+              ctx, "wire " + transfer.id(), transfer, end -> new Teller.Wired(transfer, end));
       case DEFER -> {
         deferred(ctx).put(transfer.id(), ctx.deferReply(pay));
         var _ = ctx.schedule(new Teller.PayNow(transfer), Duration.ofMillis(20));
@@ -203,7 +221,7 @@ final class Branches {
     mayThrow(transfer);
   }
 
-  private void mayThrow(Transfer transfer) {
+  void mayThrow(Transfer transfer) {
     if (!isMended && attempts.merge(transfer.id(), 1, Integer::sum) <= transfer.exceptions()) {
       throw new IllegalStateException("an injected exception in transfer " + transfer.id());
     }

@@ -2,6 +2,7 @@ package dev.talma.durable.bank;
 
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.workflow.Outcome;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -21,6 +22,8 @@ sealed interface Teller {
 
   record Relay(Transfer transfer, String sender, int number) implements Teller {}
 
+  record Wired(Transfer transfer, Outcome<Done> outcome) implements Teller {}
+
   record Note() implements Teller {}
 
   record Hold(Transfer transfer) implements Teller {}
@@ -36,20 +39,30 @@ sealed interface Teller {
   /// @param paid the ids of the transfers that the actor has paid, in their order
   /// @param got the ids of the transfers whose money it has got
   /// @param arrivals the stored messages that it has handled, in their order
-  record Book(long balance, List<Integer> paid, List<Integer> got, List<Arrival> arrivals) {
-    static final Book EMPTY = new Book(0, List.of(), List.of(), List.of());
+  /// @param wired the ids of the transfers whose workflows have told the actor of their end
+  record Book(
+      long balance,
+      List<Integer> paid,
+      List<Integer> got,
+      List<Arrival> arrivals,
+      List<Integer> wired) {
+    static final Book EMPTY = new Book(0, List.of(), List.of(), List.of(), List.of());
+
+    Book wired(Transfer transfer) {
+      return new Book(balance, paid, got, arrivals, and(wired, transfer.id()));
+    }
 
     Book pay(Transfer transfer) {
-      return new Book(balance - transfer.amount(), and(paid, transfer.id()), got, arrivals);
+      return new Book(balance - transfer.amount(), and(paid, transfer.id()), got, arrivals, wired);
     }
 
     Book get(Transfer transfer) {
-      return new Book(balance + transfer.amount(), paid, and(got, transfer.id()), arrivals);
+      return new Book(balance + transfer.amount(), paid, and(got, transfer.id()), arrivals, wired);
     }
 
     Book arrived(Transfer transfer, String sender, int number) {
       return new Book(
-          balance, paid, got, and(arrivals, new Arrival(transfer.id(), sender, number)));
+          balance, paid, got, and(arrivals, new Arrival(transfer.id(), sender, number)), wired);
     }
 
     private static <T> List<T> and(List<T> list, T last) {

@@ -27,7 +27,9 @@ record Transfer(int id, Way way, int from, int to, long amount, int exceptions) 
     /// The payer defers its reply, and pays in a later message.
     DEFER,
     /// Another account forwards the request to the payer.
-    FORWARD
+    FORWARD,
+    /// The payer starts a workflow, which asks a vault. The payer gets its outcome.
+    WORKFLOW
   }
 
   /// @param hasHardCases whether the transfer may have to be parked
@@ -37,7 +39,7 @@ record Transfer(int id, Way way, int from, int to, long amount, int exceptions) 
       way = Way.RELAY;
     }
     int exceptions = random.nextInt(25) == 0 ? 1 + random.nextInt(2) : 0;
-    if (hasHardCases && way != Way.ASK && random.nextInt(150) == 0) {
+    if (hasHardCases && way != Way.ASK && way != Way.WORKFLOW && random.nextInt(150) == 0) {
       exceptions = LASTING;
     }
     return new Transfer(

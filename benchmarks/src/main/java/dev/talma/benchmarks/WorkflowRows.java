@@ -1,0 +1,75 @@
+package dev.talma.benchmarks;
+
+import static dev.talma.benchmarks.Side.DBOS;
+import static dev.talma.benchmarks.Side.DBOS_50;
+import static dev.talma.benchmarks.Side.EVENTS;
+
+import dev.talma.benchmarks.durable.WorkflowProbe;
+import dev.talma.benchmarks.durable.WorkflowSizeProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// The rows of the benchmark table that measure workflows.
+final class WorkflowRows {
+  private WorkflowRows() {}
+
+  static Stream<Row> all() {
+    return Stream.of(rates(), sizes());
+  }
+
+  private static Row rates() {
+    var job =
+        new Job.Probe(WorkflowProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(6));
+    return new Row(
+        "workflows",
+        "workflows of three steps on PostgreSQL, beside DBOS Transact",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            atLeast(8, line(job, "many", "workflows of three steps, 200 callers", "1/s")),
+            line(job, "many-median", "  time until the result, median", "ms"),
+            line(job, "many-log", "  PostgreSQL's log for each", "B"),
+            atLeast(1, line(job, "one", "workflows of three steps, one caller", "1/s"))));
+  }
+
+  private static Line line(Job job, String metric, String title, String unit) {
+    Line line = Line.of("workflows-" + metric, title, unit);
+    for (Side side : List.of(DBOS, DBOS_50, EVENTS)) {
+      line = line.with(side, job, side.key() + "-" + metric);
+    }
+    return line;
+  }
+
+  private static Line atLeast(double ratio, Line line) {
+    return line.target(
+        EVENTS, new Target.AtLeastRatio(DBOS, ratio), new Target.AtLeastRatio(DBOS_50, ratio));
+  }
+
+  private static Row sizes() {
+    var job =
+        new Job.Probe(
+            WorkflowSizeProbe.class.getName(),
+            List.of("100000"),
+            List.of("-Xms128m", "-Xmx128m"),
+            Duration.ofMinutes(10));
+    return new Row(
+        "workflows-size",
+        "long journals, and 100,000 sleeping workflows with 128 MB, on PostgreSQL",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            size(job, "short", "PostgreSQL's log for 100 steps of 1 kB", "kB"),
+            size(job, "long", "  for 400 steps", "kB"),
+            size(job, "growth", "  four times the steps", "x")
+                .target(EVENTS, new Target.AtMost(4.4)),
+            size(job, "started", "100,000 sleeping workflows: starts", "1/s"),
+            size(job, "heap", "  heap while they sleep", "MB")
+                .target(EVENTS, new Target.AtMost(128)),
+            size(job, "woken", "  all due at once: ends", "1/s")));
+  }
+
+  private static Line size(Job job, String metric, String title, String unit) {
+    return Line.of("workflows-size-" + metric, title, unit).with(EVENTS, job, metric);
+  }
+}

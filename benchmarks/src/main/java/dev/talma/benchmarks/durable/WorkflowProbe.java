@@ -1,0 +1,91 @@
+package dev.talma.benchmarks.durable;
+
+import static dev.talma.benchmarks.durable.DurableProbe.print;
+
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/// Measures workflows of three steps. The engines take turns in this process, on one database.
+///
+/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-50` and `events`. The
+/// metrics are `many` and `one` (per second), `many-median` (milliseconds) and `many-log` (bytes).
+/// [dev.talma.benchmarks.Main] runs this program in a new JVM.
+public final class WorkflowProbe {
+  private static final int CALLERS = 200;
+  private static final int WARMUPS = 4;
+  private static final Duration MANY = Duration.ofSeconds(3);
+  private static final Duration ONE = Duration.ofSeconds(1);
+
+  private WorkflowProbe() {}
+
+  /// Runs the measurement.
+  ///
+  /// @param args the number of rounds
+  public static void main(String... args) throws Exception {
+    try (var database = new PostgresDatabase();
+        var dbos = new DbosWorkflows(database.url(), 10); // its default
+        var larger = new DbosWorkflows(database.url(), 50);
+        var talma = new TalmaWorkflows(database.store())) {
+      var sides =
+          List.of(new Side("dbos", dbos), new Side("dbos-50", larger), new Side("events", talma));
+      for (int i = -WARMUPS; i < Integer.parseInt(args[0]); i++) {
+        for (Side side : sides) {
+          side.measure(database, i);
+        }
+        if (i == -WARMUPS) {
+          database.analyze(); // without statistics, plans for empty tables can stay
+        }
+      }
+      for (Side side : sides) {
+        long stored = database.number(side.engine.countOfResults());
+        if (stored != side.names.get()) {
+          throw new IllegalStateException(
+              "%s has stored %d of %d results".formatted(side.key, stored, side.names.get()));
+        }
+      }
+    }
+    System.out.flush();
+    Runtime.getRuntime().halt(0); // a thread of a library may still run
+  }
+
+  /// An engine, as [Callers] need it: each change is a new workflow.
+  private static final class Side implements Accounts {
+    private final String key;
+    private final WorkflowEngine engine;
+    private final AtomicLong names = new AtomicLong();
+    private final AtomicLongArray counts = new AtomicLongArray(CALLERS);
+
+    Side(String key, WorkflowEngine engine) {
+      this.key = key;
+      this.engine = engine;
+    }
+
+    void measure(PostgresDatabase database, int round) throws InterruptedException, SQLException {
+      long log = database.logBytes();
+      long before = names.get();
+      Callers.Result many = Callers.run(this, CALLERS, MANY);
+      print(round, key + "-many", many.perSecond());
+      print(round, key + "-many-median", many.median());
+      print(
+          round, key + "-many-log", (database.logBytes() - log) / (double) (names.get() - before));
+      print(round, key + "-one", Callers.run(this, 1, ONE).perSecond());
+      engine.rest();
+    }
+
+    @Override
+    public long change(int caller) {
+      String name = "order-" + names.incrementAndGet();
+      String result = engine.run(name);
+      if (!result.equals(name + "+++")) {
+        throw new IllegalStateException(name + " has the result " + result);
+      }
+      return counts.incrementAndGet(caller);
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,53 @@
+package dev.talma.workflow;
+
+/// A place in a journal: a call of the function, or something that has arrived for it.
+record Call(Kind kind, String name) {
+  static final int LONGEST_NAME = 255;
+
+  /// The names of the constants are stored.
+  enum Kind {
+    INPUT("input"),
+    /// A delivered message. The name is its class and its id.
+    MESSAGE("message"),
+    /// The end of an awaited workflow. The name is the key of the wait.
+    ENDED("end of a workflow"),
+    STEP("step"),
+    ASK("ask"),
+    START("start of"),
+    SLEEP("sleep"),
+    RECEIVE("wait for the message"),
+    AWAIT("wait for the workflow"),
+    CHANGED("change"),
+    ADD_UNDO("registration of the undo"),
+    /// The function has thrown an exception that ends the workflow. The name is the phase.
+    THROW("end as"),
+    UNDO("undo");
+
+    private final String words;
+
+    Kind(String words) {
+      this.words = words;
+    }
+
+    boolean isOfFunction() {
+      return this != INPUT && this != MESSAGE && this != ENDED;
+    }
+  }
+
+  /// {@return a name that the program has given}
+  ///
+  /// @param what the words for the name, such as `The name of a step`
+  static String checked(String what, String name) {
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
+      throw new IllegalArgumentException(
+          "%s has 1 to %d characters, and this one has %d"
+              .formatted(what, LONGEST_NAME, name.length()));
+    }
+    return name;
+  }
+
+  @Override
+  public String toString() {
+    return kind.words + " \"" + name + "\"";
+  }
+}

@@ -1,0 +1,45 @@
+package dev.talma.workflow;
+
+import dev.talma.ActorType;
+import dev.talma.durable.Storage;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+
+/// Converts the values of one workflow type in one system. The exceptions are those of
+/// [Storage#codec] and [ValueCodec].
+record Codecs(Storage storage, ActorType<?> owner) {
+  /// The greatest length of a value. A result stands in the state as an escaped string, which the
+  /// store must still accept.
+  private static final int LONGEST = 8 * 1024 * 1024;
+
+  private static final ValueType<Failure> FAILURE = ValueType.of(Failure.class);
+
+  <T> ValueCodec<T> of(ValueType<T> type) {
+    return storage.codec(owner, type.name(), type);
+  }
+
+  <T> Encoded write(ValueType<T> type, T value) {
+    return checked(type.name(), of(type).write(value));
+  }
+
+  static Encoded checked(String type, String json) {
+    if (json.length() > LONGEST) {
+      throw new IllegalArgumentException(
+          "A %s has %,d characters as JSON, and a workflow stores up to %,d. Keep large data elsewhere, and pass its key"
+              .formatted(type, json.length(), LONGEST));
+    }
+    return new Encoded(type, json);
+  }
+
+  <T> T read(ValueType<T> type, Encoded value) {
+    return storage.codec(owner, value.type(), type).read(value.json());
+  }
+
+  Encoded write(Failure failure) {
+    return new Encoded(Encoded.FAILED, of(FAILURE).write(failure));
+  }
+
+  Failure failure(Encoded value) {
+    return of(FAILURE).read(value.json());
+  }
+}

@@ -1,0 +1,19 @@
+package dev.talma.workflow;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.util.Optional;
+
+/// How a workflow has ended, or that it was not started.
+record End(WorkflowStatus status, Optional<Encoded> result) {
+
+  static End without(Phase phase, String detail) {
+    return new End(WorkflowStatus.of(phase, detail), Optional.empty());
+  }
+
+  /// {@return why there is no result}
+  String explain(Object workflow) {
+    return status.phase() == Phase.NOT_STARTED
+        ? "The workflow " + workflow + " was not started, or was deleted after its retention"
+        : "The workflow " + workflow + " has ended as " + status;
+  }
+}

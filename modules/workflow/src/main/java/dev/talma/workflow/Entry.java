@@ -1,0 +1,31 @@
+package dev.talma.workflow;
+
+import dev.talma.durable.JournalEntry;
+
+/// A row of a workflow's journal. Its tag has the kind of the call, the type of the value, and the
+/// name of the call: `STEP com.example.Room hotel`.
+record Entry(Call call, Encoded value) {
+
+  static Entry of(JournalEntry stored) {
+    String[] parts = stored.tag().split(" ", 3);
+    return new Entry(
+        new Call(Call.Kind.valueOf(parts[0]), parts[2]), new Encoded(parts[1], stored.json()));
+  }
+
+  /// @param type the simple name of the message's class
+  static Entry ofMessage(String type, String id, Encoded message) {
+    return new Entry(new Call(Call.Kind.MESSAGE, type + " " + id), message);
+  }
+
+  String tag() {
+    return call.kind().name() + " " + value.type() + " " + call.name();
+  }
+
+  String messageClass() {
+    return call.name().substring(0, call.name().indexOf(' '));
+  }
+
+  String messageId() {
+    return call.name().substring(call.name().indexOf(' ') + 1);
+  }
+}

@@ -1,0 +1,54 @@
+package dev.talma.workflow;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// What has arrived for a workflow, and its function has not taken yet. A stored `receive` names no
+/// message: it has taken the oldest one of its class.
+final class Inbox {
+  private final Map<String, Deque<Entry>> messages = new LinkedHashMap<>();
+  private final Map<String, Encoded> ends = new HashMap<>();
+
+  /// {@return the messages of a journal that no call has received}
+  static List<Entry> unread(List<Entry> journal) {
+    Inbox inbox = new Inbox();
+    for (Entry entry : journal) {
+      inbox.add(entry);
+      if (entry.call().kind() == Call.Kind.RECEIVE && entry.value().is(Encoded.NOTHING)) {
+        Encoded _ = inbox.take(entry.call().name());
+      }
+    }
+    return inbox.messages.values().stream().flatMap(Deque::stream).toList();
+  }
+
+  /// Ignores an entry that is no arrival.
+  void add(Entry entry) {
+    if (entry.call().kind() == Call.Kind.MESSAGE) {
+      messages.computeIfAbsent(entry.messageClass(), _ -> new ArrayDeque<>()).add(entry);
+    } else if (entry.call().kind() == Call.Kind.ENDED) {
+      ends.putIfAbsent(entry.call().name(), entry.value());
+    }
+  }
+
+  Optional<Encoded> peek(String messageClass) {
+    return Optional.ofNullable(messages.get(messageClass)).map(Deque::peek).map(Entry::value);
+  }
+
+  Encoded take(String messageClass) {
+    return messages.getOrDefault(messageClass, new ArrayDeque<>(0)).remove().value();
+  }
+
+  Optional<Encoded> end(String key) {
+    return Optional.ofNullable(ends.get(key));
+  }
+
+  /// {@return the classes of all messages that have arrived}
+  Iterable<String> classes() {
+    return messages.keySet();
+  }
+}

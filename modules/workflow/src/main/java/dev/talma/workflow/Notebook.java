@@ -1,0 +1,82 @@
+package dev.talma.workflow;
+
+import dev.talma.durable.Journal;
+import dev.talma.durable.JournalEntry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The journal of a workflow in memory. It is read from the store at its first use, so a question
+/// for the status reads no entries.
+///
+/// *Threading*: the keeper.
+final class Notebook {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int PAGE = 1_000;
+  private static final int WARN_AT = 10_000;
+
+  private final Object workflow;
+  private final Journal journal;
+
+  /// The first entries of the journal.
+  private final List<Entry> entries = new ArrayList<>();
+
+  private final Set<String> messageIds = new HashSet<>();
+
+  Notebook(Object workflow, Journal journal) {
+    this.workflow = workflow;
+    this.journal = journal;
+  }
+
+  long size() {
+    return journal.size();
+  }
+
+  /// {@return all entries; the list changes with the journal}
+  List<Entry> entries() {
+    while (entries.size() < journal.size()) {
+      List<JournalEntry> page = journal.read(entries.size(), PAGE);
+      if (page.isEmpty() || page.getLast().number() != entries.size() + page.size()) {
+        throw new IllegalStateException(
+            "The journal of the workflow %s lacks entries after number %d. Restore its rows in talma_entry"
+                .formatted(workflow, entries.size()));
+      }
+      page.forEach(stored -> remember(Entry.of(stored)));
+    }
+    return entries;
+  }
+
+  private void remember(Entry entry) {
+    entries.add(entry);
+    if (entry.call().kind() == Call.Kind.MESSAGE) {
+      messageIds.add(entry.messageId());
+    }
+  }
+
+  boolean hasMessage(String id) {
+    List<Entry> _ = entries();
+    return messageIds.contains(id);
+  }
+
+  void append(Entry entry) {
+    long number = journal.append(entry.tag(), entry.value().json()).number();
+    if (number == entries.size() + 1) {
+      remember(entry);
+    }
+    if (number == WARN_AT) {
+      LOG.warn(
+          "The journal of the workflow {} has {} entries, and each replay reads them all. Let an actor do endless work, and start a workflow for each part",
+          workflow,
+          number);
+    }
+  }
+
+  void clear() {
+    journal.clear();
+    entries.clear();
+    messageIds.clear();
+  }
+}

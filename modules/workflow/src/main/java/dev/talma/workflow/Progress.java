@@ -1,0 +1,97 @@
+package dev.talma.workflow;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The stored state of a workflow. A step does not change it.
+///
+/// @param id see [Workflow#id()]
+/// @param trace the trace in which the workflow was started
+/// @param isCancelled whether somebody has called [WorkflowHandle#cancel()]
+/// @param recipients the actors that have not been told of the end yet
+record Progress(
+    String id,
+    Map<String, String> trace,
+    WorkflowStatus status,
+    Optional<Pending> pending,
+    boolean isCancelled,
+    Restarts restarts,
+    List<Recipient> recipients,
+    Optional<Encoded> result) {
+
+  static final Progress NONE = of("", Map.of(), Phase.NOT_STARTED);
+
+  /// Counts the runs that were cut off without progress: a step may kill its process.
+  ///
+  /// @param size the size of the journal at these runs
+  record Restarts(int count, long size) {
+    static final Restarts NONE = new Restarts(0, 0);
+    private static final int WITHOUT_DELAY = 3;
+    private static final int MOST_DOUBLINGS = 8;
+
+    Restarts next(long presentSize) {
+      return new Restarts(presentSize == size ? count + 1 : 1, presentSize);
+    }
+
+    /// {@return the wait before the next run: 2 s before the fourth, and at most 256 s}
+    Duration delay() {
+      return count <= WITHOUT_DELAY
+          ? Duration.ZERO
+          : Duration.ofSeconds(1L << Math.min(count - WITHOUT_DELAY, MOST_DOUBLINGS));
+    }
+  }
+
+  static Progress of(String id, Map<String, String> trace, Phase phase) {
+    WorkflowStatus status = WorkflowStatus.of(phase, "");
+    return new Progress(
+        id, trace, status, Optional.empty(), false, Restarts.NONE, List.of(), Optional.empty());
+  }
+
+  Phase phase() {
+    return status.phase();
+  }
+
+  /// Whether the workflow was started, and has not ended.
+  boolean isOpen() {
+    return phase() != Phase.NOT_STARTED && !phase().isEnded();
+  }
+
+  End end() {
+    return new End(status, result);
+  }
+
+  Progress with(WorkflowStatus value) {
+    return new Progress(id, trace, value, pending, isCancelled, restarts, recipients, result);
+  }
+
+  Progress with(Restarts value) {
+    return new Progress(id, trace, status, pending, isCancelled, value, recipients, result);
+  }
+
+  Progress with(List<Recipient> value) {
+    return new Progress(id, trace, status, pending, isCancelled, restarts, value, result);
+  }
+
+  Progress withPending(Optional<Pending> value) {
+    return new Progress(id, trace, status, value, isCancelled, restarts, recipients, result);
+  }
+
+  Progress cancelled() {
+    return new Progress(id, trace, status, pending, true, restarts, recipients, result);
+  }
+
+  Progress ended(End end) {
+    return new Progress(
+        id,
+        Map.of(),
+        end.status(),
+        Optional.empty(),
+        isCancelled,
+        Restarts.NONE,
+        recipients,
+        end.result());
+  }
+}

@@ -1,0 +1,60 @@
+package dev.talma.workflow;
+
+import dev.talma.Backoff;
+import java.time.Duration;
+import java.util.Objects;
+
+/// The attempts of a step. Failed attempts and the time of the next one are stored. An attempt that
+/// a crash, a move or a shutdown cuts off does not count.
+///
+/// @param attempts the greatest number of attempts; at least 1
+/// @param delays the waits between the attempts
+/// @param timeout the longest time for one attempt; positive. Then its thread is interrupted, its
+///   result is ignored, and the attempt has failed
+public record Retry(int attempts, Backoff delays, Duration timeout) {
+  private static final Retry STANDARD =
+      new Retry(
+          5, Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(1)), Duration.ofMinutes(5));
+
+  /// Throws an exception if a value is out of range.
+  public Retry {
+    Objects.requireNonNull(delays, "delays");
+    if (attempts < 1 || !timeout.isPositive()) {
+      throw new IllegalArgumentException(
+          "A step has at least 1 attempt and a positive timeout, not %d and %s"
+              .formatted(attempts, timeout));
+    }
+  }
+
+  /// {@return the default: 5 attempts of at most 5 minutes, with delays that double from 1 s to 1
+  /// minute}
+  public static Retry standard() {
+    return STANDARD;
+  }
+
+  /// {@return the default, with another number of attempts}
+  ///
+  /// @param attempts at least 1
+  public static Retry upTo(int attempts) {
+    return new Retry(attempts, STANDARD.delays, STANDARD.timeout);
+  }
+
+  /// {@return the default, without a limit for the attempts}
+  public static Retry forever() {
+    return upTo(Integer.MAX_VALUE);
+  }
+
+  /// {@return a copy with other delays}
+  ///
+  /// @param value the waits between the attempts
+  public Retry withDelays(Backoff value) {
+    return new Retry(attempts, value, timeout);
+  }
+
+  /// {@return a copy with another limit for one attempt}
+  ///
+  /// @param value a positive duration
+  public Retry withTimeout(Duration value) {
+    return new Retry(attempts, delays, value);
+  }
+}

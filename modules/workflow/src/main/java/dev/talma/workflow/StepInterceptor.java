@@ -1,0 +1,19 @@
+package dev.talma.workflow;
+
+import java.util.concurrent.Callable;
+
+/// Code around each attempt of a step, an ask, a start or an undo: for example, to set a logging
+/// context. The testkit uses it to crash workflows. It runs on the thread of the step.
+public interface StepInterceptor {
+
+  /// Runs one attempt.
+  ///
+  /// @param flow the workflow; only its name, id and system may be used
+  /// @param step the name of the step
+  /// @param key the idempotency key of the step
+  /// @param attempt the code of the step
+  /// @param <T> the type of the result
+  /// @return the result of `attempt`
+  /// @throws Exception counts as an exception of the step
+  <T> T around(Workflow flow, String step, String key, Callable<T> attempt) throws Exception;
+}

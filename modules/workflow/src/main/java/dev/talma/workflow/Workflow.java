@@ -1,0 +1,209 @@
+package dev.talma.workflow;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.durable.ValueType;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The calls of a workflow's function. Talma stores the result of each call in the workflow's
+/// *journal*. After a crash or a long wait, the function runs again from its beginning, and each
+/// call returns its stored result. This is a *replay*.
+///
+/// So the function must make the same calls in the same order each time. Put everything that can
+/// differ or has an effect into a step: the clock, random numbers, HTTP, SQL.
+///
+/// *Waiting*: to free the thread, a call throws an [Error]. Do not catch it. A `finally` block runs
+/// then, so it must not make calls of this interface; use [#undo] instead.
+///
+/// *Cancellation*: after [WorkflowHandle#cancel()], the next step or wait throws a
+/// [WorkflowCancelledException], once.
+///
+/// *Threading*: only the thread of the function may call these methods, and not inside a step.
+/// Otherwise the workflow is [stuck][WorkflowStatus.Phase#STUCK]. Every thread may call [#name()],
+/// [#id()] and [#system()].
+///
+/// A name of a step, wait, undo or change has 1 to 255 characters. Names may repeat. Programs do
+/// not implement this interface.
+public interface Workflow {
+
+  /// {@return the name of this workflow}
+  String name();
+
+  /// {@return a random id that this workflow has got at its start} It stays the same in each
+  /// replay.
+  String id();
+
+  /// {@return the system in which the function runs now} Use it inside steps and undos.
+  ActorSystem system();
+
+  /// Runs a step, unless the journal has its result. The earlier steps are stored before the code
+  /// begins. The code can run again until its result is stored, so pass its key to other services.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the type of the result
+  /// @param retry the attempts, and their time limit
+  /// @param code the code
+  /// @param <T> the type of the result
+  /// @return the result, as it is read from the journal
+  /// @throws StepFailedException if the last attempt has failed, or the code has thrown a
+  ///   [WorkflowFailedException]
+  <T> T step(String name, ValueType<T> type, Retry retry, Step<T> code);
+
+  /// As [#step(String, ValueType, Retry, Step)], with the [standard attempts][Retry#standard()].
+  ///
+  /// @param name names the step in the journal
+  /// @param type the type of the result, such as `ValueType.listOf(Room.class)`
+  /// @param code the code
+  /// @param <T> the type of the result
+  /// @return the result
+  default <T> T step(String name, ValueType<T> type, Step<T> code) {
+    return step(name, type, Retry.standard(), code);
+  }
+
+  /// As [#step(String, ValueType, Retry, Step)], for a class without type parameters.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the class of the result
+  /// @param retry the attempts, and their time limit
+  /// @param code the code
+  /// @param <T> the type of the result
+  /// @return the result
+  default <T> T step(String name, Class<T> type, Retry retry, Step<T> code) {
+    return step(name, ValueType.of(type), retry, code);
+  }
+
+  /// As [#step(String, Class, Retry, Step)], with the [standard attempts][Retry#standard()].
+  ///
+  /// @param name names the step in the journal
+  /// @param type the class of the result
+  /// @param code the code
+  /// @param <T> the type of the result
+  /// @return the result
+  default <T> T step(String name, Class<T> type, Step<T> code) {
+    return step(name, type, Retry.standard(), code);
+  }
+
+  /// As [#step(String, ValueType, Retry, Step)], for a step without a result.
+  ///
+  /// @param name names the step in the journal
+  /// @param retry the attempts, and their time limit
+  /// @param code the code
+  void run(String name, Retry retry, Action code);
+
+  /// As [#run(String, Retry, Action)], with the [standard attempts][Retry#standard()].
+  ///
+  /// @param name names the step in the journal
+  /// @param code the code
+  default void run(String name, Action code) {
+    run(name, Retry.standard(), code);
+  }
+
+  /// Asks a durable actor, which handles the request once. After a timeout or the loss of a node,
+  /// the ask is repeated without a limit.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the type of the actor; durable
+  /// @param actor the name of the actor
+  /// @param request the request
+  /// @param <M> the type of the actor's messages
+  /// @param <R> the type of the reply
+  /// @return the reply
+  /// @throws StepFailedException if the actor has failed the request. Also thrown if the actor has
+  ///   crashed or given no reply five times
+  <M, R> R ask(String name, ActorType<M> type, String actor, Request<M, R> request);
+
+  /// Waits for a time. The deadline is stored, and the workflow holds no thread meanwhile.
+  ///
+  /// @param name names the wait in the journal
+  /// @param time zero or longer
+  void sleep(String name, Duration time);
+
+  /// Waits for the next [delivered][WorkflowHandle#deliver] message of a class.
+  ///
+  /// @param type one of the classes of [WorkflowType#withMessages]
+  /// @param timeout the longest wait; zero or longer. The deadline is stored
+  /// @param <M> the type of the message
+  /// @return the message; empty after the timeout
+  <M> Optional<M> receive(Class<M> type, Duration timeout);
+
+  /// As [#receive(Class, Duration)], without a timeout.
+  ///
+  /// @param type one of the classes of [WorkflowType#withMessages]
+  /// @param <M> the type of the message
+  /// @return the message
+  <M> M receive(Class<M> type);
+
+  /// Starts another workflow, as a step. The other workflow runs in parallel, and goes on if this
+  /// workflow fails or is cancelled.
+  ///
+  /// @param type the type of the other workflow
+  /// @param name its name
+  /// @param input its input
+  /// @param <I> the type of the input
+  /// @throws StepFailedException if a workflow with this name has another input
+  <I> void start(WorkflowType<I, ?> type, String name, I input);
+
+  /// Waits for the end of another workflow.
+  ///
+  /// @param type the type of the other workflow
+  /// @param name its name
+  /// @param <R> the type of its result
+  /// @return its result
+  /// @throws StepFailedException if it has ended without a result, or was not started
+  <R> R await(WorkflowType<?, R> type, String name);
+
+  /// Registers code that runs if the function fails or is cancelled. The undos run in reverse
+  /// order, as steps, until they succeed. Register an undo **before** its step, because a step can
+  /// take effect and lose its answer. So an undo must tolerate that nothing has happened.
+  ///
+  /// @param name names the undo in the journal
+  /// @param code the code; its key differs from the keys of all steps
+  void undo(String name, Action code);
+
+  /// Marks a change of the function, for workflows that are running during a deploy.
+  ///
+  /// @param name names the change in the journal
+  /// @return false if this workflow has passed this place with code that lacked the call
+  boolean changed(String name);
+
+  /// The function of a workflow.
+  ///
+  /// @param <I> the type of the input
+  /// @param <R> the type of the result
+  @FunctionalInterface
+  interface Body<I, R> {
+    /// Runs at the start, and again for each replay.
+    ///
+    /// @param input the input
+    /// @param flow the calls whose results are stored
+    /// @return the result; not null
+    /// @throws Exception a [WorkflowFailedException] or [WorkflowCancelledException] ends the
+    ///   workflow after its undos. After any other exception, the workflow is stuck
+    R run(I input, Workflow flow) throws Exception;
+  }
+
+  /// The code of a step with a result.
+  ///
+  /// @param <T> the type of the result
+  @FunctionalInterface
+  interface Step<T> {
+    /// Makes one attempt.
+    ///
+    /// @param key the idempotency key: a UUID that is the same for all attempts of this step
+    /// @return the result; not null
+    /// @throws Exception the attempt has failed. A [WorkflowFailedException] ends the attempts
+    T run(String key) throws Exception;
+  }
+
+  /// The code of a step without a result, or of an undo.
+  @FunctionalInterface
+  interface Action {
+    /// Makes one attempt.
+    ///
+    /// @param key the idempotency key: a UUID that is the same for all attempts of this step
+    /// @throws Exception the attempt has failed
+    void run(String key) throws Exception;
+  }
+}

@@ -1,0 +1,14 @@
+package dev.talma.workflow;
+
+import dev.talma.TalmaException;
+
+/// Tells the function that its workflow was [cancelled][WorkflowHandle#cancel()]. If the function
+/// does not catch it, the workflow ends after its undos. If the function catches it, later steps
+/// and waits work as usual.
+public final class WorkflowCancelledException extends TalmaException {
+  private static final long serialVersionUID = 1L;
+
+  WorkflowCancelledException(Call place) {
+    super("Cancelled at the " + place);
+  }
+}

@@ -1,0 +1,245 @@
+package dev.talma.workflow;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
+import dev.talma.ExitReason;
+import dev.talma.NoProcessException;
+import dev.talma.NodeLostException;
+import dev.talma.Request;
+import dev.talma.TargetStoppedException;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Storage;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueType;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/// One workflow, found by its type and name. [WorkflowType#on] makes a handle, whether or not the
+/// workflow exists. In a cluster, it works on each node.
+///
+/// *Failure*: a call returns when its change is stored. It goes on through moves and lost nodes,
+/// for up to the [timeout of asks][dev.talma.SystemSettings#askTimeout()]. After an [AskException]
+/// or a [dev.talma.durable.StoreException], repeat the call: a repeat changes nothing.
+///
+/// *Threading*: any thread. All calls block.
+///
+/// @param <I> the type of the input
+/// @param <R> the type of the result
+public final class WorkflowHandle<I, R> {
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  private final WorkflowType<I, R> type;
+  private final ActorSystem system;
+  private final String name;
+  private final Codecs codecs;
+
+  WorkflowHandle(WorkflowType<I, R> type, ActorSystem system, String name) {
+    this.type = type;
+    this.system = system;
+    this.name = name;
+    this.codecs = new Codecs(Storage.of(system), type.actors());
+  }
+
+  /// {@return the name of the workflow}
+  public String name() {
+    return name;
+  }
+
+  /// Starts the workflow, unless it was started with an equal input. Does not wait for its end.
+  ///
+  /// @param input the input
+  /// @return this handle
+  /// @throws IllegalArgumentException if the input or the type of the result cannot be stored
+  /// @throws IllegalStateException if the workflow was started with another input
+  public WorkflowHandle<I, R> start(I input) {
+    require(tryStart(input));
+    return this;
+  }
+
+  /// Gives the workflow a message, which waits until the function [receives][Workflow#receive] it.
+  ///
+  /// @param id names the message, with 1 to 255 characters. The workflow ignores a second message
+  ///   with the same id
+  /// @param message an object of one of the classes of [WorkflowType#withMessages]
+  /// @throws IllegalArgumentException if the message has another class, or cannot be stored
+  /// @throws IllegalStateException if the workflow was not started, has ended, or has a full
+  ///   journal
+  public void deliver(String id, Object message) {
+    String _ = Call.checked("The id of a message", Objects.requireNonNull(id, "id"));
+    Class<?> declared = type.classOf(Objects.requireNonNull(message, "message"));
+    var deliver = new Command.Deliver(id, declared.getSimpleName(), encoded(declared, message));
+    require(ask(deliver, "the message \"" + id + "\"").refusal());
+  }
+
+  private <M> Encoded encoded(Class<M> declared, Object message) {
+    return codecs.write(ValueType.of(declared), declared.cast(message));
+  }
+
+  /// Cancels the workflow: its present wait or next step throws a [WorkflowCancelledException]. A
+  /// running step finishes first. Does nothing if the workflow has ended.
+  ///
+  /// @throws IllegalStateException if the workflow was not started
+  public void cancel() {
+    require(ask(new Command.Cancel(), "the cancellation").refusal());
+  }
+
+  /// Ends the workflow at once, even if it is stuck. A running step is interrupted, and no further
+  /// undo runs. Does nothing if the workflow has ended.
+  ///
+  /// @throws IllegalStateException if the workflow was not started
+  public void abandon() {
+    require(ask(new Command.Abandon(), "its end").refusal());
+  }
+
+  /// {@return where the workflow stands} A slow step does not delay the answer.
+  public WorkflowStatus status() {
+    return ask(new Command.Show(), "its status");
+  }
+
+  /// Waits for the end of the workflow.
+  ///
+  /// @param timeout the longest wait; positive
+  /// @return the result
+  /// @throws WorkflowFailedException if the workflow has failed, or was cancelled or abandoned
+  /// @throws IllegalStateException if the workflow was not started
+  /// @throws AskTimeoutException if the workflow has not ended in time; it goes on
+  public R result(Duration timeout) {
+    End end;
+    try {
+      end = ask(new Command.AwaitEnd(), timeout);
+    } catch (AskTimeoutException late) {
+      throw timedOut("has not ended within " + timeout + "; it goes on. See its status()", late);
+    }
+    if (end.result().isPresent()) {
+      return codecs.read(type.result(), end.result().get());
+    }
+    throw end.status().phase().isEnded()
+        ? new WorkflowFailedException(end.explain(this))
+        : new IllegalStateException(end.explain(this));
+  }
+
+  /// {@return the name of the type and the name of the workflow, with a colon between them}
+  @Override
+  public String toString() {
+    return type.name() + ":" + name;
+  }
+
+  private static void require(Optional<String> refusal) {
+    if (refusal.isPresent()) {
+      throw new IllegalStateException(refusal.get());
+    }
+  }
+
+  private <T> T ask(Request<Command, T> request, String what) {
+    try {
+      return ask(request, system.settings().askTimeout());
+    } catch (AskTimeoutException late) {
+      throw timedOut(
+          "has not confirmed " + what + " in time. Check the store, and repeat the call", late);
+    }
+  }
+
+  private AskTimeoutException timedOut(String text, AskTimeoutException cause) {
+    var explained = new AskTimeoutException("The workflow " + this + " " + text);
+    explained.addSuppressed(cause);
+    return explained;
+  }
+
+  /// Repeats the request if the workflow's actor has ended before its reply.
+  private <T> T ask(Request<Command, T> request, Duration timeout) {
+    long begin = System.nanoTime();
+    Duration left = timeout;
+    while (true) {
+      try {
+        return actor().ask(request, left);
+      } catch (AskException failure) {
+        left = timeout.minusNanos(System.nanoTime() - begin).minus(PAUSE);
+        if (!isWorthAnotherTry(failure) || !left.isPositive() || codecs.storage().isClosing()) {
+          throw failure;
+        }
+        LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
+      }
+    }
+  }
+
+  private static boolean isWorthAnotherTry(AskException failure) {
+    return switch (failure) {
+      case NodeLostException _ -> true;
+      case TargetStoppedException stopped -> !(stopped.reason() instanceof ExitReason.Crashed);
+      case NoProcessException none -> !(none.reason() instanceof ExitReason.Crashed);
+      default -> false;
+    };
+  }
+
+  // --- for the keeper and the runner
+
+  WorkflowType<I, R> type() {
+    return type;
+  }
+
+  ActorSystem system() {
+    return system;
+  }
+
+  Codecs codecs() {
+    return codecs;
+  }
+
+  ActorId id() {
+    return new ActorId(type.name(), name);
+  }
+
+  /// A handle keeps no reference, because a reference keeps its last actor in memory.
+  ActorRef<Command> actor() {
+    return system.actor(type.keepers(), name);
+  }
+
+  /// {@return the refusal}
+  Optional<String> tryStart(I input) {
+    return ask(new Command.Start(encodedInput(input)), "its start").refusal();
+  }
+
+  Encoded encodedInput(I input) {
+    Objects.requireNonNull(input, "input");
+    try {
+      var _ = codecs.of(type.result()); // before the workflow has an effect
+      return codecs.write(type.input(), input);
+    } catch (IllegalArgumentException unstorable) {
+      throw new IllegalArgumentException(
+          "The workflow " + this + " was not started. " + unstorable.getMessage(), unstorable);
+    }
+  }
+
+  /// Equal inputs can have different texts, for example by the order of a set.
+  boolean isSameInput(Encoded first, Encoded second) {
+    try {
+      return first.equals(second)
+          || Objects.deepEquals(
+              codecs.read(type.input(), first), codecs.read(type.input(), second));
+    } catch (UnreadableStateException _) {
+      return false;
+    }
+  }
+
+  void tell(Recipient recipient, End end) {
+    recipient.tell(codecs, type, name, end);
+  }
+
+  /// Makes a dead letter of an unread message; of its JSON if the classes cannot read it.
+  void discard(Entry message) {
+    Object letter = message.value().json();
+    Optional<Class<?>> declared = type.messageClass(message.messageClass());
+    try {
+      if (declared.isPresent()) {
+        letter = codecs.read(ValueType.of(declared.get()), message.value());
+      }
+    } catch (UnreadableStateException | IllegalArgumentException _) {
+      // the text stands for the message
+    }
+    system.<Object>via(toString(), Optional::empty).send(letter);
+  }
+}

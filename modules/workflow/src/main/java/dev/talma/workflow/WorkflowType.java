@@ -1,0 +1,396 @@
+package dev.talma.workflow;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Storage;
+import dev.talma.durable.ValueType;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/// A type of *workflows*: a blocking function that survives crashes. See [Workflow] for its rules.
+///
+/// Give [#actors()] to the settings of the system or cluster, beside a store. Then the system
+/// continues the workflows after a restart, without any caller.
+///
+/// A type is immutable, and every thread may use it.
+///
+/// @param <I> the type of the input
+/// @param <R> the type of the result
+public final class WorkflowType<I, R> {
+  /// How long the actor of a waiting or ended workflow stays in memory.
+  private static final Duration IDLE = Duration.ofSeconds(1);
+
+  /// How much longer than its runner a keeper may take to stop: it stores the last result.
+  private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
+
+  private static final long SHOW_STUCK_AGAIN = Duration.ofSeconds(50).toNanos();
+
+  private final String name;
+  private final ValueType<I> input;
+  private final ValueType<R> result;
+  private final Workflow.Body<I, R> body;
+  private final Options options;
+  private final ActorType<Command> keepers;
+
+  // For each system.
+  private final Map<Storage, RunLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
+  private final Map<Storage, Long> shownStuck = new WeakHashMap<>();
+
+  private WorkflowType(
+      String name,
+      ValueType<I> input,
+      ValueType<R> result,
+      Workflow.Body<I, R> body,
+      Options options) {
+    this.name = name;
+    this.input = Objects.requireNonNull(input, "the type of the input");
+    this.result = Objects.requireNonNull(result, "the type of the result");
+    this.body = Objects.requireNonNull(body, "the function");
+    this.options = options;
+    ActorType<Command> anywhere =
+        ActorType.<Command>of(name, Command.class, this::keeper)
+            .withState(Progress.class)
+            .withConstantInitialState()
+            .withIdleTimeout(IDLE)
+            .durable()
+            .withJournal();
+    this.keepers = options.role.map(anywhere::withRole).orElse(anywhere);
+  }
+
+  private Actor<Command> keeper(String workflow) {
+    return Actor.handler(Command.class, () -> Keeper.handler(this, workflow))
+        .stopTimeout(options.stopTimeout.plus(LAST_COMMIT))
+        .stopsChildrenTogether();
+  }
+
+  private WorkflowType<I, R> with(Consumer<Options> change) {
+    Options copy = new Options(options);
+    change.accept(copy);
+    return new WorkflowType<>(name, input, result, body, copy);
+  }
+
+  /// {@return a type of workflows}
+  ///
+  /// @param name the name of the type, as for an [ActorType]; no actor type has the same name
+  /// @param input the class of the input
+  /// @param result the class of the result
+  /// @param body the function
+  /// @param <I> the type of the input
+  /// @param <R> the type of the result
+  /// @throws IllegalArgumentException if the name is not legal
+  public static <I, R> WorkflowType<I, R> of(
+      String name, Class<I> input, Class<R> result, Workflow.Body<I, R> body) {
+    return of(name, ValueType.of(input), ValueType.of(result), body);
+  }
+
+  /// {@return a type of workflows whose input or result has type arguments}
+  ///
+  /// @param name as for [#of(String, Class, Class, Workflow.Body)]
+  /// @param input the type of the input
+  /// @param result the type of the result
+  /// @param body the function
+  /// @param <I> the type of the input
+  /// @param <R> the type of the result
+  public static <I, R> WorkflowType<I, R> of(
+      String name, ValueType<I> input, ValueType<R> result, Workflow.Body<I, R> body) {
+    return new WorkflowType<>(name, input, result, body, new Options());
+  }
+
+  /// {@return a copy of this type whose workflows receive messages of these classes}
+  ///
+  /// @param classes records, enums or sealed interfaces; they replace those of an earlier call. The
+  ///   journal has their simple names
+  /// @throws IllegalArgumentException if two classes have the same simple name, or one is a subtype
+  ///   of another
+  public WorkflowType<I, R> withMessages(Class<?>... classes) {
+    Map<String, Class<?>> byName = new LinkedHashMap<>();
+    for (Class<?> each : classes) {
+      for (Class<?> other : byName.values()) {
+        if (each.getSimpleName().equals(other.getSimpleName())
+            || each.isAssignableFrom(other)
+            || other.isAssignableFrom(each)) {
+          throw new IllegalArgumentException(
+              "The workflow type %s cannot tell the messages %s and %s apart; name only one of them"
+                  .formatted(name, other.getName(), each.getName()));
+        }
+      }
+      byName.put(each.getSimpleName(), each);
+    }
+    return with(copy -> copy.messages = byName);
+  }
+
+  /// {@return a copy of this type with a limit for the functions that run on each node} Waiting
+  /// workflows do not count. The others queue in memory. By default, there is no limit.
+  ///
+  /// @param value at least 1
+  public WorkflowType<I, R> withMaxRunning(int value) {
+    requirePositive(value > 0, "limit of running workflows", value);
+    return with(copy -> copy.maxRunning = Optional.of(value));
+  }
+
+  /// {@return a copy of this type with another limit for the entries of a journal} At the limit, a
+  /// workflow is stuck, and takes no more messages. The default is 50,000.
+  ///
+  /// @param value at least 1
+  public WorkflowType<I, R> withMaxEntries(int value) {
+    requirePositive(value > 0, "limit of entries", value);
+    return with(copy -> copy.maxEntries = value);
+  }
+
+  /// {@return a copy of this type that keeps ended workflows for another time} Then their rows are
+  /// deleted, and their names are free. The default is 30 days.
+  ///
+  /// @param value a positive duration
+  public WorkflowType<I, R> withRetention(Duration value) {
+    requirePositive(value.isPositive(), "retention", value);
+    return with(copy -> copy.retention = value);
+  }
+
+  /// {@return a copy of this type in which a move or a shutdown waits this long for a running step}
+  /// Then the step is interrupted, and runs again later. The default is 10 s.
+  ///
+  /// @param value a positive duration
+  public WorkflowType<I, R> withStopTimeout(Duration value) {
+    requirePositive(value.isPositive(), "stop timeout", value);
+    return with(copy -> copy.stopTimeout = value);
+  }
+
+  /// {@return a copy of this type whose workflows run only on nodes with this role}
+  ///
+  /// @param value the role, as for [ActorType#withRole]
+  public WorkflowType<I, R> withRole(String value) {
+    return with(copy -> copy.role = Optional.of(value));
+  }
+
+  /// {@return a copy of this type with more code around each attempt} It runs outside of the
+  /// interceptors of earlier calls.
+  ///
+  /// @param outer the code
+  public WorkflowType<I, R> withInterceptor(StepInterceptor outer) {
+    Objects.requireNonNull(outer, "the interceptor");
+    StepInterceptor inner = options.interceptor;
+    StepInterceptor both =
+        new StepInterceptor() {
+          @Override
+          public <T> T around(Workflow flow, String step, String key, Callable<T> attempt)
+              throws Exception {
+            return outer.around(flow, step, key, () -> inner.around(flow, step, key, attempt));
+          }
+        };
+    return with(copy -> copy.interceptor = both);
+  }
+
+  private void requirePositive(boolean isPositive, String what, Object value) {
+    if (!isPositive) {
+      throw new IllegalArgumentException(
+          "The %s of the workflow type %s must be positive, not %s".formatted(what, name, value));
+    }
+  }
+
+  /// {@return the name of the type}
+  public String name() {
+    return name;
+  }
+
+  /// {@return the type of the actors that run these workflows, for `withTypes`}
+  public ActorType<?> actors() {
+    return keepers;
+  }
+
+  /// {@return the handle of a workflow} Nothing starts.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param workflow the name of the workflow: any text of 1 to 255 characters
+  /// @throws IllegalArgumentException if the name is empty or too long
+  /// @throws IllegalStateException if the system has no store
+  public WorkflowHandle<I, R> on(ActorSystem system, String workflow) {
+    Objects.requireNonNull(workflow, "the name of the workflow");
+    return new WorkflowHandle<>(this, system, Call.checked("The name of a workflow", workflow));
+  }
+
+  /// Starts a workflow as a part of a durable actor's commit: if the actor's step is stored, the
+  /// workflow starts, and otherwise it does not. The call does not wait. If a workflow with this
+  /// name has another input, the log has an error.
+  ///
+  /// @param ctx the context of the actor
+  /// @param workflow the name of the workflow
+  /// @param value the input
+  /// @throws IllegalArgumentException if the input cannot be stored
+  /// @throws IllegalStateException if the actor is not durable
+  public void start(Context<?> ctx, String workflow, I value) {
+    WorkflowHandle<I, R> handle = startedBy(ctx, workflow);
+    var launch = new Command.Launch(handle.encodedInput(value), Optional.empty());
+    handle.actor().send(launch);
+  }
+
+  /// As [#start(Context, String, Object)], and the actor gets the outcome as a stored message,
+  /// once. If a workflow with this name has another input, the outcome is a failure that says so.
+  ///
+  /// @param ctx the context of the actor
+  /// @param workflow the name of the workflow
+  /// @param value the input
+  /// @param toMessage puts the outcome into a message, such as `Order.Paid::new`. It is called at
+  ///   once, with a placeholder, and its message is stored. So it must not look into the outcome
+  /// @param <M> the type of the actor's messages
+  /// @throws IllegalArgumentException if the input cannot be stored, or if the message does not
+  ///   contain the outcome
+  /// @throws IllegalStateException if the actor is not durable
+  public <M> void start(
+      Context<M> ctx, String workflow, I value, Function<Outcome<R>, ? extends M> toMessage) {
+    WorkflowHandle<I, R> handle = startedBy(ctx, workflow);
+    Encoded encoded = handle.encodedInput(value);
+    ActorId actor = handle.codecs().storage().references().identify(ctx.self());
+    var starter = Recipient.Starter.of(actor, handle.codecs(), this, workflow, toMessage);
+    handle.actor().send(new Command.Launch(encoded, Optional.of(starter)));
+  }
+
+  private WorkflowHandle<I, R> startedBy(Context<?> ctx, String workflow) {
+    WorkflowHandle<I, R> handle = on(ctx.system(), workflow);
+    try {
+      var _ = ctx.reminder(name); // only a durable actor has reminders
+    } catch (IllegalStateException notDurable) {
+      throw new IllegalStateException(
+          "The workflow %s was not started: only a durable actor, on its own thread, has a commit for it. Elsewhere, call on(system, name).start(input)"
+              .formatted(handle),
+          notDurable);
+    }
+    return handle;
+  }
+
+  /// {@return a page of the names of the workflows in a phase, sorted} No workflow is loaded.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param phase the phase
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names; positive
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached
+  public List<String> list(ActorSystem system, Phase phase, String after, int limit) {
+    return Storage.of(system).labelled(keepers, phase.name(), after, limit);
+  }
+
+  /// {@return the name of the type, and the types of the input and the result}
+  @Override
+  public String toString() {
+    return "WorkflowType " + name + " from " + input + " to " + result;
+  }
+
+  // --- for the keeper and the runner
+
+  ActorType<Command> keepers() {
+    return keepers;
+  }
+
+  ValueType<I> input() {
+    return input;
+  }
+
+  ValueType<R> result() {
+    return result;
+  }
+
+  ValueType<Outcome<R>> outcome() {
+    return ValueType.generic(Outcome.class, result);
+  }
+
+  Workflow.Body<I, R> body() {
+    return body;
+  }
+
+  StepInterceptor interceptor() {
+    return options.interceptor;
+  }
+
+  Duration retention() {
+    return options.retention;
+  }
+
+  Duration stopTimeout() {
+    return options.stopTimeout;
+  }
+
+  int maxEntries() {
+    return options.maxEntries;
+  }
+
+  String journalIsFull(Object workflow) {
+    return "The journal of the workflow %s has reached its limit of %d entries. Raise withMaxEntries, and let an actor do endless work"
+        .formatted(workflow, options.maxEntries);
+  }
+
+  Optional<Class<?>> messageClass(String simpleName) {
+    return Optional.ofNullable(options.messages.get(simpleName));
+  }
+
+  /// {@return the declared class of a message}
+  Class<?> classOf(Object message) {
+    for (Class<?> declared : options.messages.values()) {
+      if (declared.isInstance(message)) {
+        return declared;
+      }
+    }
+    throw new IllegalArgumentException(
+        "The workflow type %s receives %s, and no %s; nothing was delivered. Name the class in withMessages"
+            .formatted(name, options.messages.keySet(), message.getClass().getName()));
+  }
+
+  Optional<RunLimit> limit(Codecs codecs) {
+    return options.maxRunning.map(
+        most -> limits.computeIfAbsent(codecs.storage(), _ -> new RunLimit(most)));
+  }
+
+  /// Whether a stuck workflow is logged. Of those that are still stuck, one is logged each minute.
+  boolean showsStuck(WorkflowHandle<?, ?> workflow, boolean isNew) {
+    long now = workflow.system().settings().timeSource().nanoTime();
+    synchronized (shownStuck) {
+      Long last = shownStuck.get(workflow.codecs().storage());
+      boolean shows = isNew || last == null || now - last >= SHOW_STUCK_AGAIN;
+      if (shows) {
+        shownStuck.put(workflow.codecs().storage(), now);
+      }
+      return shows;
+    }
+  }
+
+  /// The optional settings of a type. The fields do not change after the type has been created.
+  private static final class Options {
+    private Map<String, Class<?>> messages = Map.of();
+    private Optional<Integer> maxRunning = Optional.empty();
+    private int maxEntries = 50_000;
+    private Duration retention = Duration.ofDays(30);
+    private Duration stopTimeout = Duration.ofSeconds(10);
+    private Optional<String> role = Optional.empty();
+    private StepInterceptor interceptor =
+        new StepInterceptor() {
+          @Override
+          public <T> T around(Workflow flow, String step, String key, Callable<T> attempt)
+              throws Exception {
+            return attempt.call();
+          }
+        };
+
+    Options() {}
+
+    Options(Options from) {
+      messages = from.messages;
+      maxRunning = from.maxRunning;
+      maxEntries = from.maxEntries;
+      retention = from.retention;
+      stopTimeout = from.stopTimeout;
+      role = from.role;
+      interceptor = from.interceptor;
+    }
+  }
+}

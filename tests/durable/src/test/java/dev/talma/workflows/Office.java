@@ -1,0 +1,182 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.SystemSettings;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Store;
+import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+
+/// The base of tests whose workflows run on virtual time, with a function that the test writes.
+abstract class Office {
+  static final Duration LONG = Duration.ofDays(1_000);
+  static final Duration PATIENCE = Duration.ofSeconds(40);
+
+  record Approved(String by) {}
+
+  record Note(String text) {}
+
+  enum Setup {
+    SQLITE,
+    MEMORY_IN_CLUSTER,
+    POSTGRES,
+    POSTGRES_IN_CLUSTER
+  }
+
+  @Parameter Setup setup;
+  @TempDir Path folder;
+
+  final VirtualTime time = new VirtualTime();
+
+  /// What the steps have done, in order.
+  final List<String> effects = new CopyOnWriteArrayList<>();
+
+  final List<ActorType<?>> otherTypes = new ArrayList<>();
+  volatile Workflow.Body<String, String> code = (input, _) -> input;
+  WorkflowType<String, String> type =
+      WorkflowType.of("job", String.class, String.class, (input, flow) -> code.run(input, flow))
+          .withMessages(Approved.class, Note.class);
+  UnaryOperator<SystemSettings> settings = UnaryOperator.identity();
+  Supplier<Store> stores;
+  DevelopmentCluster cluster;
+  private ActorSystem system;
+
+  /// A soak adds PostgreSQL, which the bank and the processes use in each run.
+  static Stream<Setup> setups() {
+    return Stream.of(Setup.values()).limit(Integer.getInteger("talma.rounds", 1) > 1 ? 4 : 2);
+  }
+
+  @BeforeEach
+  void chooseStore() throws SQLException {
+    switch (setup) {
+      case SQLITE -> stores = () -> Stores.sqlite(folder.resolve("office.db"));
+      case MEMORY_IN_CLUSTER -> {
+        Store memory = new MemoryStore();
+        stores = () -> memory;
+      }
+      case POSTGRES, POSTGRES_IN_CLUSTER -> {
+        var source = TestPostgres.newSchema();
+        stores = () -> Stores.postgres(source);
+      }
+    }
+  }
+
+  /// {@return the system, started at the first call}
+  ActorSystem system() {
+    if (system == null) {
+      ActorType<?>[] types =
+          Stream.concat(Stream.of(type.actors()), otherTypes.stream()).toArray(ActorType<?>[]::new);
+      UnaryOperator<SystemSettings> all =
+          s -> settings.apply(s.withStore(stores.get()).withTimeSource(time).withAskTimeout(LONG));
+      if (setup.name().endsWith("CLUSTER")) {
+        cluster = DevelopmentCluster.start(1, node -> node.withTypes(types).withSystem(all));
+        system = cluster.node(0);
+      } else {
+        system = ActorSystem.create("office", s -> all.apply(s).withTypes(types));
+      }
+    }
+    return system;
+  }
+
+  /// Kills all actors, so that none stores anything more.
+  @AfterEach
+  void crash() {
+    if (system instanceof Cluster node) {
+      cluster.crash(node);
+      cluster.close();
+    } else if (system != null) {
+      Thread.currentThread().interrupt();
+      system.close();
+      boolean _ = Thread.interrupted();
+    }
+    system = null;
+  }
+
+  void crashAndRestart() {
+    crash();
+    ActorSystem _ = system();
+  }
+
+  WorkflowHandle<String, String> job() {
+    return job("1");
+  }
+
+  WorkflowHandle<String, String> job(String name) {
+    return type.on(system(), name);
+  }
+
+  WorkflowHandle<String, String> start(Workflow.Body<String, String> body) {
+    code = body;
+    return job().start("in");
+  }
+
+  /// Runs a step whose effect and result are its name.
+  String step(Workflow flow, String name) {
+    return flow.step(name, String.class, _ -> effect(name));
+  }
+
+  String effect(String name) {
+    effects.add(name);
+    return name;
+  }
+
+  void awaitEffects(String... expected) {
+    Await.untilPasses(PATIENCE, () -> assertEquals(List.of(expected), effects));
+  }
+
+  /// Waits until the workflow is in a phase, and its detail contains a text.
+  WorkflowStatus await(Phase phase, String detail) {
+    return await(job(), phase, detail);
+  }
+
+  WorkflowStatus await(WorkflowHandle<?, ?> workflow, Phase phase, String detail) {
+    List<WorkflowStatus> seen = new ArrayList<>();
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          WorkflowStatus status = workflow.status();
+          seen.addFirst(status);
+          assertTrue(
+              status.phase() == phase
+                  && status.detail().contains(detail)
+                  && status.until().map(time.now()::isBefore).orElse(true),
+              status::toString);
+        });
+    return seen.getFirst();
+  }
+
+  /// Moves the clock to the end of a wait.
+  void pass(WorkflowStatus wait) {
+    time.advance(Duration.between(time.now(), wait.until().orElseThrow()));
+  }
+
+  static void assertContains(String part, Object whole) {
+    assertTrue(String.valueOf(whole).contains(part), () -> String.valueOf(whole));
+  }
+}

@@ -1,0 +1,2 @@
+/// The promises of workflows.
+package dev.talma.workflows;
