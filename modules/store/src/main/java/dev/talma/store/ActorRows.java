@@ -83,7 +83,10 @@ final class ActorRows {
   private ActorRows() {}
 
   /// See [Store#load(List, Instant, int)].
-  static List<Loaded> load(Session session, List<ActorId> actors, Instant now, int mostMessages)
+  ///
+  /// @param skipsNew whether actors without a change are taken to have no timers and no messages
+  static List<Loaded> load(
+      Session session, List<ActorId> actors, Instant now, int mostMessages, boolean skipsNew)
       throws SQLException {
     session.database.nextEpoch(session);
     Rows rows = rows(actors, now);
@@ -92,7 +95,7 @@ final class ActorRows {
       session.write(LOAD_ONE, rows);
     }
     Map<ActorId, Loaded> loaded =
-        read(session, isOneStatement ? LOAD : READ, actors, rows, mostMessages);
+        read(session, isOneStatement ? LOAD : READ, actors, rows, mostMessages, skipsNew);
     return actors.stream().map(loaded::get).toList();
   }
 
@@ -100,7 +103,7 @@ final class ActorRows {
   static Optional<Loaded> read(Session session, ActorId actor) throws SQLException {
     List<ActorId> one = List.of(actor);
     return Optional.ofNullable(
-        read(session, READ, one, rows(one, Instant.now()), Integer.MAX_VALUE).get(actor));
+        read(session, READ, one, rows(one, Instant.now()), Integer.MAX_VALUE, false).get(actor));
   }
 
   /// {@return the actors, each with the present time and the end of a new lease}
@@ -115,7 +118,12 @@ final class ActorRows {
   ///
   /// @param states the statement that returns the states
   private static Map<ActorId, Loaded> read(
-      Session session, String states, List<ActorId> actors, Rows rows, int mostMessages)
+      Session session,
+      String states,
+      List<ActorId> actors,
+      Rows rows,
+      int mostMessages,
+      boolean skipsNew)
       throws SQLException {
     Map<ActorId, Loaded> loaded = HashMap.newHashMap(actors.size());
     session.read(
@@ -130,10 +138,11 @@ final class ActorRows {
                     Optional.ofNullable(row.getString(5)),
                     new ArrayList<>(),
                     new ArrayList<>())));
-    // An actor gets its timers and messages by changes, so a new actor needs no further statement.
     List<ActorId> changed =
         actors.stream()
-            .filter(actor -> loaded.containsKey(actor) && loaded.get(actor).revision() > 0)
+            .filter(
+                actor ->
+                    loaded.containsKey(actor) && !(skipsNew && loaded.get(actor).revision() == 0))
             .toList();
     if (!changed.isEmpty()) {
       Database database = session.database;

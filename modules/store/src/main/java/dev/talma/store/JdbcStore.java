@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,6 +44,9 @@ final class JdbcStore implements Store {
   private final Sessions sessions;
   private final OwnTables tables;
   private final Cleaning cleaning;
+
+  /// The types with a journal. Most of their actors are new, and load in one round trip.
+  private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
 
   JdbcStore(Database database) {
     this.database = database;
@@ -65,6 +69,9 @@ final class JdbcStore implements Store {
 
   @Override
   public Translator translator(ActorType<?> type, References references) {
+    if (type.hasJournal()) {
+      withJournal.add(type.name());
+    }
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
 
@@ -101,14 +108,16 @@ final class JdbcStore implements Store {
   @Override
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     actors.forEach(actor -> tables.require(actor.type()));
+    boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
     return forActors(
         actors.stream(),
         () ->
             sessions.run(
                 "load actors",
-                Mode.WRITE,
+                // the first statement fences the former owner, so the reads need no lock
+                haveJournals ? Mode.WRITE_EACH : Mode.WRITE,
                 Patience.of(actors.size()),
-                session -> ActorRows.load(session, actors, now, mostMessages)));
+                session -> ActorRows.load(session, actors, now, mostMessages, haveJournals)));
   }
 
   @Override
