@@ -114,7 +114,8 @@ public final class WorkflowSizeProbe {
 
   private static void awaitAll(PostgresDatabase database, String phase, int count)
       throws SQLException {
-    String query = "select count(*) from talma_state where type = 'sleeper' and label = '" + phase + "'";
+    String query =
+        "select count(*) from talma_state where type = 'sleeper' and label = '" + phase + "'";
     while (database.number(query) < count) {
       LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
     }

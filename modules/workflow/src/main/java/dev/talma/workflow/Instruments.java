@@ -26,8 +26,7 @@ record Instruments(BehaviourContext<?> ctx, String type, String name, Map<String
   }
 
   Span begin(Call step) {
-    return traced(
-        ctx.system(), tracing -> tracing.step(trace, type, name, step.name()), Span.NONE);
+    return traced(ctx.system(), tracing -> tracing.step(trace, type, name, step.name()), Span.NONE);
   }
 
   void end(Span span, @Nullable Throwable thrown, long nanos) {
