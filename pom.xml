@@ -93,6 +93,7 @@
     <pekko.version>1.7.0</pekko.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <jackson.version>3.3.0</jackson.version>
+    <microraft.version>0.9</microraft.version>
     <netty.version>4.2.16.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>
     <reactor.version>3.9.0</reactor.version>
@@ -171,6 +172,11 @@
         <groupId>io.projectreactor</groupId>
         <artifactId>reactor-core</artifactId>
         <version>${reactor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.microraft</groupId>
+        <artifactId>microraft</artifactId>
+        <version>${microraft.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

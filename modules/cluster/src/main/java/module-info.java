@@ -1,5 +1,5 @@
 /// Clusters of nodes: each node can reach the named actors of all nodes.
-@SuppressWarnings("requires-automatic") // Reactor has no module descriptor
+@SuppressWarnings("requires-automatic") // MicroRaft and Reactor have no module descriptors
 module dev.talma.cluster {
   requires transitive dev.talma;
   requires transitive dev.talma.codec;
@@ -8,6 +8,8 @@ module dev.talma.cluster {
   requires io.netty.common;
   requires io.netty.handler;
   requires io.netty.transport;
+  requires transitive java.sql;
+  requires microraft;
   requires org.reactivestreams;
   requires org.slf4j;
   requires reactor.core;

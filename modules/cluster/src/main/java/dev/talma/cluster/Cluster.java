@@ -5,6 +5,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.cluster.internal.node.ClusterNode;
+import dev.talma.cluster.internal.postgres.PostgresViews;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ import java.util.function.UnaryOperator;
 ///     .withNode("node-1")
 ///     .withBind("0.0.0.0", 8001)
 ///     .withAdvertised("node-1.example.com", 8001)
-///     .withSeeds("node-1.example.com:8001", "node-2.example.com:8001")
+///     .withPostgres(dataSource)
 ///     .withTls(Tls.pem(cert, key, ca))
 ///     .withTypes(COUNTER))) {
 ///   ActorRef<Counter> ref = system.actor(COUNTER, "visits"); // on whichever node it lives
@@ -49,10 +50,13 @@ import java.util.function.UnaryOperator;
 /// [NodeLostException][dev.talma.NodeLostException]. If an actor monitors an actor on the lost
 /// node, or is linked with it, the reported exit reason is
 /// [NoConnection][dev.talma.ExitReason.NoConnection]. The named actors of the lost node start on
-/// other nodes when the [lease][Timing#lease()] of the lost node has ended. If the network is cut
-/// in two, only the part with a majority of the voters runs named actors. The voters are up to five
-/// of the members. With two members, only one of them is a voter. If the voter crashes, the other
-/// member stops its named actors. So use at least three nodes.
+/// other nodes when the [lease][Timing#lease()] of the lost node has ended; with [fast
+/// failover][ClusterSettings#withFastFailover(boolean)], durable actors start sooner.
+///
+/// *Engines*: with [ClusterSettings#withPostgres], a database keeps the list of members. Each node
+/// that reaches the database goes on, so two nodes are enough. With
+/// [seeds][ClusterSettings#withSeeds] alone, some members, the *voters*, keep the list. Only nodes
+/// that reach a majority of the voters go on, so use at least three nodes.
 ///
 /// *Threading*: every method may be called from every thread.
 public interface Cluster extends ActorSystem {
@@ -70,6 +74,12 @@ public interface Cluster extends ActorSystem {
     return ClusterNode.join(configure.apply(ClusterSettings.defaults()), null);
   }
 
+  /// {@return the SQL that creates the tables for [ClusterSettings#withPostgres]} If the role of
+  /// the program may not create tables, let their owner run this script. It can run more than once.
+  static String postgresSql() {
+    return PostgresViews.SQL;
+  }
+
   /// {@return the identity of this node}
   NodeId id();
 
@@ -81,8 +91,7 @@ public interface Cluster extends ActorSystem {
   /// when the message is sent. So the reference stays valid when the actor moves, ends or is
   /// started again.
   ///
-  /// @param type a type from [ClusterSettings#withTypes(ActorType[])]; all nodes must have the same
-  ///   types
+  /// @param type a type from [ClusterSettings#withTypes(ActorType[])]
   /// @param name the name of the actor: any text of 1 to 255 characters
   /// @param <M> the type of the messages
   /// @throws IllegalArgumentException if the node does not know the type, or the name is empty or
@@ -91,7 +100,8 @@ public interface Cluster extends ActorSystem {
   <M> ActorRef<M> actor(ActorType<M> type, String name);
 
   /// {@return the members that this node knows now, in the order of their names} The result
-  /// contains this node even before this node [is ready][#isReady()].
+  /// contains this node even before this node [is ready][#isReady()]. It contains no
+  /// [clients][ClusterSettings#withClient()].
   List<Member> members();
 
   /// Calls a function for each later change of the members. The calls come one after the other, in
@@ -107,8 +117,8 @@ public interface Cluster extends ActorSystem {
   /// {@return whether this node can send messages to named actors} A node is ready when it has
   /// joined the cluster, and there are [enough members][ClusterSettings#minMembers()]. Until a node
   /// is ready, messages to named actors wait or are refused. The result stays true while other
-  /// nodes join and leave. The result becomes false when this node leaves, or when this node does
-  /// not reach a majority of the voters. So this method is suitable for a readiness probe.
+  /// nodes join and leave. The result becomes false when this node leaves, or when this node has
+  /// lost its [lease][Timing#lease()]. So this method is suitable for a readiness probe.
   boolean isReady();
 
   /// Waits until this node [is ready][#isReady()].
@@ -145,8 +155,8 @@ public interface Cluster extends ActorSystem {
   void unpublish(String key);
 
   /// {@return the member on which a named actor lives, or would live if it were started} The result
-  /// is empty if there are too few members, or if no member has the role that the type needs. The
-  /// result depends on the members that this node knows now.
+  /// is empty if there are too few members, or if no member has the type and its role. The result
+  /// depends on the members that this node knows now.
   ///
   /// @param type the type of the actor
   /// @param name the name of the actor

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 
 /// The settings of a node. Immutable. Each `with…` method returns a copy with one setting changed.
 public final class ClusterSettings {
@@ -58,6 +59,23 @@ public final class ClusterSettings {
   /// IP addresses of that host. See [#withSeeds(String[])].
   public List<String> seeds() {
     return values.seeds;
+  }
+
+  /// {@return the database that keeps the view of the cluster; empty by default, and then the seeds
+  /// keep it}
+  public Optional<DataSource> postgres() {
+    return values.postgres;
+  }
+
+  /// {@return whether durable actors leave a node as soon as it seems to be dead; by default, true
+  /// with [#postgres()] and false without}
+  public boolean hasFastFailover() {
+    return values.hasFastFailover.orElse(values.postgres.isPresent());
+  }
+
+  /// {@return whether this node only reaches the actors of other nodes; false by default}
+  public boolean isClient() {
+    return values.isClient;
   }
 
   /// {@return the roles of this node; none by default} See [ActorType#withRole(String)].
@@ -164,6 +182,44 @@ public final class ClusterSettings {
     return with(copy -> copy.seeds = seeds);
   }
 
+  /// {@return these settings with a database that keeps the view, the leases and the locks} This is
+  /// the best choice for production. The nodes find each other through the database, so they need
+  /// neither seeds nor stable names, and any one node can go on alone. Seeds are ignored. While the
+  /// database is down for longer than a [lease][Timing#lease()], all named actors pause, and keep
+  /// their states.
+  ///
+  /// All nodes with the same [#clusterName()] and the same tables form one cluster. The node
+  /// creates the tables if they are missing; see [Cluster#postgresSql()]. It keeps one connection,
+  /// or two of a pool. This setting does not choose the store of durable actors, which may be in
+  /// the same database.
+  ///
+  /// @param value leads to PostgreSQL 12 or newer; it may be a pool, and may lead through PgBouncer
+  ///   in transaction mode. A standby that can replace the server must be synchronous
+  public ClusterSettings withPostgres(DataSource value) {
+    Optional<DataSource> postgres = Optional.of(Objects.requireNonNull(value, "postgres"));
+    return with(copy -> copy.postgres = postgres);
+  }
+
+  /// {@return these settings with or without fast failover} With it, the durable actors of a node
+  /// that seems to be dead start on other nodes at once. Without it, they wait for the end of the
+  /// lease, as actors in memory and locks always do.
+  ///
+  /// If the node is alive after all, the store refuses its changes. But its actors may run on for a
+  /// moment, and messages that are not stored may arrive out of order.
+  ///
+  /// @param value the same on all nodes
+  public ClusterSettings withFastFailover(boolean value) {
+    return with(copy -> copy.hasFastFailover = Optional.of(value));
+  }
+
+  /// {@return these settings for a client} A client reaches the actors of the members, and can take
+  /// locks. It owns no named actors, never votes, and is not among the
+  /// [members][Cluster#members()]. Its seeds may be any members, also of a cluster that uses
+  /// [#withPostgres].
+  public ClusterSettings withClient() {
+    return with(copy -> copy.isClient = true);
+  }
+
   /// {@return these settings with other roles}
   ///
   /// @param value the roles
@@ -195,8 +251,7 @@ public final class ClusterSettings {
 
   /// {@return these settings with other types of named actors}
   ///
-  /// @param value the same types on all nodes; during an upgrade, nodes with the older program may
-  ///   lack new types
+  /// @param value the types; actors of a type live only on the members that have it
   public ClusterSettings withTypes(ActorType<?>... value) {
     return withSystem(system -> system.withTypes(value));
   }
@@ -211,8 +266,8 @@ public final class ClusterSettings {
 
   /// {@return these settings with another minimum number of members}
   ///
-  /// @param value the minimum; 1 is safe even if the network is cut in two, because only the part
-  ///   with a majority of the voters runs named actors
+  /// @param value the minimum; 1 is safe even if the network is cut in two, because only members
+  ///   with a lease run named actors
   public ClusterSettings withMinMembers(int value) {
     return with(copy -> copy.minMembers = value);
   }
@@ -257,6 +312,9 @@ public final class ClusterSettings {
     private Address bind = new Address("127.0.0.1", 0);
     private Optional<Address> advertised = Optional.empty();
     private List<String> seeds = List.of();
+    private Optional<DataSource> postgres = Optional.empty();
+    private Optional<Boolean> hasFastFailover = Optional.empty();
+    private boolean isClient;
     private Set<String> roles = Set.of();
     private int weight = 1;
     private Optional<Tls> tls = Optional.empty();

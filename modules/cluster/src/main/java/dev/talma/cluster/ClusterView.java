@@ -7,7 +7,8 @@ import java.util.Map;
 ///
 /// @param number the number of the view; each change of the cluster makes a view with a higher
 ///   number
-/// @param voters the nodes that decide the next view, by majority
+/// @param voters the nodes that decide the next view, by majority; empty if a database keeps the
+///   view
 /// @param leases the nodes that have a [lease][Cluster#lock], by the name of the lease
 /// @param moves the named actors that move between nodes now
 public record ClusterView(

@@ -2,14 +2,12 @@ package dev.talma.cluster;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
-import dev.talma.cluster.internal.coordination.Witness;
+import dev.talma.cluster.internal.coordination.MemoryViews;
 import dev.talma.cluster.internal.node.ClusterNode;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /// A cluster of several nodes in one JVM, for development and tests. The nodes use real sockets on
 /// the loopback interface, and convert their messages to bytes, as nodes on different machines do.
@@ -21,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// }
 ///
-/// If this cluster has two nodes and one of them crashes, the other node goes on, because the JVM
-/// knows which nodes run. On separate machines, a cluster needs at least three nodes to survive a
-/// crash: see [Cluster]. A node that was started with [Cluster#join] cannot join this cluster.
+/// The JVM keeps the view, and knows which nodes run. So the other nodes remove a crashed node at
+/// once, without waiting for its lease. With [ClusterSettings#withPostgres], the database keeps the
+/// view, as in production. A node that was started with [Cluster#join] cannot join this cluster.
 ///
 /// *Threading*: every method may be called from every thread.
 public final class DevelopmentCluster implements AutoCloseable {
@@ -31,7 +29,7 @@ public final class DevelopmentCluster implements AutoCloseable {
 
   private final UnaryOperator<ClusterSettings> configure;
   private final List<Cluster> nodes = new CopyOnWriteArrayList<>();
-  private @Nullable Witness witness;
+  private final MemoryViews memory = new MemoryViews();
   private int started;
 
   private DevelopmentCluster(UnaryOperator<ClusterSettings> configure) {
@@ -52,7 +50,7 @@ public final class DevelopmentCluster implements AutoCloseable {
   /// @param nodes the number of nodes, at least 1
   /// @param configure changes the settings of each node, including the nodes that are
   ///   [added][#add(UnaryOperator)] later. The given settings already contain the name of the node,
-  ///   `node-1` and so on. This class sets addresses and seeds afterwards
+  ///   `node-1` and so on. This class sets the addresses afterwards, and ignores seeds
   /// @throws IllegalArgumentException if the number is below 1, or two nodes have the same name
   /// @throws IllegalStateException if the nodes do not find each other within 30 s
   public static DevelopmentCluster start(int nodes, UnaryOperator<ClusterSettings> configure) {
@@ -130,9 +128,7 @@ public final class DevelopmentCluster implements AutoCloseable {
   public void crash(Cluster node) {
     take(node);
     ((ClusterNode) node).crash();
-    if (witness != null) {
-      witness.ended(node.id());
-    }
+    memory.ended(node.id());
   }
 
   private void take(Cluster node) {
@@ -146,13 +142,14 @@ public final class DevelopmentCluster implements AutoCloseable {
   ///
   /// @throws IllegalStateException if this takes longer than 30 s
   public void awaitMembers() {
+    int members = (int) nodes.stream().filter(node -> !((ClusterNode) node).isClient()).count();
     try {
       for (Cluster node : nodes) {
-        if (!((ClusterNode) node).awaitExactly(nodes.size(), FORMATION)) {
+        if (!((ClusterNode) node).awaitExactly(members, FORMATION)) {
           throw new IllegalStateException(
               node
                   + " did not come to know "
-                  + nodes.size()
+                  + members
                   + " members within "
                   + FORMATION.toSeconds()
                   + " s, but "
@@ -170,26 +167,14 @@ public final class DevelopmentCluster implements AutoCloseable {
     ClusterSettings given =
         ClusterSettings.defaults().withTiming(Timing.local()).withNode("node-" + started);
     ClusterSettings settings = change.apply(configure.apply(given));
-    List<String> seeds = new ArrayList<>();
     for (Cluster node : nodes) {
       if (node.name().equals(settings.node())) {
         throw new IllegalArgumentException("A node of the name " + node.name() + " runs already");
       }
-      seeds.add(node.address().toString());
     }
-    Cluster node =
-        ClusterNode.join(
-            settings.withBind("127.0.0.1", 0).withSeeds(seeds.toArray(String[]::new)),
-            witness(settings));
+    Cluster node = ClusterNode.join(settings.withBind("127.0.0.1", 0), memory);
     nodes.add(node);
     return node;
-  }
-
-  private Witness witness(ClusterSettings settings) {
-    if (witness == null) {
-      witness = new Witness(settings.timing().lease());
-    }
-    return witness;
   }
 
   /// Closes all nodes, beginning with the node that was started last.

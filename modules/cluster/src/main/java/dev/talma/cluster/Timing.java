@@ -7,8 +7,8 @@ import java.util.Objects;
 /// have the same timing. Start from a preset, usually [#lan()], and change a value with its `with…`
 /// method only if a measurement shows that the value is wrong.
 ///
-/// *Leases* decide which nodes are members. Each member asks the voters of the cluster to renew its
-/// lease, several times within [#lease()]. A member that does not renew its lease in time is
+/// *Leases* decide which nodes are members. Each member renews its lease, in the database or with
+/// the voters, several times within [#lease()]. A member that does not renew its lease in time is
 /// removed, whether it has crashed, pauses or is cut off. Then its named actors start on other
 /// nodes.
 ///
@@ -54,11 +54,10 @@ public final class Timing {
     return LOCAL;
   }
 
-  /// {@return the lease: how long a member may run named actors after a majority of the voters has
-  /// heard from it} A node that is cut off stops its named actors shortly before the end of its
-  /// lease. After the end of the lease, the other nodes remove the node that is cut off, and start
-  /// its named actors. The lease must be longer than the longest pause of a healthy node, and the
-  /// same on all nodes.
+  /// {@return the lease: how long a member may run named actors after it has renewed its lease} A
+  /// node that is cut off stops its named actors shortly before the end of its lease. After the end
+  /// of the lease, the other nodes remove the node that is cut off, and start its named actors. The
+  /// lease must be longer than the longest pause of a healthy node, and the same on all nodes.
   public Duration lease() {
     return lease;
   }

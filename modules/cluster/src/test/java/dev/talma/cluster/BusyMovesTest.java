@@ -9,18 +9,15 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Group;
 import dev.talma.cluster.internal.agreement.Hashes;
 import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Owners;
-import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.agreement.Voting;
+import dev.talma.cluster.internal.agreement.Views;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -80,8 +77,7 @@ class BusyMovesTest {
                         new NodeId("node-" + i, "x"), new Address("x", i), 1, Set.of(), 1, false))
             .toList();
     Origin origin = new Origin(0, members.getFirst().id());
-    return new Owners(
-        new View(origin, 1, List.of(), members, Voting.SHARDS, Map.of(), Map.of(), Map.of(), 0));
+    return new Owners(Views.view(origin, 1, members, List.of(JOB.name())));
   }
 
   /// {@return the name of an actor that moves from the given node to node 3 when node 3 joins}
@@ -97,7 +93,7 @@ class BusyMovesTest {
 
   private static String owner(Owners owners, String name) {
     int shard = owners.shard(Hashes.of(JOB.name(), name));
-    return owners.owner(Group.of(""), shard).orElseThrow().name();
+    return owners.owner(JOB.name(), shard).orElseThrow().name();
   }
 
   private static DevelopmentCluster cluster() {

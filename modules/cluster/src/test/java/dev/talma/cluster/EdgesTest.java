@@ -1,7 +1,6 @@
 package dev.talma.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -451,31 +450,6 @@ class EdgesTest {
       for (int i = 0; i < 300; i++) {
         assertEquals(1, two.actor(Counters.COUNTER, "c" + i).ask(new Counters.Counter.Get()));
       }
-    }
-  }
-
-  @Test
-  void askFailsAtOnceWhenOwnerNodeLacksActorType() throws Exception {
-    try (var one =
-            Cluster.join(
-                s -> s.withTiming(Timing.local()).withNode("one").withTypes(EDGE, GREETER));
-        var other =
-            Cluster.join(
-                s ->
-                    s.withTiming(Timing.local())
-                        .withNode("other")
-                        .withSeeds(one.address().toString())
-                        .withTypes(EDGE))) {
-      assertTrue(one.awaitMembers(2, LONG));
-      assertTrue(other.awaitMembers(2, LONG));
-      String name = "g0";
-      for (int i = 0; !one.owner(GREETER, name).orElseThrow().id().equals(other.id()); i++) {
-        name = "g" + i;
-      }
-      ActorRef<Edge> ref = one.actor(GREETER, name);
-      var thrown = assertThrows(AskException.class, () -> ref.ask(new Edge.Host(), LONG));
-      assertInstanceOf(RequestFailedException.class, thrown);
-      assertTrue(thrown.getMessage().contains("greeter"), thrown.getMessage());
     }
   }
 }

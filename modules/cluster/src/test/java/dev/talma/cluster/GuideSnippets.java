@@ -5,8 +5,10 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.observation.SystemEvent;
+import dev.talma.store.Stores;
 import java.nio.file.Path;
 import java.time.Duration;
+import javax.sql.DataSource;
 
 /// The code examples of the guide and the javadoc. The examples are in this file so that they are
 /// compiled.
@@ -80,14 +82,37 @@ final class GuideSnippets {
     system.close();
   }
 
-  void joining(Path cert, Path key, Path ca) {
+  void replica(
+      String name, String host, Path certificate, Path key, Path authority, DataSource dataSource) {
+    var system =
+        Cluster.join(
+            c ->
+                c.withNode(name)
+                    .withBind("0.0.0.0", 8001)
+                    .withAdvertised(host, 8001)
+                    .withTls(Tls.pem(certificate, key, authority))
+                    .withPostgres(dataSource) // keeps the members and the locks
+                    .withSystem(s -> s.withStore(Stores.postgres(dataSource))) // keeps the states
+                    .withTypes(COUNTER.durable()));
+    system.close();
+  }
+
+  void client(String seed) {
+    try (var client =
+        Cluster.join(
+            c -> c.withNode("report-job").withClient().withSeeds(seed).withTypes(COUNTER))) {
+      int visits = client.actor(COUNTER, "visits").ask(new Counter.Get());
+    }
+  }
+
+  void joining(Path cert, Path key, Path ca, DataSource dataSource) {
     try (var system =
         Cluster.join(
             c ->
                 c.withNode("node-1")
                     .withBind("0.0.0.0", 8001)
                     .withAdvertised("node-1.example.com", 8001)
-                    .withSeeds("node-1.example.com:8001", "node-2.example.com:8001")
+                    .withPostgres(dataSource)
                     .withTls(Tls.pem(cert, key, ca))
                     .withTypes(COUNTER))) {
       ActorRef<Counter> ref = system.actor(COUNTER, "visits"); // on whichever node it lives

@@ -1,20 +1,15 @@
 package dev.talma.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
-import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.observation.DeadLetter;
-import dev.talma.observation.SystemEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +50,6 @@ class UpgradeTest {
   /// A protocol that the older node does not have.
   sealed interface Fresh {
     record Hint() implements Fresh {}
-
-    record Question() implements Fresh, Request<Fresh, String> {}
   }
 
   static final ActorType<Fresh> FRESH =
@@ -150,11 +143,8 @@ class UpgradeTest {
     assertEquals("heard", next());
     on(upgraded, NEW).send(new Talk.Tell(there, new Talk.Hello()));
     assertEquals("hello from older", next());
-    // without the role, some of these names would belong to the older node
-    for (int i = 0; i < 5; i++) {
-      on(upgraded, BACK).send(new Talk.Tell(there, new Talk.Hello()));
-      assertEquals("hello from older", next());
-    }
+    on(upgraded, BACK).send(new Talk.Tell(there, new Talk.Hello()));
+    assertEquals("hello from older", next());
   }
 
   @Test
@@ -175,42 +165,11 @@ class UpgradeTest {
 
   @Test
   @Tag("C-29")
-  void messageToNodeWithoutActorTypeIsDeadLetterThere() throws Exception {
-    BlockingQueue<DeadLetter> dead = new LinkedBlockingQueue<>();
-    Cancellable listening =
-        older.onEvent(SystemEvent.DeadLettered.class, event -> dead.add(event.letter()));
-    try {
-      long refused = older.clusterCounters().refused();
-      ActorRef<Talk> homeless = on(older, NEW);
-      homeless.send(new Talk.News("for nobody"));
-      DeadLetter letter = dead.poll(20, TimeUnit.SECONDS);
-      assertNotNull(letter);
-      assertEquals(new Talk.News("for nobody"), letter.message());
-      assertEquals(DeadLetter.Reason.NO_PROCESS, letter.reason());
-      assertTrue(older.clusterCounters().refused() > refused);
-      var thrown =
-          assertThrows(RequestFailedException.class, () -> homeless.ask(new Talk.Host(), LONG));
-      assertTrue(
-          thrown.getMessage().contains("does not know the type \"new\""), thrown::getMessage);
-      String told = on(older, OLD).ask(new Talk.HostOf(homeless), LONG);
-      assertTrue(told.contains("does not know the type \"new\""), told);
-      assertTrue(on(upgraded, OLD).ask(new Talk.Watch(homeless), LONG));
-      assertEquals("NoProcess", next());
-    } finally {
-      listening.cancel();
+  void nodeWithoutActorTypeOwnsNoneOfItsNames() {
+    for (int i = 0; i < 20; i++) {
+      assertEquals("upgraded", upgraded.actor(NEW, "any-" + i).ask(new Talk.Host(), LONG));
+      assertEquals(upgraded.id(), older.owner(FRESH, "any-" + i).orElseThrow().id());
     }
-  }
-
-  @Test
-  @Tag("C-29")
-  void messageUnknownToOwnerNodeIsRefusedAtCall() throws Exception {
-    ActorRef<Fresh> homeless = on(older, FRESH);
-    var sent = assertThrows(NotSendableException.class, () -> homeless.send(new Fresh.Hint()));
-    assertTrue(sent.getMessage().contains("$Fresh$Hint is not known to older"), sent::getMessage);
-    var asked =
-        assertThrows(NotSendableException.class, () -> homeless.ask(new Fresh.Question(), LONG));
-    assertTrue(
-        asked.getMessage().contains("$Fresh$Question is not known to older"), asked::getMessage);
   }
 
   @Test
@@ -228,21 +187,12 @@ class UpgradeTest {
                         .withTypes(OLD))) {
       assertTrue(front.awaitMembers(2, LONG));
       assertTrue(behind.awaitMembers(2, LONG));
-      ActorRef<Talk> watcher = front.spawn(talk());
-      // without the role, some of these names would belong to the node "front"
-      for (int i = 0; i < 10; i++) {
-        ActorRef<Talk> homeless = front.actor(BACK, "n" + i);
-        var thrown =
-            assertThrows(RequestFailedException.class, () -> homeless.ask(new Talk.Host(), LONG));
-        assertTrue(
-            thrown
-                .getMessage()
-                .contains("/back:n" + i + " belongs to behind, which does not know the type"),
-            thrown::getMessage);
-        assertFalse(thrown.getMessage().contains("internal"), thrown::getMessage);
-        assertTrue(watcher.ask(new Talk.Watch(homeless), LONG));
-        assertEquals("NoProcess", next());
-      }
+      ActorRef<Talk> homeless = front.actor(BACK, "any");
+      var thrown =
+          assertThrows(
+              ClusterUnavailableException.class, () -> homeless.ask(new Talk.Host(), LONG));
+      assertTrue(
+          thrown.getMessage().contains("the role back, which back/any needs"), thrown::getMessage);
     }
   }
 }

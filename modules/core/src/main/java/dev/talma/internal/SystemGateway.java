@@ -67,6 +67,17 @@ public final class SystemGateway implements Gateway {
   }
 
   @Override
+  public void runNoNamedActors() {
+    system.typedActors().runNone();
+  }
+
+  @Override
+  public boolean storeFails() {
+    var durable = system.durableIfAny();
+    return durable != null && durable.storeFails();
+  }
+
+  @Override
   public void kill() {
     system.root().killHere();
   }

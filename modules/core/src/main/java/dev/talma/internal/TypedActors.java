@@ -41,6 +41,8 @@ final class TypedActors {
   /// The references to names, by their steps. A cluster has its own references.
   private final WeakTable<String, NamedRef<?>> references = new WeakTable<>();
 
+  private volatile boolean runsNone;
+
   TypedActors(LocalSystem system, ActorCell<?> owner) {
     this.system = system;
     this.owner = owner;
@@ -54,9 +56,14 @@ final class TypedActors {
     types.values().forEach(this::startThoseWithWork);
   }
 
+  /// See [dev.talma.remote.Gateway#runNoNamedActors()].
+  void runNone() {
+    runsNone = true;
+  }
+
   /// Remembers a type. Two types with the same name must have the same protocol.
   void learn(ActorType<?> type) {
-    if (type.isDurable()) {
+    if (type.isDurable() && !runsNone) {
       system.durable(type).learn(type); // also fails if there is no store
     }
     ActorType<?> known = types.putIfAbsent(type.name(), type);
@@ -79,6 +86,9 @@ final class TypedActors {
   /// Starts the actors of a type that have to run even if they get no messages. The system then
   /// checks regularly whether there are more such actors to start.
   private void startThoseWithWork(ActorType<?> type) {
+    if (runsNone) {
+      return;
+    }
     if (type.isDurable()) {
       system.durable(type).startDueActors(type);
     }

@@ -53,6 +53,13 @@ public interface Gateway {
   /// down, the node does not wait for actors that have called `System.exit`.
   void aboutToClose();
 
+  /// Says that this system only sends to named actors. So it needs no store for durable types, and
+  /// does not look for actors that have to run. Call this method before [#learn].
+  void runNoNamedActors();
+
+  /// {@return whether the calls of this system's store fail now; false if it has no store}
+  boolean storeFails();
+
   /// Kills all actors of this system, and does not wait. None of their clean-up code runs.
   void kill();
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -60,6 +61,15 @@ final class ClusterNodes implements Nodes {
     return agents;
   }
 
+  @Override
+  public List<String> without(Set<String> agents) {
+    return cluster.members().stream()
+        .filter(member -> member.status() != Member.Status.LEAVING && cluster.isReady())
+        .map(Member::name)
+        .filter(name -> !agents.contains(name))
+        .toList();
+  }
+
   private Optional<String> nameOn(Member member) {
     String known = names.get(member.id());
     if (known != null && isOn(member, known)) {
@@ -72,7 +82,7 @@ final class ClusterNodes implements Nodes {
         return Optional.of(name);
       }
     }
-    return Optional.empty(); // a member that leaves owns no names
+    return Optional.empty(); // the member leaves, or lacks the type
   }
 
   private boolean isOn(Member member, String name) {

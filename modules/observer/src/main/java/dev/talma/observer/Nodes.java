@@ -3,14 +3,23 @@ package dev.talma.observer;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.observer.Reply.Neighbours;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The nodes that a page shows. The agents of the nodes answer the questions of the page.
 interface Nodes {
 
   /// {@return the agent of each node that can answer, by the name of the node}
   Map<String, ActorRef<Question>> agents();
+
+  /// {@return the names of the nodes that lack the type of the agents}
+  ///
+  /// @param agents the names of the nodes that have an agent
+  default List<String> without(Set<String> agents) {
+    return List.of();
+  }
 
   /// {@return the members of the cluster; empty if there is no cluster}
   Optional<Neighbours> neighbours();

@@ -34,6 +34,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -44,6 +45,8 @@ import javax.net.ssl.SSLContext;
 /// `POST /ask?node=NAME` with a [Question] as JSON returns [Replies] as JSON. Without `node`, the
 /// question goes to all nodes.
 final class WebServer implements AutoCloseable {
+  private static final String NO_OBSERVER =
+      "This node does not have the module talma-observer, or has another version of it";
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
   private static final int LONGEST_QUESTION = 64 * 1024;
   private static final byte[] NOT_FOUND = "There is no such page".getBytes(UTF_8);
@@ -194,10 +197,15 @@ final class WebServer implements AutoCloseable {
       send(exchange, 400, "text/plain", String.valueOf(e.getMessage()).getBytes(UTF_8));
       return;
     }
-    Map<String, ActorRef<Question>> asked = nodes.agents();
+    Map<String, ActorRef<Question>> asked = new TreeMap<>(nodes.agents());
     Optional<String> node = node(exchange.getRequestURI());
-    node.ifPresent(only -> asked.keySet().retainAll(java.util.List.of(only)));
-    Replies replies = new Replies(ask(asked, question), nodes.neighbours(), settings.control());
+    Map<String, Reply> answers = new TreeMap<>();
+    nodes.without(asked.keySet()).forEach(name -> answers.put(name, new Reply.Failed(NO_OBSERVER)));
+    Predicate<String> isOther = name -> !node.orElse(name).equals(name);
+    answers.keySet().removeIf(isOther);
+    asked.keySet().removeIf(isOther);
+    answers.putAll(ask(asked, question));
+    Replies replies = new Replies(answers, nodes.neighbours(), settings.control());
     send(exchange, 200, "application/json", JSON.writeState(replies).getBytes(UTF_8));
   }
 
@@ -242,7 +250,7 @@ final class WebServer implements AutoCloseable {
       case TargetStoppedException _, NoProcessException _, NotAnsweredException _ -> text;
       default ->
           text.contains(Question.class.getName()) // the other node does not know the question
-              ? "This node does not have the module talma-observer, or has another version of it"
+              ? NO_OBSERVER
               : text;
     };
   }

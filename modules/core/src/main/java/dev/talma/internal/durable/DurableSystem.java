@@ -120,6 +120,11 @@ public final class DurableSystem {
     return writer.health();
   }
 
+  /// {@return whether calls of the store fail now} Blocked actors do not count.
+  public boolean storeFails() {
+    return writer.fails();
+  }
+
   /// Closes the store when all changes are stored. Called after all actors have ended.
   public void close() {
     dueActors.close();

@@ -60,6 +60,10 @@ final class StoreOutage {
     return failing > 0 || !blocked.isEmpty() ? OptionalLong.empty() : OptionalLong.of(count);
   }
 
+  synchronized boolean lasts() {
+    return failing > 0;
+  }
+
   /// Counts a call that has taken as long as a short outage.
   synchronized void wasSlow() {
     count++;

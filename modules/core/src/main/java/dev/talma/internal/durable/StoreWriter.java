@@ -82,6 +82,10 @@ final class StoreWriter {
   /// What the store has on a handled message or request.
   record Found(StoredReply reply, Optional<RequestNote> note) {}
 
+  boolean fails() {
+    return outage.lasts();
+  }
+
   boolean isShared() {
     return store.isShared();
   }

@@ -15,8 +15,8 @@ export function cluster(state) {
       ? null
       : div(
           { class: "trouble bad" },
-          strong(null, `${known.self} does not reach a majority of the voters`),
-          " Named actors cannot run here until it does.",
+          strong(null, `${known.self} has no lease`),
+          " Named actors cannot run here until it reaches the database of the cluster, or a majority of the voters.",
         ),
     card(
       "Members",

@@ -12,6 +12,7 @@ import dev.talma.TalmaException;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Store;
+import dev.talma.engines.Nodes;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
@@ -47,7 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// fault hits, so a failing seed may need several runs.
 ///
 /// `-Dtalma.rounds` sets the number of seeds, in fours. `-Dtalma.store` is `memory`, `sqlite` or
-/// `postgres`; without it, the seeds take turns.
+/// `postgres`; without it, the seeds take turns. Even seeds run a cluster, on each engine by turns.
 @Tag("long")
 class BankTest {
   private static final int CALLERS = 8;
@@ -73,10 +74,12 @@ class BankTest {
   @Tag("WF-18")
   @Timeout(300)
   void moneyAddsUpAfterRandomFaults(long seed) throws Exception {
-    boolean isCluster = seed % 2 == 0;
+    Nodes.Engine byTurns =
+        (seed / 2 + seed / 8) % 2 == 0 ? Nodes.Engine.POSTGRES : Nodes.Engine.SEEDS;
+    Optional<Nodes.Engine> engine = Optional.of(byTurns).filter(_ -> seed % 2 == 0);
     boolean hasHardCases = seed / 2 % 2 == 0;
     Supplier<Store> stores = stores(seed);
-    try (Site site = new Site(stores, branches, isCluster);
+    try (Site site = new Site(stores, branches, engine);
         Store reader = stores.get()) {
       trade(site, new SplittableRandom(seed), hasHardCases);
       Set<Integer> parked = awaitRest(site);

@@ -3,12 +3,16 @@ package dev.talma.durable.bank;
 import dev.talma.ActorSystem;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
-import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.internal.node.WrongSuspicions;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.engines.Nodes;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -19,7 +23,7 @@ final class Site implements AutoCloseable {
   final FastClock clock = new FastClock();
   private final Supplier<Store> stores;
   private final Branches branches;
-  private final @Nullable DevelopmentCluster cluster;
+  private final @Nullable Nodes cluster;
 
   /// The one system without a cluster, and the switch that cuts it off from its store for good.
   private volatile ActorSystem alone;
@@ -29,15 +33,16 @@ final class Site implements AutoCloseable {
   private final AtomicInteger answersToLose = new AtomicInteger();
 
   /// @param stores opens the same data for each system
-  Site(Supplier<Store> stores, Branches branches, boolean isCluster) {
+  /// @param engine keeps the view of a cluster; empty for one system
+  Site(Supplier<Store> stores, Branches branches, Optional<Nodes.Engine> engine) throws Exception {
     this.stores = stores;
     this.branches = branches;
-    cluster =
-        isCluster
-            ? DevelopmentCluster.start(
-                3, node -> node.withTypes(branches.types()).withSystem(this::settings))
-            : null;
-    alone = isCluster ? null : startAlone();
+    cluster = engine.isPresent() ? new Nodes(engine.get(), this::node).start(3) : null;
+    alone = engine.isPresent() ? null : startAlone();
+  }
+
+  private ClusterSettings node(ClusterSettings settings) {
+    return settings.withFastFailover(true).withTypes(branches.types()).withSystem(this::settings);
   }
 
   private ActorSystem startAlone() {
@@ -70,7 +75,7 @@ final class Site implements AutoCloseable {
     if (cluster == null) {
       return alone;
     }
-    List<Cluster> nodes = cluster.nodes();
+    List<Cluster> nodes = cluster.all();
     return nodes.get(Math.floorMod(choice, nodes.size()));
   }
 
@@ -81,7 +86,9 @@ final class Site implements AutoCloseable {
     CRASH,
     /// The store is down for longer than the timeout of an ask.
     OUTAGE,
-    LOST_ANSWERS
+    LOST_ANSWERS,
+    /// One node reports a living node as dead, so that two nodes run its actors for a moment.
+    WRONG_SUSPICION
   }
 
   void suffer(Fault fault, int choice) {
@@ -93,6 +100,15 @@ final class Site implements AutoCloseable {
       }
       case LOST_ANSWERS -> answersToLose.set(5);
       case CLOSE, CRASH -> replace(fault == Fault.CRASH, choice);
+      case WRONG_SUSPICION -> suspect(choice);
+    }
+  }
+
+  private void suspect(int choice) {
+    if (any(choice) instanceof Cluster reporter && any(choice + 1) instanceof Cluster suspect) {
+      WrongSuspicions.report(reporter, Set.of(suspect.id()));
+      clock.pass(Duration.ofSeconds(2));
+      WrongSuspicions.report(reporter, Set.of());
     }
   }
 
@@ -108,12 +124,12 @@ final class Site implements AutoCloseable {
       return;
     }
     if (crashes) {
-      cluster.crash((Cluster) any(choice));
+      cluster.kill((Cluster) any(choice));
       cluster.awaitMembers();
     } else {
       cluster.leave((Cluster) any(choice));
     }
-    Cluster _ = cluster.add();
+    Nodes _ = cluster.start(1);
   }
 
   @Override

@@ -21,14 +21,12 @@ final class ReadmeSteps {
     }
   }
 
-  static Cluster node(
-      String name, int port, String[] seeds, ActorType<Counter> type, DataSource dataSource) {
+  static Cluster node(String name, ActorType<Counter> type, DataSource dataSource) {
     var system =
         Cluster.join(
             c ->
                 c.withNode(name)
-                    .withBind("127.0.0.1", port)
-                    .withSeeds(seeds)
+                    .withPostgres(dataSource)
                     .withTypes(type)
                     .withSystem(s -> s.withStore(Stores.postgres(dataSource))));
     return system;

@@ -3,7 +3,6 @@ package dev.talma.cluster.internal.agreement;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Versions;
-import java.util.Objects;
 import java.util.Set;
 
 /// A member in a [View].
@@ -11,10 +10,13 @@ import java.util.Set;
 /// @param id the identity of the node
 /// @param versions the versions of the protocol that the node knows
 /// @param address the address at which other nodes reach the node
-/// @param weight the share of the named actors that the node gets, relative to other nodes
+/// @param weight the share of the named actors that the node gets, relative to other nodes; 0 for a
+///   client
 /// @param roles the roles of the node
 /// @param since the number of the view that has added the node
 /// @param leaving whether the node is about to leave, and gets no new actors
+/// @param suspected the number of the view that has taken the durable actors from the node; 0 if
+///   the node may run them
 public record AgreedMember(
     NodeId id,
     Versions versions,
@@ -22,36 +24,43 @@ public record AgreedMember(
     int weight,
     Set<String> roles,
     long since,
-    boolean leaving) {
-  /// Refuses null, and copies the set.
+    boolean leaving,
+    long suspected) {
+  /// Copies the set.
   public AgreedMember {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(versions, "versions");
-    Objects.requireNonNull(address, "address");
     roles = Set.copyOf(roles);
   }
 
-  /// Creates a member that knows all versions of the protocol that this release knows.
-  ///
-  /// @param id the identity of the node
-  /// @param address the address at which other nodes reach the node
-  /// @param weight the share of the named actors that the node gets, relative to other nodes
-  /// @param roles the roles of the node
-  /// @param since the number of the view that has added the node
-  /// @param leaving whether the node is about to leave, and gets no new actors
+  /// Creates a member that is not suspected, and knows the versions of the protocol that this
+  /// release knows.
   public AgreedMember(
       NodeId id, Address address, int weight, Set<String> roles, long since, boolean leaving) {
-    this(id, Versions.KNOWN, address, weight, roles, since, leaving);
+    this(id, Versions.KNOWN, address, weight, roles, since, leaving, 0);
+  }
+
+  /// {@return a node that joins with the view of the given number}
+  public static AgreedMember of(NodeId id, Offer offer, long since) {
+    return new AgreedMember(
+        id, offer.versions(), offer.address(), offer.weight(), offer.roles(), since, false, 0);
   }
 
   /// {@return whether this member and another node have a version of the protocol in common}
-  ///
-  /// @param other the versions that the other node knows
   public boolean fits(Versions other) {
     return versions.fits(other);
   }
 
-  AgreedMember asLeaving() {
-    return new AgreedMember(id, versions, address, weight, roles, since, true);
+  /// Returns whether the node neither owns actors nor votes. A client is in the view, because moves
+  /// keep the order of its messages, too. Programs do not see it among the members.
+  public boolean isClient() {
+    return weight == 0;
+  }
+
+  /// Returns whether the node is no client, and is not about to leave.
+  public boolean serves() {
+    return !isClient() && !leaving;
+  }
+
+  AgreedMember with(boolean isLeaving, long suspectedSince) {
+    return new AgreedMember(id, versions, address, weight, roles, since, isLeaving, suspectedSince);
   }
 }

@@ -1,14 +1,14 @@
 package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /// The nodes that want named leases, in the order in which they have asked.
 final class LeaseQueue {
   /// For each name of a lease: the waiting nodes with their tickets.
-  private final Map<String, Map<NodeId, Long>> waiting = new HashMap<>();
+  private final Map<String, Map<NodeId, Long>> waiting = new TreeMap<>();
 
   /// Called when a node has said which leases it wants.
   void update(NodeId node, Map<String, Long> wanted) {

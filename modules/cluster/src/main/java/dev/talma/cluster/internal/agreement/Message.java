@@ -1,100 +1,74 @@
 package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
-import java.util.Objects;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
-/// A message between the [Agreement]s of two nodes. A message may be lost. Then the sender sends it
-/// again, or begins a new attempt with a new [Ballot].
+/// A message between the [Agreement]s of two nodes. A message may be lost.
 public sealed interface Message {
 
-  /// Asks a voter to renew the lease of the sender. If the sender is no member, it asks to become a
-  /// member.
+  /// Asks a node whether it has a running cluster. Only nodes with seeds send this message.
   ///
-  /// @param time the time at which the sender has sent this message, by its own clock
-  /// @param report what the sender says about itself
-  /// @param known the newest view of the sender; empty if it has none
-  record Renew(long time, Report report, Optional<Known> known) implements Message {}
+  /// @param time when the sender has sent this message, by its own clock
+  /// @param standing how the sender could take part in creating a cluster
+  record Hello(long time, Standing standing) implements Message {}
 
-  /// Answers [Renew].
+  /// Answers [Hello], if the sender has a valid lease.
+  ///
+  /// @param time the `time` of the question, so that the asker can tell a late answer
+  /// @param origin the cluster of the sender
+  /// @param view the view of the sender, unless the asker knows it
+  record Alive(long time, Origin origin, Optional<View> view) implements Message {}
+
+  /// Asks a member to pass a renewal to the engine.
+  ///
+  /// @param time when the sender has made the renewal, by its own clock
+  /// @param origin the cluster that the renewal is for
+  record Renew(long time, Origin origin, Command.Renew renewal) implements Message {}
+
+  /// Answers [Renew], when the engine has stored the renewal.
   ///
   /// @param time the `time` of the request
-  /// @param granted whether the voter has renewed the lease
-  /// @param silent the members that have not renewed their lease with this voter in time
-  /// @param known the newest view of the voter; empty if it has none
-  record Renewed(long time, boolean granted, Set<NodeId> silent, Optional<Known> known)
+  /// @param origin the cluster of the engine
+  /// @param granted whether the lease was renewed
+  /// @param view the view of the engine, unless the asker knows it
+  record Renewed(long time, Origin origin, boolean granted, Optional<View> view)
       implements Message {
-    /// Copies the set.
-    public Renewed {
-      silent = Set.copyOf(silent);
+
+    /// {@return the answer to a request whose renewal is in a table}
+    public static Renewed of(Renew request, Table table) {
+      View view = table.view();
+      return new Renewed(
+          request.time,
+          view.origin(),
+          table.grants(request.renewal),
+          Optional.of(view).filter(_ -> view.number() > request.renewal.follows()));
     }
   }
 
-  /// Begins an attempt to decide the view after `base`.
+  /// Asks the member that has passed on a [Renew] to pass on the answer.
   ///
-  /// @param ballot the number of the attempt
-  /// @param base the present view
-  /// @param silent the members that the attempt is about to remove
-  record Prepare(Ballot ballot, View base, Set<NodeId> silent) implements Message {
-    /// Copies the set.
-    public Prepare {
-      silent = Set.copyOf(silent);
-    }
-  }
+  /// @param to the node that has asked
+  record Return(NodeId to, Renewed answer) implements Message {}
 
-  /// Answers [Prepare]. The voter takes part in no attempt with a lower ballot any more.
+  /// Tells a member that the engine has stored a new view.
+  record Decided(View view) implements Message {}
+
+  /// Tells the planner that the sender has stored a new report.
+  record Changed() implements Message {}
+
+  /// Asks a node to become one of the first voters of a new cluster.
   ///
-  /// @param ballot the number of the attempt
-  /// @param number the number of the present view
-  /// @param vote the vote of the voter in an earlier attempt, if there is one
-  /// @param silent the members in [Prepare#silent()] that have not asked the voter to renew their
-  ///   leases in time
-  record Promise(Ballot ballot, long number, Optional<Vote> vote, Set<NodeId> silent)
-      implements Message {
-    /// Copies the set.
-    public Promise {
-      silent = Set.copyOf(silent);
-    }
-  }
+  /// @param origin the new cluster
+  /// @param voters all its first voters
+  /// @param isSuccessor whether leases of a former cluster may still be valid
+  record Found(Origin origin, List<Standing.Voter> voters, boolean isSuccessor)
+      implements Message {}
 
-  /// Asks for votes.
-  ///
-  /// @param ballot the number of the attempt
-  /// @param next the view to vote for
-  record Accept(Ballot ballot, View next) implements Message {}
+  /// Carries a message of the Raft library.
+  @SuppressWarnings("ArrayRecordComponent") // never compared
+  record Raft(Origin origin, byte[] bytes) implements Message {}
 
-  /// Says that the sender has voted for the view.
-  ///
-  /// @param ballot the number of the attempt
-  record Accepted(Ballot ballot) implements Message {}
-
-  /// Says that the sender does not vote, because there is a later attempt, or because the view
-  /// would remove a member whose lease has not ended yet.
-  ///
-  /// @param ballot the number of the attempt
-  /// @param later the number of the latest attempt that the sender knows
-  record Refused(Ballot ballot, Ballot later) implements Message {}
-
-  /// Tells the receiver a decided view.
-  ///
-  /// @param view the view
-  /// @param alive whether the lease of the sender is valid. A node of another cluster joins the
-  ///   cluster of the sender only if this lease is valid
-  record Decided(View view, boolean alive) implements Message {}
-
-  /// Identifies a view.
-  ///
-  /// @param origin the origin of the view
-  /// @param number the number of the view
-  record Known(Origin origin, long number) {
-    /// Refuses null.
-    public Known {
-      Objects.requireNonNull(origin, "origin");
-    }
-
-    static Known of(View view) {
-      return new Known(view.origin(), view.number());
-    }
-  }
+  /// Answers [Hello]: the cluster of the sender keeps its view in a database.
+  record OtherEngine() implements Message {}
 }

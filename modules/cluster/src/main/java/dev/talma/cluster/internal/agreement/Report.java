@@ -1,62 +1,38 @@
 package dev.talma.cluster.internal.agreement;
 
-import dev.talma.cluster.Address;
-import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.cluster.NodeId;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
-/// What a node says about itself. A node repeats its report with each [Message.Renew], so a lost
-/// report does no harm.
+/// What a node says about itself. A node repeats its report with each renewal, so a lost report
+/// does no harm.
 ///
-/// @param versions the versions of the protocol that the node knows
-/// @param address the address at which other nodes reach the node
-/// @param weight the share of the named actors that the node gets, relative to other nodes
-/// @param roles the roles of the node
-/// @param types the names of the actor types that the node knows, each with its role; an empty text
-///   for no role
+/// @param offer what the node offers; it never changes
 /// @param phase whether the node stays, is about to leave, or has left
 /// @param arrived the nodes from which this node has got all actors that had to move
 /// @param leases the named leases that the node wants, each with a ticket; a new ticket asks for a
 ///   new lease
+/// @param suspects the members that the node regards as failed
+/// @param isMember whether the node regards itself as a member. A removed node joins again only
+///   when it knows of its removal, and so has ended its former actors and links
+/// @param isSeed whether the node is one of its own seeds
+/// @param storeFails whether the node cannot reach the store of its durable actors
+/// @param lastToken the highest fencing token of the other clusters that the node has belonged to
 public record Report(
-    Versions versions,
-    Address address,
-    int weight,
-    Set<String> roles,
-    Map<String, String> types,
+    Offer offer,
     Phase phase,
     Set<Arrived> arrived,
-    Map<String, Long> leases) {
-  /// Refuses null, and copies the collections.
+    Map<String, Long> leases,
+    Map<NodeId, Suspicion> suspects,
+    boolean isMember,
+    boolean isSeed,
+    boolean storeFails,
+    long lastToken) {
+  /// Copies the collections.
   public Report {
-    Objects.requireNonNull(versions, "versions");
-    Objects.requireNonNull(address, "address");
-    Objects.requireNonNull(phase, "phase");
-    roles = Set.copyOf(roles);
-    types = Map.copyOf(types);
     arrived = Set.copyOf(arrived);
     leases = Map.copyOf(leases);
-  }
-
-  /// {@return the first report of a node that wants to be a member, and knows all versions of the
-  /// protocol that this release knows}
-  ///
-  /// @param address the address at which other nodes reach the node
-  /// @param weight the share of the named actors that the node gets, relative to other nodes
-  /// @param roles the roles of the node
-  /// @param types the names of the actor types that the node knows, each with its role
-  public static Report of(
-      Address address, int weight, Set<String> roles, Map<String, String> types) {
-    return new Report(
-        Versions.KNOWN, address, weight, roles, types, Phase.STAYS, Set.of(), Map.of());
-  }
-
-  /// {@return a copy of this report with other versions of the protocol}
-  ///
-  /// @param known the versions
-  public Report with(Versions known) {
-    return new Report(known, address, weight, roles, types, phase, arrived, leases);
+    suspects = Map.copyOf(suspects);
   }
 
   /// Whether a node stays, is about to leave, or has left.
@@ -69,24 +45,46 @@ public record Report(
     HAS_LEFT
   }
 
-  /// {@return a copy of this report with another phase}
-  ///
-  /// @param other whether the node stays, is about to leave, or has left
+  /// {@return the first report of a node}
+  public static Report of(Offer offer) {
+    return new Report(offer, Phase.STAYS, Set.of(), Map.of(), Map.of(), false, false, false, 0);
+  }
+
   public Report with(Phase other) {
-    return new Report(versions, address, weight, roles, types, other, arrived, leases);
+    return new Report(
+        offer, other, arrived, leases, suspects, isMember, isSeed, storeFails, lastToken);
   }
 
-  /// {@return a copy of this report with another value of `arrived`}
-  ///
-  /// @param those the nodes from which this node has got all actors that had to move
   public Report with(Set<Arrived> those) {
-    return new Report(versions, address, weight, roles, types, phase, those, leases);
+    return new Report(
+        offer, phase, those, leases, suspects, isMember, isSeed, storeFails, lastToken);
   }
 
-  /// {@return a copy of this report with other named leases}
-  ///
-  /// @param wanted the names, each with a ticket
-  public Report with(Map<String, Long> wanted) {
-    return new Report(versions, address, weight, roles, types, phase, arrived, wanted);
+  public Report withLeases(Map<String, Long> wanted) {
+    return new Report(
+        offer, phase, arrived, wanted, suspects, isMember, isSeed, storeFails, lastToken);
+  }
+
+  public Report withSuspects(Map<NodeId, Suspicion> those) {
+    return new Report(
+        offer, phase, arrived, leases, those, isMember, isSeed, storeFails, lastToken);
+  }
+
+  public Report withSeed(boolean value) {
+    return new Report(
+        offer, phase, arrived, leases, suspects, isMember, value, storeFails, lastToken);
+  }
+
+  public Report withStoreFails(boolean value) {
+    return new Report(offer, phase, arrived, leases, suspects, isMember, isSeed, value, lastToken);
+  }
+
+  Report withMember(boolean value) {
+    return new Report(
+        offer, phase, arrived, leases, suspects, value, isSeed, storeFails, lastToken);
+  }
+
+  Report withLastToken(long token) {
+    return new Report(offer, phase, arrived, leases, suspects, isMember, isSeed, storeFails, token);
   }
 }

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// The numbered list of members that all nodes follow. A majority of the voters of each view
-/// decides the next view, so there is only one view with each number.
+/// The numbered list of members that all nodes follow. The engine stores only one view with each
+/// number.
 ///
 /// @param origin identifies the cluster
 /// @param number grows by one with each view; the first view of a new cluster has the number 0, and
 ///   contains voters, but no members
-/// @param voters the nodes that decide the next view
+/// @param voters the members of the Raft group, its leader first; empty for PostgreSQL
 /// @param members the members, in the order in which they have joined
 /// @param shards into how many shards the names of actors are divided; never changes
-/// @param types the group of each actor type
-/// @param moves the shards that do not belong to the node that the [Ring] names, or that still move
+/// @param types where the actors of each type live
 /// @param leases the named leases that nodes have
 /// @param lastToken the highest fencing token so far
 public record View(
@@ -27,8 +27,7 @@ public record View(
     List<NodeId> voters,
     List<AgreedMember> members,
     int shards,
-    Map<String, Group> types,
-    Map<Group, Map<Integer, Move>> moves,
+    Map<String, Allocation> types,
     Map<String, Grant> leases,
     long lastToken) {
   /// Refuses null, and copies the collections.
@@ -37,7 +36,6 @@ public record View(
     voters = List.copyOf(voters);
     members = List.copyOf(members);
     types = Map.copyOf(types);
-    moves = Map.copyOf(moves);
     leases = Map.copyOf(leases);
   }
 
@@ -47,9 +45,8 @@ public record View(
   /// @param origin identifies the cluster
   /// @param voters the founders
   /// @param shards into how many shards the names of actors are divided
-  static View founding(Origin origin, List<NodeId> voters, int shards) {
-    return new View(
-        origin, 0, voters, List.of(), shards, Map.of(), Map.of(), Map.of(), origin.founded());
+  public static View founding(Origin origin, List<NodeId> voters, int shards) {
+    return new View(origin, 0, voters, List.of(), shards, Map.of(), Map.of(), origin.founded());
   }
 
   /// {@return a member; empty if the node is no member}
@@ -90,8 +87,12 @@ public record View(
   public boolean hasSamePlaces(View other) {
     return origin.equals(other.origin)
         && members.equals(other.members)
-        && types.equals(other.types)
-        && moves.equals(other.moves);
+        && types.equals(other.types);
+  }
+
+  /// {@return the moves of all types; a move occurs once for each of its shards}
+  public Stream<Move> moves() {
+    return types.values().stream().distinct().flatMap(each -> each.moves().values().stream());
   }
 
   /// {@return this view for programs}
@@ -100,12 +101,14 @@ public record View(
     leases.forEach(
         (name, grant) -> holders.put(name, new ClusterView.Holder(grant.holder(), grant.token())));
     Map<Map.Entry<NodeId, NodeId>, Integer> moving = new HashMap<>();
-    for (Map<Integer, Move> each : moves.values()) {
-      for (Move move : each.values()) {
-        move.from().ifPresent(from -> moving.merge(Map.entry(from, move.owner()), 1, Integer::sum));
-      }
-    }
-    double all = (double) shards * Math.max(1, moves.size());
+    moves()
+        .forEach(
+            move ->
+                move.from()
+                    .ifPresent(
+                        from -> moving.merge(Map.entry(from, move.owner()), 1, Integer::sum)));
+    long allocations = types.values().stream().filter(a -> !a.moves().isEmpty()).distinct().count();
+    double all = (double) shards * Math.max(1, allocations);
     return new ClusterView(
         number,
         voters,
@@ -116,10 +119,5 @@ public record View(
                     new ClusterView.Move(
                         each.getKey().getKey(), each.getKey().getValue(), each.getValue() / all))
             .toList());
-  }
-
-  /// {@return how many votes decide the next view}
-  int majority() {
-    return voters.size() / 2 + 1;
   }
 }

@@ -1,54 +1,67 @@
 package dev.talma.cluster.internal.coordination;
 
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
 import dev.talma.cluster.internal.agreement.Founders;
 import dev.talma.cluster.internal.agreement.Message;
 import dev.talma.cluster.internal.agreement.MessageFormat;
 import dev.talma.cluster.internal.agreement.Report;
+import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.StoreAgreement;
 import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.agreement.Voting;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.Worker;
+import dev.talma.cluster.internal.raft.SeedAgreement;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.codec.format.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs the [Agreement] of this node, on a thread of its own. This thread runs no code of the
 /// program, so slow actors cannot delay the renewal of the lease.
 ///
 /// *Threading*: every thread may call every method.
 public final class AgreedViews {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
+
   /// The first byte of a frame with a message about views. The frames of the membership begin with
   /// lower numbers.
   private static final byte KIND = 64;
 
+  /// The number of ticks in each period.
   private static final long TICKS = 8;
 
   private final NodeId self;
-  private final Voting voting;
+  private final Engine engine;
   private final Supplier<Founders> founders;
-  private final @Nullable Witness witness;
   private final Listener listener;
   private final ScheduledExecutorService thread;
-  private final Map<NodeId, Session> sessions = new ConcurrentHashMap<>();
+  private final @Nullable StoreCaller caller;
+  private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
   private @Nullable Agreement agreement;
   private volatile long validUntil = System.nanoTime();
+  private volatile boolean reachesEngine;
   private volatile Optional<View> view = Optional.empty();
+
+  private record Peer(Session session, boolean mayJoin) {}
 
   /// Gets the decisions, one after the other. No method may block.
   public interface Listener {
@@ -57,37 +70,47 @@ public final class AgreedViews {
 
     /// Called when the lease of this node begins or ends.
     void lease(boolean valid);
+
+    /// Called when this node has to end.
+    void refused(String why);
   }
 
   /// @param founders the nodes that can create a cluster
-  /// @param witness the voter that is no member, if there is one
-  public AgreedViews(
-      NodeId self,
-      Voting voting,
-      Supplier<Founders> founders,
-      @Nullable Witness witness,
-      Listener listener) {
+  public AgreedViews(NodeId self, Engine engine, Supplier<Founders> founders, Listener listener) {
     this.self = self;
-    this.voting = voting;
+    this.engine = engine;
     this.founders = founders;
-    this.witness = witness;
     this.listener = listener;
     this.thread =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("talma-views-" + self.name()).factory());
+    this.caller =
+        engine
+            .store()
+            .map(
+                store ->
+                    new StoreCaller(
+                        self, store, task -> agree(known -> task.accept((StoreAgreement) known))))
+            .orElse(null);
   }
 
   /// Begins to agree with the other nodes. Other nodes may have connected before this call.
   public void start(Report report) {
+    Rules rules = engine.rules();
+    if (caller == null) {
+      RaftLogLevel.raiseToError();
+    }
     execute(
         () -> {
           long now = System.nanoTime();
           Agreement begun =
-              new Agreement(self, report, voting, ThreadLocalRandom.current(), new ToOthers(), now);
+              caller == null
+                  ? new SeedAgreement(self, report, rules, new Random(), new ToOthers(), now)
+                  : new StoreAgreement(self, report, rules, caller, new ToOthers(), now);
           agreement = begun;
-          sessions.keySet().forEach(peer -> begun.connected(peer, now));
+          peers.forEach((id, peer) -> begun.connected(id, peer.mayJoin, now));
         });
-    long pause = Math.max(1, voting.lease().toNanos() / 6 / TICKS);
+    long pause = Math.max(1, rules.period() / TICKS);
     var _ =
         thread.scheduleWithFixedDelay(Worker.guarded(this::tick), 0, pause, TimeUnit.NANOSECONDS);
   }
@@ -117,10 +140,10 @@ public final class AgreedViews {
   }
 
   private void tick() {
+    checkLease(); // first, so that a failure of the agreement cannot keep the lease alive
     if (agreement != null) {
-      agreement.found(founders.get());
       agreement.tick(System.nanoTime());
-      checkLease();
+      reachesEngine = agreement.reachesEngine(System.nanoTime());
     }
   }
 
@@ -140,16 +163,30 @@ public final class AgreedViews {
     return validUntil - System.nanoTime() > 0;
   }
 
+  /// See [Agreement#reachesEngine].
+  public boolean reachesEngine() {
+    return reachesEngine;
+  }
+
   // --- the other nodes
 
-  public void opened(Session session) {
-    sessions.put(session.peer(), session);
-    agree(known -> known.connected(session.peer(), System.nanoTime()));
+  /// Called when a session has opened.
+  ///
+  /// @param mayJoin whether the other node may join the cluster of this node
+  public void opened(Session session, boolean mayJoin) {
+    peers.put(session.peer(), new Peer(session, mayJoin));
+    agree(known -> known.connected(session.peer(), mayJoin, System.nanoTime()));
   }
 
   public void closed(Session session) {
-    if (sessions.remove(session.peer(), session)) {
-      agree(known -> known.disconnected(session.peer()));
+    Peer peer = peers.get(session.peer());
+    if (peer != null && peer.session == session && peers.remove(session.peer(), peer)) {
+      agree(
+          known -> {
+            if (!peers.containsKey(session.peer())) {
+              known.disconnected(session.peer(), System.nanoTime());
+            }
+          });
     }
   }
 
@@ -158,45 +195,27 @@ public final class AgreedViews {
     return frame.isReadable() && frame.getByte(frame.readerIndex()) == KIND;
   }
 
-  /// @param mayJoin whether the other node may join the cluster of this node
-  public void received(Session session, ByteBuf frame, boolean mayJoin) {
+  public void received(Session session, ByteBuf frame) {
     byte[] bytes = ByteBufUtil.getBytes(frame, frame.readerIndex() + 1, frame.readableBytes() - 1);
     agree(
         known -> {
           try {
-            Message message = MessageFormat.read(bytes, session.version());
-            // a node whose reports are ignored does not become a member
-            if (mayJoin || !(message instanceof Message.Renew) || isMember(session.peer())) {
-              known.received(session.peer(), message, System.nanoTime());
-            } else if (isValid()) {
-              known.connected(session.peer(), System.nanoTime()); // tells the node about the view
-            }
+            known.received(session.peer(), MessageFormat.read(bytes), System.nanoTime());
           } catch (MalformedException e) {
             NodeLog.refused(session.peer(), String.valueOf(e.getMessage()));
           }
         });
   }
 
-  private boolean isMember(NodeId peer) {
-    return view.filter(now -> now.contains(peer)).isPresent();
-  }
-
   private final class ToOthers implements Agreement.Port {
     @Override
     public void send(NodeId to, Message message) {
-      if (witness != null && voting.witness().equals(Optional.of(to))) {
-        witness
-            .answer(self, message)
-            .forEach(answer -> agree(known -> known.received(to, answer, System.nanoTime())));
-        return;
-      }
-      Session session = sessions.get(to);
-      if (session != null) {
+      Peer peer = peers.get(to);
+      if (peer != null) {
         // if the message is lost, the agreement sends it again
         var _ =
-            session.offer(
-                Session.Lane.CONTROL,
-                ControlFrame.of(KIND, MessageFormat.bytes(message, session.version())));
+            peer.session.offer(
+                Session.Lane.CONTROL, ControlFrame.of(KIND, MessageFormat.bytes(message)));
       }
     }
 
@@ -204,17 +223,40 @@ public final class AgreedViews {
     public void follow(View next) {
       Optional<View> former = view;
       view = Optional.of(next);
-      if (former.filter(known -> !known.origin().equals(next.origin())).isPresent()) {
-        validUntil = System.nanoTime(); // the lease belongs to the former cluster
-        checkLease();
-      }
       listener.follow(former, next);
     }
 
     @Override
-    public void renewed(long until) {
-      validUntil = until;
+    public void leaseEnds(long time) {
+      checkLease(); // the former lease may have ended since the last tick
+      validUntil = time;
       checkLease();
+    }
+
+    @Override
+    public void refused(String why) {
+      listener.refused(why);
+    }
+
+    @Override
+    public void foundsWithout(List<String> absent) {
+      LOG.warn(
+          "The restarted seeds create a new cluster without the former voters {}. If these nodes"
+              + " still run, there are two clusters until they reach each other",
+          absent);
+    }
+
+    @Override
+    public void waitsFor(List<String> absent) {
+      LOG.warn(
+          "A majority of the seeds is here, but creates no cluster, because the voters {} may still"
+              + " run one. If these nodes are gone for good, restart this node",
+          absent);
+    }
+
+    @Override
+    public Founders founders() {
+      return founders.get();
     }
 
     @Override
@@ -225,25 +267,33 @@ public final class AgreedViews {
 
   /// Returns whether other nodes may have got a report of this node.
   public boolean isKnownToOthers() {
-    return view.isPresent() || !sessions.isEmpty();
+    return view.isPresent() || !peers.isEmpty();
   }
 
-  /// Returns whether a leaving node still has to wait for its removal: it is still a member, and at
-  /// least one other member stays. If a leaving node did not wait, new voters might not know that
-  /// it has left. Then they would remove it only after the end of its lease.
+  /// Returns whether a leaving node still has to wait for its removal. If it did not wait, the
+  /// other nodes might remove it only after the end of its lease, or might lose their quorum.
   public boolean isAwaited() {
-    return view.filter(known -> known.contains(self))
-        .filter(known -> known.members().stream().anyMatch(each -> !each.leaving()))
-        .isPresent();
+    View known = view.filter(each -> each.contains(self)).orElse(null);
+    if (known == null) {
+      return false;
+    }
+    Stream<AgreedMember> others = known.members().stream().filter(m -> !m.id().equals(self));
+    return known.voters().contains(self)
+        ? others.anyMatch(member -> !member.isClient())
+        : others.anyMatch(AgreedMember::serves);
   }
 
-  /// Ends the thread, after the tasks that wait now. Later calls have no effect.
+  /// Ends the threads, after the tasks that wait now. Later calls have no effect.
   public void close() {
+    if (caller != null) {
+      agree(known -> ((StoreAgreement) known).finish());
+      execute(caller::close);
+    }
     thread.shutdown();
   }
 
-  /// Returns whether the thread has ended.
+  /// Returns whether the threads have ended.
   public boolean isOver() {
-    return thread.isTerminated();
+    return thread.isTerminated() && (caller == null || caller.isOver());
   }
 }

@@ -8,14 +8,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /// Finds out whether a living member keeps this node from joining the cluster, for example because
-/// the member has the same name as this node. If the member has crashed, the voters remove it when
-/// its lease has ended, and this node can join.
+/// the member has the same name as this node. If the member has crashed, the cluster removes it
+/// when its lease has ended, and this node can join.
 public final class JoinCheck {
   private final NodeId self;
   private final Predicate<AgreedMember> isObstacle;
   private final long patience;
 
-  /// Since when a member keeps this node from joining, although the voters could remove the member.
+  /// Since when a member keeps this node from joining, although the cluster could remove the
+  /// member.
   private long since;
 
   /// @param isObstacle whether a member, while it lives, keeps this node from joining
@@ -31,9 +32,10 @@ public final class JoinCheck {
   ///
   /// @param known the view that this node follows
   /// @param hasSession whether this node has a session with another node
+  /// @param reachesEngine whether the engine works, so that it can remove members
   /// @param now the present time, in nanoseconds
   public Optional<AgreedMember> living(
-      Optional<View> known, Predicate<NodeId> hasSession, long now) {
+      Optional<View> known, Predicate<NodeId> hasSession, boolean reachesEngine, long now) {
     Optional<View> view = known.filter(each -> !each.contains(self));
     Optional<AgreedMember> obstacle =
         view.stream()
@@ -41,15 +43,9 @@ public final class JoinCheck {
             .filter(each -> !each.leaving())
             .filter(isObstacle)
             .findFirst();
-    if (obstacle.isEmpty() || !view.filter(each -> canRemove(each, hasSession)).isPresent()) {
+    if (obstacle.isEmpty() || !reachesEngine) {
       since = now;
     }
     return obstacle.filter(each -> hasSession.test(each.id()) || now - since > patience);
-  }
-
-  /// Returns whether this node reaches a majority of the voters. If so, these voters can remove
-  /// members.
-  private static boolean canRemove(View view, Predicate<NodeId> hasSession) {
-    return 2 * view.voters().stream().filter(hasSession).count() > view.voters().size();
   }
 }

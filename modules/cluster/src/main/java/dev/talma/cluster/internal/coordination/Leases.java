@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The named leases of this node. For each name, the node asks the voters for one lease at a time.
+/// The named leases of this node. For each name, the node asks the cluster for one lease at a time.
 /// If several threads want the same lease, they get it one after the other, each with its own
 /// token.
 ///
@@ -52,7 +52,7 @@ public final class Leases {
   private long tickets;
   private @Nullable String closed;
 
-  /// @param wishes tells the voters which leases this node wants; the map contains the ticket for
+  /// @param wishes tells the cluster which leases this node wants; the map contains the ticket for
   ///   each name
   /// @param isValid whether the lease of the node itself is valid
   public Leases(NodeId self, Consumer<Map<String, Long>> wishes, BooleanSupplier isValid) {
@@ -176,7 +176,7 @@ public final class Leases {
     notifyAll();
   }
 
-  /// Tells the voters the first wish for each name.
+  /// Tells the cluster the first wish for each name.
   private void tell() {
     Map<String, Long> first = new HashMap<>();
     all.forEach((name, waiting) -> first.put(name, waiting.element().ticket));

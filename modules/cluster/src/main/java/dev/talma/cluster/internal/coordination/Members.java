@@ -40,11 +40,16 @@ public final class Members implements Membership.Listener {
     this.membership = membership;
   }
 
-  /// {@return the present members; before this node has joined a cluster, only this node}
+  /// {@return the present members; before this node has joined a cluster, only this node} Clients
+  /// do not count.
   public synchronized List<Member> all() {
-    return view == null
-        ? List.of(member(self.get()))
-        : view.members().stream().map(this::member).toList();
+    return shown(view == null ? List.of(self.get()) : view.members()).stream()
+        .map(this::member)
+        .toList();
+  }
+
+  private static List<AgreedMember> shown(List<AgreedMember> members) {
+    return members.stream().filter(member -> !member.isClient()).toList();
   }
 
   private Member member(AgreedMember agreed) {
@@ -111,14 +116,14 @@ public final class Members implements Membership.Listener {
     View former = view;
     NodeId self = this.self.get().id();
     if (former != null) {
-      for (AgreedMember each : former.members()) {
+      for (AgreedMember each : shown(former.members())) {
         if (!next.keeps(former, each.id()) && !each.id().equals(self)) {
           happened(new MemberEvent.Removed(member(each), each.leaving()));
         }
       }
     }
     view = next;
-    for (AgreedMember each : next.members()) {
+    for (AgreedMember each : shown(next.members())) {
       if (each.id().equals(self)) {
         continue;
       }
@@ -152,6 +157,6 @@ public final class Members implements Membership.Listener {
   }
 
   private Optional<AgreedMember> find(NodeId node) {
-    return view == null ? Optional.empty() : view.find(node);
+    return view == null ? Optional.empty() : view.find(node).filter(member -> !member.isClient());
   }
 }

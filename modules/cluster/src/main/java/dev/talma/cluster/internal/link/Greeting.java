@@ -41,7 +41,7 @@ public record Greeting(List<Kind> kinds, byte[] table) {
           Schema.nameOf(type.protocol()),
           type.isDurable() ? Optional.empty() : type.state().map(Schema::nameOf),
           type.role(),
-          settings.roles().containsAll(type.role().stream().toList()));
+          !settings.isClient() && settings.roles().containsAll(type.role().stream().toList()));
     }
   }
 

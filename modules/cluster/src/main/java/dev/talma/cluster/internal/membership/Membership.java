@@ -169,7 +169,7 @@ public final class Membership implements SessionListener, AutoCloseable {
           }
           List<AgreedMember> others =
               next.members().stream().filter(each -> !each.id().equals(self)).toList();
-          others.forEach(each -> mesh.add(each.id(), each.address()));
+          others.forEach(each -> mesh.add(each.id(), each.address(), !members.contains(self)));
           for (AgreedMember each : others) { // after the mesh, because the first call takes time
             swim().add(each.id());
             silences.add(each.id());

@@ -113,7 +113,8 @@ final class Mesh {
     return !lost.contains(id);
   }
 
-  void add(NodeId id, Address address) {
+  /// @param isUnknown whether the other node does not know this node, and so does not connect
+  void add(NodeId id, Address address, boolean isUnknown) {
     if (links.containsKey(id)) {
       return;
     }
@@ -123,7 +124,7 @@ final class Mesh {
       up(link);
     } else {
       down(link);
-      if (network.get().self().name().compareTo(id.name()) < 0) {
+      if (isUnknown || network.get().self().name().compareTo(id.name()) < 0) {
         connect(link);
       } else {
         var _ = loop.after(HEAD_START, () -> connect(link));

@@ -20,7 +20,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.NotSendableException;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.coordination.Witness;
+import dev.talma.cluster.internal.coordination.MemoryViews;
 import dev.talma.cluster.internal.link.SystemMessages;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.placement.Key;
@@ -61,27 +61,28 @@ public final class ClusterNode implements Cluster, Extension {
   private final CountDownLatch closed = new CountDownLatch(1);
 
   private ClusterNode(
-      ClusterSettings settings, Gateway gateway, @Nullable Witness witness, Versions versions) {
+      ClusterSettings settings, Gateway gateway, @Nullable MemoryViews memory, Versions versions) {
     this.gateway = gateway;
     this.local = gateway.local();
     this.id =
         new NodeId(
             settings.node(), HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong()));
-    this.parts = new NodeParts(settings, id, gateway, this::terminate, witness, versions);
+    this.parts = new NodeParts(settings, id, gateway, this::terminate, memory, versions);
   }
 
   /// Starts a node.
   ///
-  /// @param witness the only voter of the cluster; null if the members vote
-  public static Cluster join(ClusterSettings settings, @Nullable Witness witness) {
-    return join(settings, witness, Versions.KNOWN);
+  /// @param memory the engine of a development cluster; null for other clusters
+  public static Cluster join(ClusterSettings settings, @Nullable MemoryViews memory) {
+    return join(settings, memory, Versions.KNOWN);
   }
 
   /// Starts a node that behaves like a node of another release. Tests use this method.
   ///
-  /// @param witness the only voter of the cluster; null if the members vote
+  /// @param memory the engine of a development cluster; null for other clusters
   /// @param versions the versions of the protocol that the node may use
-  public static Cluster join(ClusterSettings given, @Nullable Witness witness, Versions versions) {
+  public static Cluster join(
+      ClusterSettings given, @Nullable MemoryViews memory, Versions versions) {
     ClusterSettings settings = SystemMessages.withTypes(given);
     ClusterNode[] made = new ClusterNode[1];
     Gateway opened =
@@ -89,7 +90,7 @@ public final class ClusterNode implements Cluster, Extension {
             settings.node(),
             settings.system(),
             gateway -> {
-              made[0] = new ClusterNode(settings, gateway, witness, versions);
+              made[0] = new ClusterNode(settings, gateway, memory, versions);
               return made[0];
             });
     ClusterNode node = made[0];
@@ -106,6 +107,10 @@ public final class ClusterNode implements Cluster, Extension {
     } finally {
       node.closing.unlock();
     }
+  }
+
+  public boolean isClient() {
+    return parts.isClient();
   }
 
   NodeParts parts() {
@@ -265,7 +270,11 @@ public final class ClusterNode implements Cluster, Extension {
     boolean isSettled =
         routing.isReady()
             && parts.mover.leaving().isEmpty()
-            && routing.owners().map(Owners::view).filter(view -> view.moves().isEmpty()).isPresent()
+            && routing
+                .owners()
+                .map(Owners::view)
+                .filter(view -> view.moves().findAny().isEmpty())
+                .isPresent()
             && known().allMatch(member -> member.status() == Member.Status.UP);
     return isSettled ? routing.owners().map(owners -> owners.view().number()) : Optional.empty();
   }

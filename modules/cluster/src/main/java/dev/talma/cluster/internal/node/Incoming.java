@@ -72,7 +72,7 @@ final class Incoming {
         }
       }
       case Wire.Arrival.OfState(Target.Named target, Object state, boolean moved) ->
-          actors.arrived(new Item.OfState(actors.route(target), state), moved);
+          actors.arrived(link.peer(), new Item.OfState(actors.route(target), state), moved);
       case Wire.Arrival.OfNote(Note note) -> note(link, note);
       case Wire.Arrival.OfAnswer(long correlation, Input in) -> answer(link, correlation, in);
       case Wire.Arrival.Unreadable(Target target, Optional<Ticket> ticket, var why) -> {
@@ -95,7 +95,7 @@ final class Incoming {
       return;
     }
     if (fits(letter, to.type().protocol()::isInstance)) {
-      actors.arrived(new Item.OfParcel(to, desk.parcel(letter), source), moved);
+      actors.arrived(link.peer(), new Item.OfParcel(to, desk.parcel(letter), source), moved);
     } else {
       misfit(link, letter, actors.handle(target).ref());
     }

@@ -1,22 +1,20 @@
 package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.ClusterSettings;
-import dev.talma.cluster.internal.coordination.Witness;
 import dev.talma.cluster.internal.link.Wire;
 import dev.talma.cluster.internal.transport.NetworkSettings;
 import dev.talma.cluster.internal.transport.Versions;
-import org.jspecify.annotations.Nullable;
 
 /// Converts the settings of a node to the settings of its network.
 final class NodeNetwork {
   private NodeNetwork() {}
 
-  /// @param witness the voter that is no member, if there is one. Only nodes in this JVM can reach
-  ///   the witness. So this method changes the name of the cluster, and nodes outside of this JVM
-  ///   are refused.
+  /// @param isDevelopment whether the node belongs to a development cluster. Only nodes in this JVM
+  ///   can reach its engine. So this method changes the name of the cluster, and nodes outside of
+  ///   this JVM are refused.
   static NetworkSettings settings(
-      ClusterSettings settings, @Nullable Witness witness, Versions versions) {
-    String cluster = settings.clusterName() + (witness == null ? "" : ", a DevelopmentCluster");
+      ClusterSettings settings, boolean isDevelopment, Versions versions) {
+    String cluster = settings.clusterName() + (isDevelopment ? ", a DevelopmentCluster" : "");
     return new NetworkSettings(
         settings.bind(),
         settings.advertised(),

@@ -4,17 +4,18 @@ import dev.talma.ActorType;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.AgreedMember;
+import dev.talma.cluster.internal.agreement.Offer;
+import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.Report;
 import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.agreement.Voting;
 import dev.talma.cluster.internal.coordination.AgreedViews;
+import dev.talma.cluster.internal.coordination.Engine;
 import dev.talma.cluster.internal.coordination.JoinCheck;
 import dev.talma.cluster.internal.coordination.Leases;
 import dev.talma.cluster.internal.coordination.Members;
-import dev.talma.cluster.internal.coordination.Witness;
+import dev.talma.cluster.internal.coordination.MemoryViews;
 import dev.talma.cluster.internal.link.Greeting;
 import dev.talma.cluster.internal.link.Intake;
 import dev.talma.cluster.internal.link.Link;
@@ -39,6 +40,7 @@ import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.codec.format.Schema;
+import dev.talma.durable.Store;
 import dev.talma.remote.Gateway;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,6 +50,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -68,8 +71,8 @@ final class NodeParts {
   /// How long a closing node waits at most until the last messages of its actors are sent.
   private static final Duration FLUSH = Duration.ofSeconds(3);
 
-  /// How long a closing node waits at most until the voters know that it has left. Without this
-  /// knowledge, the voters remove the node only when its lease has ended.
+  /// How long a closing node waits at most until the cluster knows that it has left. Without this
+  /// knowledge, the cluster removes the node only when its lease has ended.
   private static final Duration GOODBYE = Duration.ofSeconds(2);
 
   /// How long a closing node waits at most for a new connection with another node, if messages for
@@ -78,11 +81,6 @@ final class NodeParts {
 
   /// After this time without a cluster, the node logs a warning.
   private static final Duration FORMATION = Duration.ofSeconds(3);
-
-  /// A node that is its own seed, or has no seeds, creates a cluster only after this many rejoin
-  /// intervals. Before that, the members of a living cluster can connect with the node, if they
-  /// know its address.
-  private static final int LISTENING = 4;
 
   final Map<String, ActorType<?>> types = new LinkedHashMap<>();
   final Mover mover;
@@ -103,7 +101,8 @@ final class NodeParts {
   private final Outgoing outgoing;
   private final Processes processes;
   private final Sessions sessions;
-  private final @Nullable Witness witness;
+  private final Engine engine;
+  private final boolean isDevelopment;
   private final Versions versions;
   private final JoinCheck joinCheck;
   private volatile boolean allClose;
@@ -114,21 +113,25 @@ final class NodeParts {
       Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("talma-checks").factory());
 
   /// @param end starts to close the node, without waiting
-  /// @param witness the only voter; null if the members vote
+  /// @param memory the engine of a development cluster; null for other clusters
   /// @param versions the versions of the protocol that the node may use
   NodeParts(
       ClusterSettings settings,
       NodeId id,
       Gateway gateway,
       Runnable end,
-      @Nullable Witness witness,
+      @Nullable MemoryViews memory,
       Versions versions) {
     this.settings = settings;
     this.versions = versions;
     this.end = end;
     this.id = id;
-    this.witness = witness;
+    this.engine = Engine.of(settings, id, memory);
+    this.isDevelopment = memory != null;
     this.gateway = gateway;
+    if (settings.isClient()) {
+      gateway.runNoNamedActors();
+    }
     for (ActorType<?> type : settings.types()) {
       gateway.learn(type);
       types.put(type.name(), type);
@@ -151,19 +154,19 @@ final class NodeParts {
     this.actors = new NamedActors(settings.clusterName(), Map.copyOf(types), desk, links, mover);
     this.addresses = new AddressBook(id, settings.clusterName(), gateway, processes, actors);
     this.members = new Members(this::self, this::membership);
+    List<String> seeds = hasSeeds() ? settings.seeds() : List.of();
     this.membership =
-        new Membership(
-            id, settings.seeds().stream().map(Address::parse).toList(), settings.timing(), members);
-    this.views =
-        new AgreedViews(
-            id, voting(settings, witness), membership::founders, witness, new OfViews());
+        new Membership(id, seeds.stream().map(Address::parse).toList(), settings.timing(), members);
+    this.views = new AgreedViews(id, engine, membership::founders, new OfViews());
+    membership.onSuspicions(all -> views.say(report -> report.withSuspects(all)));
     this.joinCheck =
         new JoinCheck(
             id,
             member -> refusal(member).isPresent(),
             settings.timing().lease(),
             System.nanoTime());
-    this.leases = new Leases(id, all -> views.say(report -> report.with(all)), views::isValid);
+    this.leases =
+        new Leases(id, all -> views.say(report -> report.withLeases(all)), views::isValid);
     AtomicInteger busyActors = new AtomicInteger();
     this.sessions =
         new Sessions(
@@ -191,13 +194,6 @@ final class NodeParts {
             new OfLinks());
   }
 
-  private static Voting voting(ClusterSettings settings, @Nullable Witness witness) {
-    Timing timing = settings.timing();
-    return witness == null
-        ? Voting.byMembers(timing.lease(), timing.rejoinInterval().multipliedBy(LISTENING))
-        : new Voting(timing.lease(), Duration.ZERO, Voting.SHARDS, Optional.of(Witness.ID), true);
-  }
-
   private AgreedViews views() {
     return views;
   }
@@ -207,7 +203,24 @@ final class NodeParts {
   }
 
   private AgreedMember self() {
-    return new AgreedMember(id, versions, address(), settings.weight(), settings.roles(), 0, false);
+    return AgreedMember.of(id, offer(), 0);
+  }
+
+  private Offer offer() {
+    Duration lease = settings.timing().lease();
+    if (settings.isClient()) {
+      return new Offer(versions, address(), 0, Set.of(), Map.of(), lease);
+    }
+    boolean isShared = settings.system().store().filter(Store::isShared).isPresent();
+    Map<String, Offer.Type> known = new HashMap<>();
+    types.forEach(
+        (name, type) ->
+            known.put(name, new Offer.Type(type.role().orElse(""), type.isDurable() && isShared)));
+    return new Offer(versions, address(), settings.weight(), settings.roles(), known, lease);
+  }
+
+  boolean isClient() {
+    return settings.isClient();
   }
 
   Address address() {
@@ -227,7 +240,7 @@ final class NodeParts {
     try {
       network =
           NettyNetwork.start(
-              NodeNetwork.settings(settings, witness, versions), id, _ -> greeting, sessions);
+              NodeNetwork.settings(settings, isDevelopment, versions), id, _ -> greeting, sessions);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "The node " + settings.node() + " cannot start: " + e.getMessage(), e);
@@ -241,22 +254,48 @@ final class NodeParts {
         settings.tls().isPresent() ? "with" : "without",
         new TreeSet<>(settings.roles()),
         settings.weight(),
-        settings.seeds().isEmpty() ? "" : ", and its seeds are " + settings.seeds());
+        engineInWords());
     membership.start(network);
-    Map<String, String> roles = new HashMap<>();
-    types.forEach((name, type) -> roles.put(name, type.role().orElse("")));
-    views.start(Report.of(address(), settings.weight(), settings.roles(), roles).with(versions));
+    views.start(Report.of(offer()));
     var _ = checks.scheduleWithFixedDelay(Worker.guarded(this::check), 1, 1, TimeUnit.SECONDS);
-    var _ = checks.schedule(this::logMissingSeeds, FORMATION.toNanos(), TimeUnit.NANOSECONDS);
+    // With a database, the first node after a crash of all nodes has to wait for their leases.
+    Duration formation =
+        engine.store().isPresent() ? FORMATION.plus(settings.timing().lease()) : FORMATION;
+    var _ =
+        checks.schedule(() -> logNotJoined(formation), formation.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private void logMissingSeeds() {
-    if (!settings.seeds().isEmpty() && views.view().isEmpty() && mover.closed().isEmpty()) {
+  private String engineInWords() {
+    if (settings.postgres().isPresent()) {
+      return ", and PostgreSQL keeps its view";
+    }
+    return hasSeeds() ? ", and its seeds are " + settings.seeds() : "";
+  }
+
+  private boolean hasSeeds() {
+    return engine.store().isEmpty() && !settings.seeds().isEmpty();
+  }
+
+  private void logNotJoined(Duration time) {
+    if (mover.closed().isPresent()) {
+      return;
+    }
+    Optional<View> view = views.view();
+    if (hasSeeds() && view.isEmpty()) {
       LOG.warn(
           "This node has not joined a cluster for {} s. It keeps trying its seeds, {}. Until then,"
               + " no named actors can be reached",
-          FORMATION.toSeconds(),
+          time.toSeconds(),
           settings.seeds());
+    } else if (engine.store().isPresent() && mover.routing().owners().isEmpty()) {
+      LOG.warn(
+          "This node has not joined a cluster for {} s. It needs the database, and a connection with"
+              + " one of the members, {}. Until then, no named actors can be reached",
+          time.toSeconds(),
+          view.stream()
+              .flatMap(known -> known.members().stream())
+              .map(member -> member.id() + " at " + member.address())
+              .toList());
     }
   }
 
@@ -264,7 +303,7 @@ final class NodeParts {
     if (isOpen()) {
       Optional<View> view = views.view();
       joinCheck
-          .living(view, this::hasSession, System.nanoTime())
+          .living(view, this::hasSession, views.reachesEngine(), System.nanoTime())
           .flatMap(this::refusal)
           .or(
               () ->
@@ -273,6 +312,8 @@ final class NodeParts {
                       : Optional.empty())
           .ifPresent(this::refused);
     }
+    boolean storeFails = gateway.storeFails();
+    views.say(report -> report.withStoreFails(storeFails));
     correlations.sweep(outgoing::reaches);
   }
 
@@ -295,6 +336,9 @@ final class NodeParts {
 
   /// Ends the attempts of this node to join the cluster, and closes this node.
   private void refused(String why) {
+    if (mover.closed().isPresent()) {
+      return;
+    }
     LOG.error("This node cannot be a member: {}", why);
     mover.close("The node " + id.name() + " cannot be a member: " + why);
     mover.leave(closedNow());
@@ -319,7 +363,9 @@ final class NodeParts {
           view.voters());
       View former = before.orElse(view);
       if (former.contains(id) && !view.keeps(former, id)) {
-        removed(former.origin().equals(view.origin()));
+        removed(former.origin(), view.origin());
+      } else {
+        logSuspicion(former, view);
       }
       for (AgreedMember each : former.members()) {
         // This node may not have been a member in the former view. Meanwhile, the members may have
@@ -342,6 +388,19 @@ final class NodeParts {
       // last, so that no event says that a removed member is reachable again
       if (before.isEmpty() || !former.members().equals(view.members())) {
         membership.follow(view);
+      }
+    }
+
+    private void logSuspicion(View former, View view) {
+      boolean was = former.find(id).filter(member -> member.suspected() > 0).isPresent();
+      boolean is = view.find(id).filter(member -> member.suspected() > 0).isPresent();
+      if (is && !was) {
+        LOG.warn(
+            "The durable actors of this node start on other nodes, because {}. They come back"
+                + " afterwards",
+            gateway.storeFails()
+                ? "only this node cannot reach the store"
+                : "it seemed to be dead");
       }
     }
 
@@ -377,42 +436,50 @@ final class NodeParts {
 
     private void logLease(boolean now, View view) {
       if (now) {
-        LOG.warn(
-            "This node reaches a majority of the nodes that vote again. Its named actors go on");
+        LOG.warn("This node has its lease again. Its named actors go on");
       } else {
         LOG.warn(
-            "This node does not reach a majority of the nodes that vote, {}. So other nodes may run"
-                + " its named actors soon. The named actors of this node stop until it reaches a"
-                + " majority",
-            view.voters().stream().map(NodeId::name).toList());
+            "This node has lost its lease, because it does not reach {}. So other nodes may run its"
+                + " named actors soon. The named actors of this node stop until it has its lease"
+                + " again",
+            engine.shown(view));
       }
+    }
+
+    @Override
+    public void refused(String why) {
+      NodeParts.this.refused(why);
     }
   }
 
   /// Called when the present named actors of this node have to end, because other nodes may run
   /// actors with the same names.
   ///
-  /// @param silent true if the other nodes have removed this node, because it was silent for too
-  ///   long; false if this node now joins an older cluster
-  private void removed(boolean silent) {
+  /// @param former the cluster that this node has belonged to
+  /// @param next the cluster whose view it follows now
+  private void removed(Origin former, Origin next) {
+    mover.removed();
     if (mover.leaving().isPresent()) {
       return;
     }
-    if (silent) {
+    String why;
+    if (former.equals(next)) {
       LOG.warn(
           "The other nodes have removed this node, because it was silent for too long. Its named"
               + " actors have ended without their states. This node joins again");
+      why = "the other nodes have removed " + id.name() + ", because it was silent";
+    } else if (next.outranks(former)) {
+      LOG.warn(
+          "Two clusters of one name have run at the same time. This node leaves the younger one, and"
+              + " joins the older one. Its named actors have ended without their states");
+      why = id.name() + " has joined an older cluster";
     } else {
-      boolean hasActors = !actors.activations().all().isEmpty();
-      LOG.atLevel(hasActors ? Level.WARN : Level.INFO)
-          .log(
-              "This node has founded a cluster, and now joins an older one{}",
-              hasActors ? ". Its named actors have ended without their states" : "");
+      LOG.warn(
+          "The cluster has lost its quorum, and was created again. The named actors of this node have"
+              + " ended without their states");
+      why = "the cluster of " + id.name() + " was created again";
     }
-    actors.dropAll(
-        silent
-            ? "the other nodes have removed " + id.name() + ", because it was silent"
-            : id.name() + " has joined an older cluster");
+    actors.dropAll(why);
   }
 
   /// Tells the parts of this node when a link with another node begins, and when the other node is
@@ -456,10 +523,11 @@ final class NodeParts {
     mover.requireOpen();
     Optional<View> view = mover.routing().owners().map(Owners::view);
     return view.isPresent()
-        && view.get().members().stream().filter(each -> !each.leaving()).count() >= count
+        && view.get().members().stream().filter(AgreedMember::serves).count() >= count
         && mover.routing().isValid()
         && mover.hasArrivals()
-        && view.get().members().stream().allMatch(each -> outgoing.reaches(each.id()));
+        && view.get().members().stream()
+            .allMatch(each -> each.isClient() || outgoing.reaches(each.id()));
   }
 
   /// Waits until a condition is true. {@return false if the time is over, or if the thread is

@@ -138,7 +138,7 @@ final class Sessions implements SessionListener {
     switch (contact.link.pipe().opened(session)) {
       case FITS -> {
         membership.opened(session);
-        views.opened(session);
+        views.opened(session, contact.misfits.stream().noneMatch(TypeMisfits.Misfit::there));
       }
       case IS_LATE -> session.close("another connection has replaced it");
       case DIFFERS -> {
@@ -189,10 +189,7 @@ final class Sessions implements SessionListener {
   public void received(Session session, Lane lane, ByteBuf frame) {
     if (lane == Lane.CONTROL) {
       if (AgreedViews.isFor(frame)) {
-        Contact contact = bySession.get(session);
-        boolean mayJoin =
-            contact == null || contact.misfits.stream().noneMatch(TypeMisfits.Misfit::there);
-        views.received(session, frame, mayJoin);
+        views.received(session, frame);
       } else {
         membership.received(session, lane, frame);
       }

@@ -44,7 +44,7 @@ public sealed interface Action {
   /// of this node has changed, or because actors have arrived.
   record Review() implements Action {}
 
-  /// Report to the voters that all actors of some steps have arrived.
+  /// Report to the planner that all actors of some steps have arrived.
   ///
   /// @param all the steps that are complete, and still belong to the view
   record Report(Set<Arrived> all) implements Action {}

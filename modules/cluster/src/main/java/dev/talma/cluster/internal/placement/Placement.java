@@ -60,6 +60,13 @@ public final class Placement {
   /// For each other member, the number of the last view that it follows.
   private final Map<NodeId, Long> followed = new HashMap<>();
 
+  /// For each other member, the number of the view that has added it.
+  private Map<NodeId, Long> joined = Map.of();
+
+  /// If this node was removed: the number of the view with which it has joined again, or the
+  /// greatest number before that. Otherwise 0.
+  private long rejoined;
+
   private final Map<Step, Departure> departures = new HashMap<>();
   private final Map<Step, Arrival> arrivals = new HashMap<>();
   private volatile Routing routing;
@@ -124,7 +131,7 @@ public final class Placement {
     if (owners == null) {
       return Optional.empty();
     }
-    long staying = owners.view().members().stream().filter(each -> !each.leaving()).count();
+    long staying = owners.view().members().stream().filter(AgreedMember::serves).count();
     return staying == 0 || staying >= minMembers
         ? Optional.empty()
         : Optional.of(
@@ -146,8 +153,26 @@ public final class Placement {
     return List.of(new Action.Review());
   }
 
+  /// Called when this node learns that it was removed. The caller drops all its named actors.
+  public void removed() {
+    rejoined = Long.MAX_VALUE;
+  }
+
+  /// Returns whether a node still sends by a view from before its own removal, or from before the
+  /// removal of this node. Its messages must be refused: its later messages go to other owners, and
+  /// could overtake them.
+  ///
+  /// @param peer the other node
+  public boolean isOutdated(NodeId peer) {
+    Long number = followed.get(peer);
+    if (number == null) {
+      return rejoined > 0;
+    }
+    return number < rejoined || number < joined.getOrDefault(peer, Long.MAX_VALUE);
+  }
+
   /// Called when this node follows another view. If this node was removed since the former view,
-  /// the caller must first drop all named actors of this node. {@return what to do}
+  /// the caller must first call [#removed()]. {@return what to do}
   ///
   /// @param next the view, which contains this node
   public List<Action> follow(View next) {
@@ -161,6 +186,7 @@ public final class Placement {
     List<Action> actions = new ArrayList<>();
     if (former == null || !next.keeps(former, self)) {
       followed.clear();
+      rejoined = rejoined == 0 ? 0 : next.find(self).orElseThrow().since();
       departures.keySet().forEach(step -> actions.add(new Action.Cancel(step)));
       departures.clear();
       arrivals.clear();
@@ -170,7 +196,10 @@ public final class Placement {
         next.members().stream()
             .filter(member -> !member.id().equals(self))
             .collect(Collectors.toMap(AgreedMember::id, AgreedMember::since));
-    followed.keySet().removeIf(id -> former == null || !next.keeps(former, id));
+    joined = members;
+    followed
+        .keySet()
+        .removeIf(id -> former == null || (former.contains(id) && !next.keeps(former, id)));
     departures.values().forEach(each -> each.unaware.retainAll(members.keySet()));
     for (AgreedMember member : next.members()) {
       if (!member.id().equals(self)) {
@@ -181,13 +210,11 @@ public final class Placement {
     }
     Set<Step> out = new HashSet<>();
     Set<Step> in = new HashSet<>();
-    for (Map<Integer, Move> moves : next.moves().values()) {
-      for (Move move : moves.values()) {
-        if (move.from().equals(Optional.of(self))) {
-          out.add(new Step(move.owner(), move.since()));
-        } else if (move.owner().equals(self) && move.from().isPresent()) {
-          in.add(new Step(move.from().get(), move.since()));
-        }
+    for (Move move : next.moves().distinct().toList()) {
+      if (move.from().equals(Optional.of(self))) {
+        out.add(new Step(move.owner(), move.since()));
+      } else if (move.owner().equals(self) && move.from().isPresent()) {
+        in.add(new Step(move.from().get(), move.since()));
       }
     }
     Set<Step> over = new HashSet<>(departures.keySet());
@@ -316,8 +343,9 @@ public final class Placement {
     Owners known = owners;
     return known != null
         && known.view().find(self).filter(member -> !member.leaving()).isEmpty()
-        && known.view().moves().values().stream()
-            .flatMap(moves -> moves.values().stream())
+        && known
+            .view()
+            .moves()
             .noneMatch(
                 move ->
                     move.from().equals(Optional.of(self))

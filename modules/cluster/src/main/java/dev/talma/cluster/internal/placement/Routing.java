@@ -1,7 +1,7 @@
 package dev.talma.cluster.internal.placement;
 
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.agreement.Group;
+import dev.talma.cluster.internal.agreement.Allocation;
 import dev.talma.cluster.internal.agreement.Move;
 import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Owners;
@@ -81,7 +81,7 @@ public final class Routing {
   public Optional<NodeId> owner(Key key) {
     return owners == null || refused.isPresent()
         ? Optional.empty()
-        : owners.owner(owners.group(key.type(), key.role()), owners.shard(key.mark()));
+        : owners.owner(key.type(), owners.shard(key.mark()));
   }
 
   /// {@return where an actor lives}
@@ -94,20 +94,21 @@ public final class Routing {
     if (refused.isPresent()) {
       return new Place.Nowhere(refused.get());
     }
-    Group group = owners.group(key.type(), key.role());
     int shard = owners.shard(key.mark());
-    Optional<NodeId> owner = owners.owner(group, shard);
+    Optional<NodeId> owner = owners.owner(key.type(), shard);
     if (owner.isEmpty()) {
+      Allocation known = owners.view().types().get(key.type());
+      String role = known == null ? key.role() : known.role();
       return new Place.Nowhere(
-          group.role().isEmpty()
+          role.isEmpty()
               ? "No member of the cluster can run " + key
               : "No member of the cluster has the role "
-                  + group.role()
+                  + role
                   + ", which "
                   + key
-                  + " needs");
+                  + " needs, together with this type");
     }
-    Move move = owners.move(group, shard);
+    Move move = owners.move(key.type(), shard);
     Optional<NodeId> from = move == null ? Optional.empty() : move.from();
     if (!owner.get().equals(self)) {
       boolean leaves = from.equals(Optional.of(self));

@@ -74,7 +74,7 @@ public final class Mover {
   private volatile @Nullable String closed;
   private volatile @Nullable String leaving;
 
-  /// @param report tells the voters from which nodes this node has got all actors
+  /// @param report tells the planner from which nodes this node has got all actors
   public Mover(Placement placement, Links links, Outgoing outgoing, Consumer<Set<Arrived>> report) {
     this.placement = placement;
     this.links = links;
@@ -143,6 +143,20 @@ public final class Mover {
     if (placement.hasLeft()) {
       boolean _ = left.complete(null);
     }
+  }
+
+  /// See [Placement#removed()].
+  public void removed() {
+    apply(
+        each -> {
+          each.removed();
+          return List.of();
+        });
+  }
+
+  /// See [Placement#isOutdated]. The caller holds the read lock.
+  boolean isOutdated(NodeId peer) {
+    return placement.isOutdated(peer);
   }
 
   /// Called when the lease of this node begins or ends.
@@ -216,6 +230,9 @@ public final class Mover {
 
   private void perform(Action action) {
     switch (action) {
+      // The earlier reviews run first. They end an actor from before the move, whose state is old.
+      case Action.Tell(NodeId peer, PlacementMessage.Received received) ->
+          worker.add(() -> tell(peer, received));
       case Action.Tell(NodeId peer, PlacementMessage message) -> tell(peer, message);
       case Action.Depart(Step step) -> worker.add(() -> actors().depart(step));
       case Action.Send(Step step, int part) -> worker.add(() -> actors().send(step, part));

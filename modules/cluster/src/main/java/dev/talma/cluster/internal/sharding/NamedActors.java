@@ -364,12 +364,16 @@ public final class NamedActors implements Activations.Relatives {
 
   /// Called on the [Reader] of another node when a message, a signal or a state has arrived.
   ///
+  /// @param peer the node that has sent the item to this node
   /// @param moved whether the former owner of the actor has sent the item together with the actor
-  public void arrived(Item item, boolean moved) {
+  public void arrived(NodeId peer, Item item, boolean moved) {
     Place place;
     long stamp = mover.enter();
     try {
-      place = item.to().place(mover.routing());
+      place =
+          !moved && mover.isOutdated(peer)
+              ? new Place.Nowhere("the other nodes have removed the node that got the message")
+              : item.to().place(mover.routing());
       if (!(place instanceof Place.There(_, var step) && step == null)
           && !(place instanceof Place.Nowhere)) {
         take(item, moved, place == Place.HERE);

@@ -17,9 +17,9 @@ final class Ledger {
   /// Whether the nodes send no more messages.
   boolean quiet;
 
-  private boolean split;
-  private final Map<String, Long> counts = new HashMap<>();
-  private final Set<String> lost = new HashSet<>();
+  private boolean haveTwoRun;
+  private final Map<List<Object>, Long> counts = new HashMap<>();
+  private final Set<List<Object>> lost = new HashSet<>();
   private final Map<List<Object>, Long> last = new HashMap<>();
   private final Set<Note> open = new HashSet<>();
   private long handled;
@@ -34,42 +34,40 @@ final class Ledger {
   }
 
   /// Called when the state of an actor was lost together with its node.
-  void lost(String key) {
-    lost.add(key);
+  void lost(Origin cluster, String key) {
+    lost.add(List.of(cluster, key));
   }
 
-  /// Called when some of the nodes have created a new cluster.
-  ///
-  /// @param beside whether another cluster still runs, which the nodes of the new cluster could not
-  ///   reach. In this case, each name has an actor in both clusters until the clusters meet. So
-  ///   this object checks nothing from now on
-  void foundAgain(boolean beside) {
-    lost.addAll(counts.keySet());
-    split |= beside;
+  /// Called when two clusters run at once, within the stated limit. Each of them has its own actor
+  /// of a name, so the order holds for each of them.
+  void twoClustersRun() {
+    haveTwoRun = true;
   }
 
   /// @param count how many messages this actor has handled before, according to its state
-  void handled(Note note, long count, NodeId by) {
+  void handled(Note note, long count, NodeId by, Origin cluster) {
     open.remove(note);
     handled++;
-    if (split) {
-      return;
-    }
-    long expected = counts.getOrDefault(note.key(), 0L);
-    boolean mayDiffer = lost.remove(note.key());
+    List<Object> actor = List.of(cluster, note.key());
+    long expected = counts.getOrDefault(actor, 0L);
+    boolean mayDiffer = lost.remove(actor);
     if (count != expected && !mayDiffer) {
       throw new IllegalStateException(
           note.key() + " on " + by + " has the state " + count + " instead of " + expected);
     }
-    counts.put(note.key(), count + 1);
-    Long before = last.put(List.of(note.key(), note.sender()), note.number());
+    counts.put(actor, count + 1);
+    Long before = last.put(List.of(haveTwoRun ? actor : note.key(), note.sender()), note.number());
     if (before != null && before >= note.number()) {
       throw new IllegalStateException(note + " came after " + before + ", on " + by);
     }
   }
 
+  boolean isEmpty() {
+    return open.isEmpty();
+  }
+
   void check() {
-    if (!split && !open.isEmpty()) {
+    if (!open.isEmpty()) {
       throw new IllegalStateException(
           open.size()
               + " messages were neither handled nor lost, such as "

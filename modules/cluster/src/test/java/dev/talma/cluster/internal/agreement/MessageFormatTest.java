@@ -1,19 +1,22 @@
 package dev.talma.cluster.internal.agreement;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.codec.format.MalformedException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,82 +24,117 @@ import org.junit.jupiter.api.Test;
 /// [MalformedException].
 class MessageFormatTest {
   private static final NodeId NODE = Views.id("node-0");
-  private static final Report REPORT = Report.of(Views.ADDRESS, 1, Set.of(), Map.of("counter", ""));
-  private static final List<Integer> VERSIONS = List.of(1, 2);
+  private static final NodeId OTHER = Views.id("node-1");
+  private static final Origin ORIGIN = new Origin(1234, NODE);
+  private static final Versions VERSIONS = new Versions(4, 5);
+
+  private static final View VIEW =
+      new View(
+          ORIGIN,
+          99,
+          List.of(NODE),
+          List.of(
+              new AgreedMember(NODE, VERSIONS, Views.ADDRESS, 1, Set.of(), 1, false, 0),
+              new AgreedMember(OTHER, VERSIONS, Views.ADDRESS, 7, Set.of("db"), 2, true, 97)),
+          Views.SHARDS,
+          Map.of(
+              "counter",
+              new Allocation(
+                  "db", List.of(NODE), Map.of(3, new Move(NODE, Optional.of(OTHER), 98)))),
+          Map.of("leader", new Grant(NODE, 4, 17)),
+          17);
+
+  private static final Report REPORT =
+      new Report(
+          new Offer(
+              VERSIONS,
+              Views.ADDRESS,
+              3,
+              Set.of("db"),
+              Map.of("counter", new Offer.Type("db", true)),
+              Duration.ofSeconds(3)),
+          Report.Phase.LEAVES,
+          Set.of(new Arrived(NODE, 98)),
+          Map.of("leader", 4L),
+          Map.of(OTHER, Suspicion.REFUSED),
+          false,
+          true,
+          false,
+          16);
 
   private static List<Message> messages() {
-    List<AgreedMember> members = Views.members(3);
-    members.set(1, Views.member(Views.id("node-1"), 7, "db", "front").asLeaving());
-    Origin origin = new Origin(1234, NODE);
-    Group own = new Group("db", "counter");
-    View view =
-        new View(
-            origin,
-            99,
-            List.of(NODE),
-            members,
-            Views.SHARDS,
-            Map.of("counter", own, "other", Group.of("")),
-            Map.of(own, Map.of(3, new Move(NODE, Optional.of(members.getLast().id()), 98))),
-            Map.of("leader", new Grant(NODE, 4, 17)),
-            17);
-    Report report =
-        Report.of(Views.ADDRESS, 3, Set.of("db"), Map.of("counter", "db", "other", ""))
-            .with(Report.Phase.LEAVES)
-            .with(Set.of(new Arrived(NODE, 98)))
-            .with(Map.of("leader", 4L));
-    Ballot ballot = new Ballot(5, NODE);
+    var voter = new Standing.Voter(NODE, Optional.of(Views.ADDRESS));
+    List<Standing.Voter> voters = List.of(voter, new Standing.Voter(OTHER, Optional.empty()));
+    var renewed = new Message.Renewed(8, ORIGIN, true, Optional.of(VIEW));
     return List.of(
-        new Message.Renew(-7, report, Optional.of(Message.Known.of(view))),
-        new Message.Renewed(8, true, Set.of(NODE), Optional.empty()),
-        new Message.Prepare(ballot, view, Set.of(NODE)),
-        new Message.Promise(ballot, 99, Optional.of(new Vote(ballot, view)), Set.of()),
-        new Message.Accept(ballot, view),
-        new Message.Accepted(ballot),
-        new Message.Refused(ballot, new Ballot(6, NODE)),
-        new Message.Decided(view, true));
+        new Message.Hello(
+            -7,
+            new Standing(
+                voter,
+                Standing.State.ADRIFT,
+                Optional.of(Standing.Known.of(VIEW)),
+                true,
+                List.of(voters),
+                List.of(List.of(voter), voters))),
+        new Message.Alive(-7, ORIGIN, Optional.empty()),
+        new Message.Renew(9, ORIGIN, new Command.Renew(OTHER, 5, 99, REPORT)),
+        renewed,
+        new Message.Return(OTHER, renewed),
+        new Message.Decided(VIEW),
+        new Message.Changed(),
+        new Message.Found(ORIGIN, voters, true),
+        new Message.OtherEngine());
   }
 
   @Test
   void everyMessageComesBackEqual() {
-    for (int version : VERSIONS) {
-      for (Message message : messages()) {
-        byte[] bytes = MessageFormat.bytes(message, version);
-        assertEquals(message, MessageFormat.read(bytes, version));
-      }
+    for (Message message : messages()) {
+      assertEquals(message, MessageFormat.read(MessageFormat.bytes(message)));
     }
   }
 
-  /// All nodes get each new view, so views should be short. While a node joins, a view contains a
-  /// move from each other member to the new member.
+  /// These bytes are in the databases of users. They must never change.
   @Test
-  void versionTwoWritesShorterViews() {
-    View before = Views.view(Views.members(20));
-    Map<NodeId, Report> reports = new HashMap<>();
-    before.members().forEach(member -> reports.put(member.id(), REPORT));
-    reports.put(Views.id("new"), REPORT);
-    View joining =
-        Plan.next(
-                before,
-                reports,
-                Set.of(),
-                Voting.byMembers(Duration.ofSeconds(3), Duration.ZERO),
-                new LeaseQueue())
-            .orElseThrow();
-    Message message = new Message.Decided(joining, true);
-    int first = MessageFormat.bytes(message, 1).length;
-    int second = MessageFormat.bytes(message, 2).length;
-    assertTrue(second < 0.8 * first, () -> first + " and " + second + " bytes");
+  void viewAndReportOfFirstStoredFormatAreRead() {
+    assertEquals(
+        VIEW,
+        StoredFormat.view(
+            HexFormat.of()
+                .parseHex(
+                    "01d209000c6e6f64652d30023163010102010405126c6f63616c686f73740101000100"
+                        + "00000c6e6f64652d3102310405126c6f63616c686f7374010701046462020161802001"
+                        + "046462010101010102620103010e636f756e746572010c6c656164657201041111")));
+    assertEquals(
+        REPORT,
+        StoredFormat.report(
+            HexFormat.of()
+                .parseHex(
+                    "010405126c6f63616c686f7374010301046462010e636f756e7465720464620180bcc1"
+                        + "960b0101000c6e6f64652d30023162010c6c65616465720401000c6e6f64652d310231"
+                        + "0100010010")));
+  }
+
+  @Test
+  void laterStoredFormatIsRefused() {
+    byte[] bytes = StoredFormat.bytes(VIEW);
+    bytes[0] = 2;
+    var refusal = assertThrows(MalformedException.class, () -> StoredFormat.view(bytes));
+    assertEquals("it has the format 2, and this release of Talma reads 1", refusal.getMessage());
+  }
+
+  /// All nodes get each new view, so it should be short.
+  @Test
+  void typesWithSameHostsShareTheirBytes() {
+    List<String> types = IntStream.range(10, 60).mapToObj(i -> "t" + i).toList();
+    int one = StoredFormat.bytes(Views.view(ORIGIN, 1, Views.members(20), List.of("t10"))).length;
+    int all = StoredFormat.bytes(Views.view(ORIGIN, 1, Views.members(20), types)).length;
+    assertEquals(49 * 4, all - one);
   }
 
   @Test
   @Tag("C-28")
   void brokenMessagesGiveOnlyMalformedException() {
-    VERSIONS.forEach(MessageFormatTest::readBrokenMessages);
-  }
-
-  private static void readBrokenMessages(int version) {
-    List<byte[]> all = messages().stream().map(each -> MessageFormat.bytes(each, version)).toList();
+    List<byte[]> all = messages().stream().map(MessageFormat::bytes).toList();
     Random random = new Random(1);
     int refused = 0;
     for (int i = 0; i < 100_000; i++) {
@@ -104,7 +142,7 @@ class MessageFormatTest {
       byte[] bytes = Arrays.copyOf(valid, 1 + random.nextInt(valid.length));
       bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
       try {
-        Message _ = MessageFormat.read(bytes, version);
+        Message _ = MessageFormat.read(bytes);
       } catch (MalformedException e) {
         refused++;
       } catch (RuntimeException | Error e) {

@@ -1,7 +1,6 @@
 package dev.talma.cluster.internal.agreement;
 
 import static dev.talma.cluster.internal.agreement.Views.SHARDS;
-import static dev.talma.cluster.internal.agreement.Views.id;
 import static dev.talma.cluster.internal.agreement.Views.member;
 import static dev.talma.cluster.internal.agreement.Views.members;
 import static dev.talma.cluster.internal.agreement.Views.view;
@@ -10,18 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which member owns which names, without a network.
 class OwnersTest {
-  private static NodeId owner(Owners owners, String role, int shard) {
-    return owners.owner(Group.of(role), shard).orElseThrow();
+  private static NodeId owner(Owners owners, int shard) {
+    return owners.owner("counter", shard).orElseThrow();
   }
 
   private static double largestShare(List<AgreedMember> members) {
@@ -45,8 +41,8 @@ class OwnersTest {
     Owners after = new Owners(view(more));
     int moved = 0;
     for (int shard = 0; shard < SHARDS; shard++) {
-      if (!owner(before, "", shard).equals(owner(after, "", shard))) {
-        assertEquals(more.getLast().id(), owner(after, "", shard));
+      if (!owner(before, shard).equals(owner(after, shard))) {
+        assertEquals(more.getLast().id(), owner(after, shard));
         moved++;
       }
     }
@@ -63,8 +59,8 @@ class OwnersTest {
     Owners heavy = new Owners(view(members));
     assertEquals(3 / 11.0, heavy.shares().getOrDefault(first, 0.0), 0.03);
     for (int shard = 0; shard < SHARDS; shard++) {
-      if (owner(light, "", shard).equals(first)) {
-        assertEquals(first, owner(heavy, "", shard));
+      if (owner(light, shard).equals(first)) {
+        assertEquals(first, owner(heavy, shard));
       }
     }
   }
@@ -77,22 +73,7 @@ class OwnersTest {
     members.set(2, member(new NodeId("node-2", "2"), 1));
     Owners after = new Owners(view(members));
     for (int shard = 0; shard < SHARDS; shard++) {
-      assertEquals(owner(before, "", shard).name(), owner(after, "", shard).name());
+      assertEquals(owner(before, shard).name(), owner(after, shard).name());
     }
-  }
-
-  @Test
-  @Tag("C-4")
-  void onlyMembersWithRoleOwnActorsOfThatRole() {
-    List<AgreedMember> members = members(3);
-    members.add(member(id("db-1"), 1, "db"));
-    members.add(member(id("db-2"), 1, "db", "other"));
-    Owners owners = new Owners(view(members));
-    Set<NodeId> found = new HashSet<>();
-    for (int shard = 0; shard < SHARDS; shard++) {
-      found.add(owner(owners, "db", shard));
-    }
-    assertEquals(Set.of(id("db-1"), id("db-2")), found);
-    assertEquals(Optional.empty(), owners.owner(Group.of("none"), 0));
   }
 }

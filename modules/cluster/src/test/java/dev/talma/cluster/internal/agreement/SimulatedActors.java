@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The named actors of one simulated node. Each actor counts its messages. This class carries out
-/// the actions of a [Placement], as the package `node` does it for real actors.
+/// the actions of a [Placement], as the package `sharding` does it for real actors.
 final class SimulatedActors {
   private static final int KEYS = 10;
 
@@ -41,6 +41,8 @@ final class SimulatedActors {
   /// The simulated node.
   interface Host {
     boolean isValid();
+
+    Origin origin();
 
     void send(NodeId to, Frame frame);
 
@@ -81,10 +83,6 @@ final class SimulatedActors {
   private final Map<String, Activation> activations = new HashMap<>();
   private final SimulatedDurableActors durable;
 
-  /// The members that have reported, over their present links, which view they follow, with the
-  /// number of that view.
-  private final Map<NodeId, Long> known = new HashMap<>();
-
   private long numbers;
   private boolean member;
 
@@ -112,7 +110,6 @@ final class SimulatedActors {
       return;
     }
     Optional<View> before = placement.routing().owners().map(Owners::view);
-    known.keySet().removeIf(peer -> before.isEmpty() || !view.keeps(before.get(), peer));
     if (before.isPresent() && !view.keeps(before.get(), self)) {
       dropAll();
     }
@@ -123,12 +120,13 @@ final class SimulatedActors {
   private void dropAll() {
     crash();
     activations.clear();
+    placement.routing().owners().ifPresent(_ -> placement.removed());
   }
 
   /// Called when this node has crashed, or when another node follows a view without this node.
   void crash() {
     for (Activation each : activations.values()) {
-      host.ledger().lost(each.key.name());
+      host.ledger().lost(view().origin(), each.key.name());
       each.moved.forEach(host.ledger()::lost);
       each.waiting.forEach(host.ledger()::lost);
     }
@@ -140,13 +138,14 @@ final class SimulatedActors {
     }
   }
 
-  void tick() {
+  /// @param sends whether this node may send new messages
+  void tick(boolean sends) {
     if (!member) {
       return;
     }
     perform(placement.lease(host.isValid()));
     durable.tick();
-    if (!host.ledger().quiet) {
+    if (sends && !host.ledger().quiet) {
       for (int i = host.random().nextInt(3); i > 0; i--) {
         send(key("k" + host.random().nextInt(KEYS)));
       }
@@ -202,7 +201,7 @@ final class SimulatedActors {
     }
     activation.handles = false;
     from.remove();
-    host.ledger().handled(note, activation.count, self);
+    host.ledger().handled(note, activation.count, self, host.origin());
     activation.count++;
     if (activation.step == null) {
       run(activation);
@@ -213,18 +212,21 @@ final class SimulatedActors {
 
   // --- links
 
+  void greet(NodeId peer) {
+    if (placement.routing().owners().isPresent() && view().contains(peer)) {
+      host.send(
+          peer, new Frame.Control(new PlacementMessage.Follows(view().origin(), view().number())));
+    }
+  }
+
   boolean canTake(Frame frame) {
     return !(frame instanceof Frame.Control(PlacementMessage.Follows(Origin origin, long number)))
         || placement.routing().follows(origin, number);
   }
 
   void received(NodeId from, Frame frame) {
-    boolean isMember =
-        member && placement.routing().owners().filter(o -> o.view().contains(from)).isPresent();
-    if (isMember && frame instanceof Frame.Control(PlacementMessage.Follows follows)) {
-      known.put(from, follows.number());
-    }
-    if (!isMember || !known.containsKey(from)) {
+    boolean isLetter = frame instanceof Frame.Letter || frame instanceof Frame.State;
+    if (!member || (isLetter && placement.isOutdated(from))) {
       lost(frame);
       return;
     }
@@ -243,12 +245,7 @@ final class SimulatedActors {
         } else if (placement.routing().place(key(note.key()))
                 instanceof Place.There(NodeId owner, Step step)
             && step == null) {
-          if (known.getOrDefault(from, Long.MAX_VALUE) >= memberSince()) {
-            throw new IllegalStateException(note + " belongs to " + owner + ", not to " + self);
-          }
-          // The sender does not know yet that this node was removed and has joined again. A real
-          // node redirects such a message, too.
-          host.send(owner, frame);
+          throw new IllegalStateException(note + " belongs to " + owner + ", not to " + self);
         } else {
           take(note);
         }
@@ -256,9 +253,12 @@ final class SimulatedActors {
     }
   }
 
-  /// {@return the number of the view with which this node has last joined}
-  private long memberSince() {
-    return placement.routing().owners().orElseThrow().view().find(self).orElseThrow().since();
+  private View view() {
+    return placement.routing().owners().orElseThrow().view();
+  }
+
+  boolean hasLeft() {
+    return !member || placement.hasLeft();
   }
 
   /// {@return how many requests to durable actors have no reply yet}

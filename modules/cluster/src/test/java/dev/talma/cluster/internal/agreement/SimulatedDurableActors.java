@@ -37,7 +37,7 @@ final class SimulatedDurableActors {
     }
 
     ActorId actor() {
-      return new ActorId("t", key);
+      return new ActorId("d", key);
     }
   }
 
@@ -78,7 +78,7 @@ final class SimulatedDurableActors {
 
   private void send(Request request) {
     open.put(request.number, request);
-    Place place = placement.routing().place(Key.of("t", request.key, Optional.empty()));
+    Place place = placement.routing().place(Key.of("d", request.key, Optional.empty()));
     if (place instanceof Place.There(NodeId owner, _)) {
       host.send(owner, new Frame.Ask(request));
     } else if (place == Place.HERE) {

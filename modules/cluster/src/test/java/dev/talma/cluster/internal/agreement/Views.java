@@ -2,19 +2,25 @@ package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.Versions;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Creates members and views for tests.
-final class Views {
-  static final int SHARDS = Voting.SHARDS;
+/// Creates members, reports and views for tests.
+public final class Views {
+  static final int SHARDS = Rules.SHARDS;
   static final Address ADDRESS = new Address("localhost", 1);
+  public static final Rules RULES =
+      new Rules(Duration.ofSeconds(3), Duration.ofSeconds(1), SHARDS, true);
 
   private Views() {}
 
-  static NodeId id(String name) {
+  public static NodeId id(String name) {
     return new NodeId(name, "1");
   }
 
@@ -23,7 +29,7 @@ final class Views {
   }
 
   /// {@return members with the names `node-0`, `node-1` and so on}
-  static List<AgreedMember> members(int count) {
+  public static List<AgreedMember> members(int count) {
     List<AgreedMember> members = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       members.add(member(id("node-" + i), 1));
@@ -31,17 +37,26 @@ final class Views {
     return members;
   }
 
-  /// {@return a view without moves and leases, with one actor type that needs no role}
-  static View view(List<AgreedMember> members) {
-    return new View(
-        new Origin(1, members.getFirst().id()),
-        1,
-        members.stream().map(AgreedMember::id).toList(),
-        members,
-        SHARDS,
-        Map.of("counter", Group.of("")),
-        Map.of(),
-        Map.of(),
-        0);
+  /// {@return the report of a node that has the type `counter`, which is not durable}
+  public static Report report() {
+    return report(Map.of("counter", new Offer.Type("", false)));
+  }
+
+  static Report report(Map<String, Offer.Type> types, String... roles) {
+    return Report.of(new Offer(Versions.KNOWN, ADDRESS, 1, Set.of(roles), types, RULES.lease()));
+  }
+
+  /// {@return the first view, with the type `counter`}
+  public static View view(List<AgreedMember> members) {
+    return view(new Origin(1, members.getFirst().id()), 1, members, List.of("counter"));
+  }
+
+  /// {@return a view without voters, moves and leases, in which all members have all types}
+  public static View view(
+      Origin origin, long number, List<AgreedMember> members, Collection<String> types) {
+    var everywhere = new Allocation("", members.stream().map(AgreedMember::id).toList(), Map.of());
+    Map<String, Allocation> all = new HashMap<>();
+    types.forEach(type -> all.put(type, everywhere));
+    return new View(origin, number, List.of(), members, SHARDS, all, Map.of(), 0);
   }
 }

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
-import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.agreement.Views;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -30,27 +29,17 @@ class JoinCheckTest {
   }
 
   private static Optional<View> view(AgreedMember... members) {
-    return Optional.of(
-        new View(
-            new Origin(0, OTHER.id()),
-            1,
-            List.of(OTHER.id()),
-            List.of(members),
-            8,
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            0));
+    return Optional.of(Views.view(List.of(members)));
   }
 
   @Test
   @Tag("C-26")
   void connectedNodeWithSameNameLives() {
     var view = view(OTHER, NAMESAKE);
-    assertEquals(Optional.of(NAMESAKE), check.living(view, _ -> true, 1));
-    assertTrue(check.living(view(OTHER), _ -> true, 2).isEmpty());
-    assertTrue(check.living(Optional.empty(), _ -> true, 3).isEmpty());
-    assertTrue(check.living(view(OTHER, member(SELF, false)), _ -> true, 4).isEmpty());
+    assertEquals(Optional.of(NAMESAKE), check.living(view, _ -> true, true, 1));
+    assertTrue(check.living(view(OTHER), _ -> true, true, 2).isEmpty());
+    assertTrue(check.living(Optional.empty(), _ -> true, true, 3).isEmpty());
+    assertTrue(check.living(view(OTHER, member(SELF, false)), _ -> true, true, 4).isEmpty());
   }
 
   @Test
@@ -58,22 +47,23 @@ class JoinCheckTest {
   void restartedNodeWaitsForRemovalOfItsFormerRun() {
     var view = view(OTHER, NAMESAKE);
     Set<NodeId> connected = Set.of(OTHER.id());
-    assertTrue(check.living(view, connected::contains, 2 * LEASE).isEmpty());
-    assertEquals(Optional.of(NAMESAKE), check.living(view, connected::contains, 3 * LEASE + 1));
+    assertTrue(check.living(view, connected::contains, true, 2 * LEASE).isEmpty());
+    assertEquals(
+        Optional.of(NAMESAKE), check.living(view, connected::contains, true, 3 * LEASE + 1));
   }
 
-  /// Without a majority of the voters, there is no new view. So the former run of the node stays a
+  /// While the engine does not work, there is no new view. So the former run of the node stays a
   /// member although it has crashed.
   @Test
-  void restartedNodeWaitsLongerWithoutMajorityOfVoters() {
+  void restartedNodeWaitsLongerWhileEngineDoesNotWork() {
     var view = view(OTHER, NAMESAKE);
-    assertTrue(check.living(view, _ -> false, 9 * LEASE).isEmpty());
-    assertTrue(check.living(view, OTHER.id()::equals, 11 * LEASE).isEmpty());
+    assertTrue(check.living(view, _ -> false, false, 9 * LEASE).isEmpty());
+    assertTrue(check.living(view, OTHER.id()::equals, true, 11 * LEASE).isEmpty());
   }
 
   @Test
   void newNodeWaitsUntilLeavingNodeHasLeft() {
     var view = view(OTHER, member(NAMESAKE.id(), true));
-    assertTrue(check.living(view, _ -> true, 9 * LEASE).isEmpty());
+    assertTrue(check.living(view, _ -> true, true, 9 * LEASE).isEmpty());
   }
 }

@@ -6,7 +6,7 @@ import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Suspicion;
-import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.agreement.Views;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.SessionListener;
 import dev.talma.testkit.Await;
@@ -93,17 +93,7 @@ final class TestNodes implements AutoCloseable {
                   each ->
                       new AgreedMember(each.id(), each.network.address(), 1, Set.of(), 1, false))
               .toList();
-      membership.follow(
-          new View(
-              new Origin(1, id()),
-              number,
-              List.of(id()),
-              agreed,
-              8,
-              Map.of(),
-              Map.of(),
-              Map.of(),
-              0));
+      membership.follow(Views.view(new Origin(1, id()), number, agreed, List.of()));
     }
 
     @Override

@@ -96,6 +96,6 @@ class CrashDuringStartTest {
         node.gateway()
             .request(job, Optional.empty(), false, Map.of(), () -> {}, LONG.toNanos(), outcome);
     NamedRoute to = node.actors().route(new Target.Named(type.name(), "a"));
-    node.actors().arrived(new Item.OfParcel(to, parcel, OneNode.peer()), false);
+    node.actors().arrived(OneNode.peer(), new Item.OfParcel(to, parcel, OneNode.peer()), false);
   }
 }

@@ -8,8 +8,7 @@ import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Outbound;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Origin;
-import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.agreement.Voting;
+import dev.talma.cluster.internal.agreement.Views;
 import dev.talma.cluster.internal.link.FakeSession;
 import dev.talma.cluster.internal.link.Intake;
 import dev.talma.cluster.internal.link.Link;
@@ -37,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// One node of a cluster, for tests. There is no network. A test can add a connection that only
 /// records the frames. The test also decides which view the node follows.
@@ -60,6 +60,8 @@ public final class OneNode implements AutoCloseable {
   private final NamedActors actors;
   private long views;
 
+  private final List<String> typeNames;
+
   OneNode(ActorType<?>... types) {
     this(Outbound.defaults(), types);
   }
@@ -69,6 +71,7 @@ public final class OneNode implements AutoCloseable {
     this.desk = new Desk(gateway, outgoing, traffic);
     this.processes = new Processes(SELF, gateway, links, outgoing);
     this.mover = new Mover(new Placement(SELF, 1), links, outgoing, _ -> {});
+    typeNames = Stream.of(types).map(ActorType::name).toList();
     Map<String, ActorType<?>> byName =
         Arrays.stream(types).collect(Collectors.toMap(ActorType::name, Function.identity()));
     this.actors = new NamedActors("one", byName, desk, links, mover);
@@ -129,17 +132,7 @@ public final class OneNode implements AutoCloseable {
         Arrays.stream(ids)
             .map(id -> new AgreedMember(id, new Address("x", 1), 1, Set.of(), 1, false))
             .toList();
-    mover.follow(
-        new View(
-            new Origin(1, SELF),
-            ++views,
-            List.of(SELF),
-            members,
-            Voting.SHARDS,
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            0));
+    mover.follow(Views.view(new Origin(1, SELF), ++views, members, typeNames));
     mover.lease(true);
   }
 

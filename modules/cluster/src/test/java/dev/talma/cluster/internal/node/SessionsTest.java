@@ -7,8 +7,9 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.cluster.internal.agreement.Founders;
 import dev.talma.cluster.internal.agreement.View;
-import dev.talma.cluster.internal.agreement.Voting;
+import dev.talma.cluster.internal.agreement.Views;
 import dev.talma.cluster.internal.coordination.AgreedViews;
+import dev.talma.cluster.internal.coordination.Engine;
 import dev.talma.cluster.internal.link.FakeSession;
 import dev.talma.cluster.internal.link.Greeting;
 import dev.talma.cluster.internal.link.Intake;
@@ -68,15 +69,17 @@ class SessionsTest {
   private final AgreedViews views =
       new AgreedViews(
           OneNode.peer(),
-          Voting.byMembers(Duration.ofSeconds(3), Duration.ZERO),
+          new Engine(Views.RULES, Optional.empty()),
           () -> new Founders(0, false, Set.of()),
-          null,
           new AgreedViews.Listener() {
             @Override
             public void follow(Optional<View> former, View next) {}
 
             @Override
             public void lease(boolean valid) {}
+
+            @Override
+            public void refused(String why) {}
           });
 
   @AfterEach

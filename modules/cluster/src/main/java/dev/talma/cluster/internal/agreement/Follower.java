@@ -1,0 +1,149 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/// What each [Agreement] knows about its own node: its report, the view that it follows, and its
+/// lease.
+public final class Follower {
+  /// For a member, its lease ends an eighth earlier than for the [Planner]. So the clocks of the
+  /// nodes may run at slightly different speeds.
+  private static final int MARGIN = 8;
+
+  private final NodeId self;
+  private final long lease;
+  private final Agreement.Port port;
+  private Report report;
+  private Optional<View> view = Optional.empty();
+  private long beat;
+  private long validUntil;
+
+  /// When this node asked for the last renewal that the engine has stored.
+  private long storedAt;
+
+  public Follower(NodeId self, Report report, Rules rules, Agreement.Port port, long now) {
+    this.self = self;
+    this.report = report;
+    this.lease = rules.lease().toNanos();
+    this.port = port;
+    this.validUntil = now;
+    this.storedAt = now - lease;
+  }
+
+  public Report report() {
+    return report;
+  }
+
+  /// {@return whether the report has changed}
+  public boolean say(UnaryOperator<Report> change) {
+    Report former = report;
+    report = change.apply(former);
+    return !report.equals(former);
+  }
+
+  /// {@return the next renewal}
+  ///
+  /// @param origin the cluster that gets the renewal; empty for the cluster of the present view
+  public Command.Renew renewal(Optional<Origin> origin) {
+    long number =
+        view.filter(known -> origin.orElse(known.origin()).equals(known.origin()))
+            .map(View::number)
+            .orElse(0L);
+    // A move of another cluster can have the same number as a move of the former cluster.
+    Report said =
+        number == 0 ? report.with(Set.of()).withMember(false).withLastToken(lastToken()) : report;
+    return new Command.Renew(self, ++beat, number, said);
+  }
+
+  private long lastToken() {
+    return Math.max(report.lastToken(), view.map(View::lastToken).orElse(0L));
+  }
+
+  public Optional<View> view() {
+    return view;
+  }
+
+  public boolean isMember() {
+    return view.filter(known -> known.contains(self)).isPresent();
+  }
+
+  /// Returns whether this node is a member with a valid lease.
+  public boolean hasLease(long now) {
+    return isMember() && validUntil - now > 0;
+  }
+
+  /// {@return how long ago this node asked for the last renewal that the engine has stored}
+  public long sinceStored(long now) {
+    return now - storedAt;
+  }
+
+  /// Follows a view, unless this node has followed the same view or a later one.
+  ///
+  /// @return whether the view is new
+  public boolean follow(View next, long now) {
+    boolean isSameCluster = view.filter(known -> known.origin().equals(next.origin())).isPresent();
+    if (next.number() <= (isSameCluster ? view.orElseThrow().number() : 0)) {
+      return false;
+    }
+    if (view.isPresent() && !isSameCluster) {
+      endLease(now);
+      report = report.with(Set.of()).withLastToken(lastToken());
+    }
+    view = Optional.of(next);
+    report = report.withMember(next.contains(self));
+    port.follow(next);
+    return true;
+  }
+
+  /// Called when the engine has stored a renewal. Before this call, this node has to follow the
+  /// view of the answer. Otherwise a node that was removed, and has joined again, would go on with
+  /// its former actors.
+  ///
+  /// @param asked when this node made the renewal
+  /// @param granted whether the engine has renewed the lease
+  public void stored(long asked, boolean granted) {
+    if (asked - storedAt > 0) {
+      storedAt = asked;
+    }
+    long until = asked + lease - lease / MARGIN;
+    if (granted && until - validUntil > 0) {
+      validUntil = until;
+      port.leaseEnds(until);
+    }
+  }
+
+  /// Tells the members of a new view. Call this method before [#follow], which ends the sessions
+  /// with removed members.
+  public void announce(View next) {
+    Stream.concat(view.stream(), Stream.of(next))
+        .flatMap(each -> each.members().stream())
+        .map(AgreedMember::id)
+        .distinct()
+        .filter(id -> !id.equals(self))
+        .forEach(id -> port.send(id, new Message.Decided(next)));
+  }
+
+  /// Answers a node that looks for a running cluster.
+  public void greeted(NodeId from, Message.Hello hello, long now) {
+    if (hasLease(now)) {
+      View present = view.orElseThrow();
+      boolean isKnown =
+          hello
+              .standing()
+              .known()
+              .filter(k -> k.origin().equals(present.origin()) && k.number() >= present.number())
+              .isPresent();
+      port.send(
+          from, new Message.Alive(hello.time(), present.origin(), view.filter(_ -> !isKnown)));
+    }
+  }
+
+  /// Ends the lease now.
+  public void endLease(long now) {
+    validUntil = now;
+    port.leaseEnds(now);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.Address;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.codec.format.Output;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// Writes views, reports and commands as bytes. [FormatReader] reads the fields in the same order.
+/// The name of each node occurs only once; where the node occurs again, a number stands for it.
+///
+/// PostgreSQL keeps views and reports in this format, so a change needs a new [StoredFormat].
+public final class FormatWriter {
+  private static final int LIMIT = 16 << 20;
+
+  private final Output out = new Output(LIMIT);
+  private final Map<NodeId, Integer> numbers = new HashMap<>();
+
+  public byte[] toBytes() {
+    return out.toBytes();
+  }
+
+  // --- small parts
+
+  public FormatWriter kind(int kind) {
+    out.u8(kind);
+    return this;
+  }
+
+  public FormatWriter flag(boolean value) {
+    return kind(value ? 1 : 0);
+  }
+
+  public FormatWriter number(long value) {
+    out.varlong(value);
+    return this;
+  }
+
+  FormatWriter time(long value) {
+    out.fixed(value);
+    return this;
+  }
+
+  FormatWriter text(String value) {
+    out.text(value);
+    return this;
+  }
+
+  FormatWriter bytes(byte[] value) {
+    out.bytes(value);
+    return this;
+  }
+
+  public <T> FormatWriter optional(Optional<T> value, Consumer<T> write) {
+    flag(value.isPresent());
+    value.ifPresent(write);
+    return this;
+  }
+
+  public <T> FormatWriter all(Collection<? extends T> values, Consumer<T> write) {
+    out.varint(values.size());
+    values.forEach(write);
+    return this;
+  }
+
+  private <K, V> FormatWriter map(Map<K, V> map, Consumer<K> key, Consumer<V> value) {
+    out.varint(map.size());
+    map.forEach(
+        (one, other) -> {
+          key.accept(one);
+          value.accept(other);
+        });
+    return this;
+  }
+
+  public FormatWriter node(NodeId node) {
+    Integer number = numbers.putIfAbsent(node, numbers.size() + 1);
+    return number == null ? number(0).text(node.name()).text(node.incarnation()) : number(number);
+  }
+
+  FormatWriter address(Address address) {
+    return text(address.host()).number(address.port());
+  }
+
+  FormatWriter origin(Origin origin) {
+    return number(origin.founded()).node(origin.founder());
+  }
+
+  private FormatWriter versions(Versions versions) {
+    return number(versions.oldest()).number(versions.newest());
+  }
+
+  // --- reports, commands and tables
+
+  FormatWriter report(Report report) {
+    Offer offer = report.offer();
+    return versions(offer.versions())
+        .address(offer.address())
+        .number(offer.weight())
+        .all(offer.roles(), this::text)
+        .map(offer.types(), this::text, type -> text(type.role()).flag(type.isFenced()))
+        .number(offer.lease().toNanos())
+        .kind(FormatReader.PHASES.indexOf(report.phase()))
+        .all(report.arrived(), (Arrived each) -> node(each.from()).number(each.since()))
+        .map(report.leases(), this::text, this::number)
+        .map(report.suspects(), this::node, why -> flag(why == Suspicion.REFUSED))
+        .flag(report.isMember())
+        .flag(report.isSeed())
+        .flag(report.storeFails())
+        .number(report.lastToken());
+  }
+
+  FormatWriter renewal(Command.Renew renew) {
+    return node(renew.node()).number(renew.beat()).number(renew.follows()).report(renew.report());
+  }
+
+  public FormatWriter command(Command command) {
+    return switch (command) {
+      case Command.Renew renew -> kind(1).renewal(renew);
+      case Command.Revoke(NodeId node, long beat, long since) ->
+          kind(2).node(node).number(beat).number(since);
+      case Command.Replace(View next) -> kind(3).view(next);
+      case Command.Forget(NodeId node, long beat) -> kind(4).node(node).number(beat);
+    };
+  }
+
+  public FormatWriter table(Table table) {
+    return view(table.view())
+        .map(
+            table.rows(),
+            this::node,
+            row ->
+                number(row.beat())
+                    .number(row.follows())
+                    .number(row.revoked())
+                    .report(row.report()));
+  }
+
+  // --- views
+
+  /// Writes equal allocations only once.
+  FormatWriter view(View view) {
+    Map<Allocation, List<String>> types = new HashMap<>();
+    view.types()
+        .forEach((type, where) -> types.computeIfAbsent(where, _ -> new ArrayList<>()).add(type));
+    return origin(view.origin())
+        .number(view.number())
+        .all(view.voters(), this::node)
+        .all(view.members(), this::member)
+        .number(view.shards())
+        .map(types, this::allocation, names -> all(names, this::text))
+        .map(
+            view.leases(),
+            this::text,
+            grant -> node(grant.holder()).number(grant.ticket()).number(grant.token()))
+        .number(view.lastToken());
+  }
+
+  private void member(AgreedMember member) {
+    node(member.id())
+        .versions(member.versions())
+        .address(member.address())
+        .number(member.weight())
+        .all(member.roles(), this::text)
+        .number(member.since())
+        .flag(member.leaving())
+        .number(member.suspected());
+  }
+
+  /// Writes each move once, with all its shards.
+  private void allocation(Allocation allocation) {
+    Map<Move, List<Integer>> shards = new HashMap<>();
+    new TreeMap<>(allocation.moves())
+        .forEach((shard, move) -> shards.computeIfAbsent(move, _ -> new ArrayList<>()).add(shard));
+    text(allocation.role())
+        .all(allocation.hosts(), this::node)
+        .map(
+            shards,
+            move -> node(move.owner()).optional(move.from(), this::node).number(move.since()),
+            this::differences);
+  }
+
+  /// Writes for each shard only the difference from the shard before, which is a small number.
+  private void differences(List<Integer> shards) {
+    out.varint(shards.size());
+    int last = 0;
+    for (int shard : shards) {
+      number(shard - last);
+      last = shard;
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Decides which commands bring a [Table] up to date. It is the same for all engines.
+///
+/// *No member is removed before its lease has ended.* A lease begins when its node asks for it. The
+/// planner sees the beat of this renewal later. If it sees the same beat for the length of a lease,
+/// the lease has ended, and the planner revokes the member. This command fails if the node has
+/// renewed meanwhile. Afterwards, no renewal gives the member a lease, and the next view removes
+/// it.
+///
+/// Several planners do no harm, because each command has a condition.
+public final class Planner {
+  /// The row of a node that is no member is deleted after this many leases of silence.
+  private static final int FORGET_LEASES = 10;
+
+  /// After an outage of a database, a pool or a name server can keep a living node away for so
+  /// long.
+  private static final long RETURN = Duration.ofSeconds(40).toNanos();
+
+  private final long lease;
+  private final Beats beats;
+  private final Suspects suspects;
+  private final LeaseQueue queue = new LeaseQueue();
+  private Table table;
+
+  /// When the last outage of the database ended; empty if there was none.
+  private OptionalLong outageEnd = OptionalLong.empty();
+
+  /// The last question that needed no next view. The answer costs about a millisecond while actors
+  /// move.
+  private @Nullable Question settled;
+
+  private record Question(Origin origin, long number, Plan.Facts facts) {}
+
+  public Planner(Rules rules, Table first, long now) {
+    this.lease = rules.lease().toNanos();
+    this.beats = new Beats(now);
+    this.suspects = new Suspects(rules, beats);
+    this.table = new Table(first.view(), Map.of());
+    saw(first, now);
+  }
+
+  /// Called with each later table.
+  ///
+  /// @param now a time after the table has arrived
+  public void saw(Table next, long now) {
+    for (var each : next.rows().entrySet()) {
+      Row former = table.rows().get(each.getKey());
+      Map<String, Long> wanted = each.getValue().report().leases();
+      if (!wanted.equals(former == null ? Map.of() : former.report().leases())) {
+        queue.update(each.getKey(), wanted);
+      }
+    }
+    for (NodeId node : table.rows().keySet()) {
+      if (!next.rows().containsKey(node)) {
+        queue.update(node, Map.of());
+      }
+    }
+    table = next;
+    beats.saw(next, now);
+    suspects.saw(next, now);
+  }
+
+  /// Called after the engine was not available. Silence before the given time does not count. This
+  /// only spares living members; safety does not depend on it.
+  public void forgiveUntil(long time) {
+    beats.forgiveUntil(time);
+  }
+
+  /// Called after an outage of a database. A member that no other member suspects gets more time
+  /// for its first renewal.
+  void awaitReturn(long now) {
+    outageEnd = OptionalLong.of(now);
+  }
+
+  /// {@return how long ago the last renewal of a node was first seen}
+  public long age(NodeId node, long now) {
+    return beats.age(node, now);
+  }
+
+  /// Returns whether a member can be expected to plan.
+  boolean isAtWork(AgreedMember member, long now) {
+    Row row = table.rows().get(member.id());
+    return row != null
+        && !member.isClient()
+        && row.revoked() < member.since()
+        && row.report().phase() != Report.Phase.HAS_LEFT
+        && beats.silence(member.id(), now) < lease / 2
+        && !suspects.seemsDead(table, member.id(), now);
+  }
+
+  /// Returns whether the next view removes a member.
+  boolean isLost(AgreedMember member, long now) {
+    Row row = table.rows().get(member.id());
+    return row == null ? isSilent(member, now) : row.revoked() >= member.since();
+  }
+
+  private boolean isSilent(AgreedMember member, long now) {
+    Row row = table.rows().get(member.id());
+    long longer = row == null ? lease : Math.max(lease, row.report().offer().lease().toNanos());
+    long sinceOutage = now - outageEnd.orElse(now - RETURN);
+    boolean mayReturn =
+        sinceOutage < RETURN
+            && beats.age(member.id(), now) >= sinceOutage
+            && !suspects.isReported(member.id());
+    return beats.silence(member.id(), now) >= longer && !mayReturn;
+  }
+
+  /// {@return the commands that the last table needs; empty if it is right}
+  ///
+  /// @param mayJoin whether a node that has renewed lately may become a member
+  /// @param voters the voters of the engine; a voter that has left stays a member until it has
+  ///   handed over its vote
+  /// @param wallClock the present time in milliseconds since 1970
+  public List<Command> plan(
+      Predicate<NodeId> mayJoin, List<NodeId> voters, long now, long wallClock) {
+    View view = table.view();
+    List<Command> commands = new ArrayList<>();
+    Set<NodeId> members = new HashSet<>();
+    // A move to a new member would stop its actors, and then wait for the removal of a dead member.
+    boolean admits = true;
+    Plan.Facts facts =
+        new Plan.Facts(new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), voters);
+    for (AgreedMember member : view.members()) {
+      NodeId id = member.id();
+      Row row = table.rows().get(id);
+      members.add(id);
+      if (isLost(member, now)) {
+        facts.lost().add(id);
+      } else if (row != null && (isSilent(member, now) || hasLeft(id, row, voters))) {
+        commands.add(new Command.Revoke(id, row.beat(), member.since()));
+      }
+      admits &= facts.lost().contains(id) || !suspects.seemsDead(table, id, now);
+      if (suspects.contains(table, member, now)) {
+        facts.suspected().add(id);
+      }
+    }
+    if (!commands.isEmpty()) {
+      return commands;
+    }
+    for (var each : table.rows().entrySet()) {
+      NodeId id = each.getKey();
+      boolean isRecent = beats.age(id, now) <= lease / 2;
+      if (members.contains(id) || (admits && isRecent && mayJoin.test(id))) {
+        facts.reports().put(id, each.getValue().report());
+      } else if (beats.silence(id, now) > FORGET_LEASES * lease) {
+        commands.add(new Command.Forget(id, each.getValue().beat()));
+      }
+      if (!isRecent) {
+        facts.quiet().add(id);
+      }
+    }
+    Question question = new Question(view.origin(), view.number(), facts);
+    if (!question.equals(settled)) {
+      Plan.next(view, facts, queue, wallClock)
+          .ifPresentOrElse(
+              next -> commands.add(new Command.Replace(next)), () -> settled = question);
+    }
+    return commands;
+  }
+
+  private static boolean hasLeft(NodeId id, Row row, List<NodeId> voters) {
+    return row.report().phase() == Report.Phase.HAS_LEFT && !voters.contains(id);
+  }
+}

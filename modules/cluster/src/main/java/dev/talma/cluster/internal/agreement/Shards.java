@@ -1,0 +1,147 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the next [Allocation] of each actor type.
+///
+/// If the [Ring] assigns a shard to another node than before, the shard begins to move: its new
+/// owner gets the actors from the former owner. The shard can move again only when the new owner
+/// has got all these actors. If the new owner is lost during the move, the former owner hands over
+/// the actors to another node. If the former owner is lost, the new owner goes on without the
+/// actors that it has not got.
+///
+/// For a fenced type, a suspected member counts as lost. The store refuses its later changes.
+final class Shards {
+  private final View now;
+  private final List<AgreedMember> members;
+  private final Map<NodeId, Report> reports;
+  private final long number;
+  private final Owners before;
+  private final Owners after;
+
+  /// The results so far. Most types have the same hosts, so they share one result.
+  private final Map<Change, Allocation> known = new HashMap<>();
+
+  /// @param present the members that still take part in moves
+  private record Change(Allocation from, String role, List<NodeId> hosts, Set<NodeId> present) {}
+
+  /// @param members the members of the next view
+  Shards(View now, List<AgreedMember> members, Map<NodeId, Report> reports) {
+    this.now = now;
+    this.members = members;
+    this.reports = reports;
+    this.number = now.number() + 1;
+    this.before = new Owners(now);
+    this.after =
+        new Owners(
+            new View(
+                now.origin(), number, List.of(), members, now.shards(), Map.of(), Map.of(), 0));
+  }
+
+  /// {@return the allocation of each type that a member knows}
+  Map<String, Allocation> next() {
+    Map<String, Map<AgreedMember, Offer.Type>> offers = new HashMap<>();
+    for (AgreedMember member : members) {
+      Report report = reports.get(member.id());
+      if (report == null) {
+        continue;
+      }
+      report
+          .offer()
+          .types()
+          .forEach(
+              (name, type) ->
+                  offers.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(member, type));
+    }
+    Map<String, Allocation> types = new HashMap<>();
+    offers.forEach((name, all) -> types.put(name, next(now.types().get(name), all)));
+    return types;
+  }
+
+  private Allocation next(@Nullable Allocation former, Map<AgreedMember, Offer.Type> offers) {
+    String role = role(former, offers);
+    List<AgreedMember> able =
+        offers.keySet().stream()
+            .filter(member -> member.serves() && (role.isEmpty() || member.roles().contains(role)))
+            .toList();
+    boolean avoidsSuspects =
+        offers.values().stream().allMatch(Offer.Type::isFenced)
+            && able.stream().anyMatch(member -> member.suspected() == 0);
+    Predicate<AgreedMember> isPresent = member -> !avoidsSuspects || member.suspected() == 0;
+    List<NodeId> hosts = able.stream().filter(isPresent).map(AgreedMember::id).toList();
+    if (former == null || (former.moves().isEmpty() && former.hosts().equals(hosts))) {
+      return new Allocation(role, hosts, Map.of());
+    }
+    Set<NodeId> present =
+        members.stream().filter(isPresent).map(AgreedMember::id).collect(Collectors.toSet());
+    return known.computeIfAbsent(new Change(former, role, hosts, present), this::moved);
+  }
+
+  /// The role of a type changes when all members that know the type, and stay, have the new role.
+  private static String role(@Nullable Allocation former, Map<AgreedMember, Offer.Type> offers) {
+    Set<String> roles =
+        offers.entrySet().stream()
+            .filter(each -> !each.getKey().leaving())
+            .map(each -> each.getValue().role())
+            .collect(Collectors.toSet());
+    if (roles.size() == 1) {
+      return roles.iterator().next();
+    }
+    return former == null ? offers.values().iterator().next().role() : former.role();
+  }
+
+  private Allocation moved(Change change) {
+    @Nullable NodeId[] formerRing = before.ring(change.from.hosts());
+    @Nullable NodeId[] nextRing = after.ring(change.hosts);
+    Map<Integer, Move> moves = new HashMap<>();
+    for (int shard = 0; shard < now.shards(); shard++) {
+      Move former = change.from.moves().get(shard);
+      Optional<NodeId> owner =
+          Optional.ofNullable(former == null ? formerRing[shard] : former.owner());
+      Optional<NodeId> target = Optional.ofNullable(nextRing[shard]);
+      Move move = move(former, owner, target, change.present);
+      if (move != null && !(move.from().isEmpty() && target.equals(Optional.of(move.owner())))) {
+        moves.put(shard, move);
+      }
+    }
+    return new Allocation(change.role, change.hosts, moves);
+  }
+
+  /// {@return the next owner of a shard; null if the shard has no owner}
+  ///
+  /// @param move the present move of the shard, if there is one
+  /// @param owner the present owner
+  /// @param target the node to which the shard should belong
+  private @Nullable Move move(
+      @Nullable Move move, Optional<NodeId> owner, Optional<NodeId> target, Set<NodeId> present) {
+    Optional<NodeId> from =
+        move == null
+            ? Optional.empty()
+            : move.from().filter(id -> present.contains(id) && !hasArrived(id, move));
+    long since = move == null ? 0 : move.since();
+    if (owner.filter(present::contains).isEmpty()) { // the owner is lost
+      if (target.isEmpty() || target.equals(from)) {
+        return from.map(id -> new Move(id, Optional.empty(), number)).orElse(null);
+      }
+      return new Move(target.get(), from, number);
+    }
+    if (from.isEmpty() && target.isPresent() && !target.equals(owner)) {
+      return new Move(target.get(), owner, number);
+    }
+    return new Move(owner.get(), from, from.isEmpty() && !target.equals(owner) ? 0 : since);
+  }
+
+  private boolean hasArrived(NodeId from, Move move) {
+    Report owner = reports.get(move.owner());
+    return owner != null && owner.arrived().contains(new Arrived(from, move.since()));
+  }
+}

@@ -1,0 +1,322 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Agrees on views through a [ViewStore], which every node calls by itself. So no majority is
+/// needed, and any one node can go on alone.
+///
+/// - Each call renews the lease of this node, and reads the whole table.
+/// - The first member that is at work plans. If it does not, the others do, each a period later.
+/// - A node joins when a member has a session with it. If all members are lost, it admits itself.
+/// - Messages only save time: a node tells the planner of a new report, and the planner tells the
+///   members of a new view.
+/// - A client has no store. A member passes on its renewals.
+public final class StoreAgreement implements Agreement {
+  /// The greatest number of periods that a member waits for the members before it.
+  private static final int LAST_RANK = 4;
+
+  private final NodeId self;
+  private final Rules rules;
+  private final Calls store;
+  private final Port port;
+  private final Follower own;
+
+  /// The nodes that have a session with this node, and may join.
+  private final Set<NodeId> welcome = new HashSet<>();
+
+  /// The renewals of clients for the next call.
+  private final Map<NodeId, Message.Renew> ofClients = new LinkedHashMap<>();
+
+  private @Nullable Planner planner;
+  private @Nullable Call call;
+  private List<Command> planned = List.of();
+  private Optional<Report> storedReport = Optional.empty();
+
+  /// Since when the table has needed a change; empty if it is right.
+  private OptionalLong wrongSince = OptionalLong.empty();
+
+  private long nextCall;
+  private long usefulAt;
+  private boolean isUrgent;
+  private boolean hasFailed;
+  private boolean hasEnded;
+
+  /// Calls the store without waiting.
+  public interface Calls {
+    /// Begins a call of [ViewStore#apply]. Later, the implementation calls [#answered] or
+    /// [#failed].
+    void begin(List<Command> commands);
+  }
+
+  /// @param known the view that this node followed when the call began
+  private record Call(
+      long asked,
+      Optional<View> known,
+      List<Command> planned,
+      Command.Renew renewal,
+      List<Message.Renew> ofClients) {}
+
+  public StoreAgreement(NodeId self, Report report, Rules rules, Calls store, Port port, long now) {
+    this.self = self;
+    this.rules = rules;
+    this.store = store;
+    this.port = port;
+    this.own = new Follower(self, report, rules, port, now);
+    this.nextCall = now;
+  }
+
+  @Override
+  public void say(UnaryOperator<Report> change, long now) {
+    if (own.say(change)) {
+      callSoon(now);
+    }
+  }
+
+  @Override
+  public void connected(NodeId peer, boolean mayJoin, long now) {
+    if (mayJoin && welcome.add(peer) && own.view().filter(v -> !v.contains(peer)).isPresent()) {
+      callSoon(now);
+    }
+  }
+
+  @Override
+  public void disconnected(NodeId peer, long now) {
+    welcome.remove(peer);
+    nextCall = now; // the peer may have left, or may have removed this node
+  }
+
+  @Override
+  public boolean reachesEngine(long now) {
+    return own.sinceStored(now) < rules.lease().toNanos() / 2;
+  }
+
+  @Override
+  public void tick(long now) {
+    if (now - nextCall >= 0) {
+      call(now);
+    }
+  }
+
+  // --- calls
+
+  private void callSoon(long now) {
+    isUrgent = true;
+    if (!hasFailed) {
+      call(now);
+    }
+  }
+
+  private void call(long now) {
+    if (call != null || hasEnded) {
+      return;
+    }
+    Call next =
+        new Call(
+            now,
+            own.view(),
+            planned,
+            own.renewal(Optional.empty()),
+            List.copyOf(ofClients.values()));
+    List<Command> commands = new ArrayList<>(planned);
+    if (!isUseless(now)) {
+      commands.add(next.renewal);
+    }
+    next.ofClients.forEach(each -> commands.add(each.renewal()));
+    call = next;
+    planned = List.of();
+    ofClients.clear();
+    isUrgent = false;
+    nextCall = now + rules.period();
+    store.begin(commands);
+  }
+
+  /// Returns whether this node is a client that has reached no member for a lease. It lets its
+  /// lease end, because each move would wait for it.
+  private boolean isUseless(long now) {
+    boolean reachesMember =
+        own.view().stream()
+            .flatMap(view -> view.members().stream())
+            .anyMatch(m -> !m.isClient() && welcome.contains(m.id()));
+    if (reachesMember || !own.isMember() || !own.report().offer().isClient()) {
+      usefulAt = now;
+    }
+    return now - usefulAt > rules.lease().toNanos();
+  }
+
+  /// Begins the last call, if this node has left, and the store does not know it yet. So the next
+  /// node need not wait for a lease, even if this node was the last member.
+  public void finish() {
+    boolean isNews = !storedReport.equals(Optional.of(own.report()));
+    if (!hasEnded && isNews && own.report().phase() == Report.Phase.HAS_LEFT) {
+      store.begin(List.of(own.renewal(Optional.empty())));
+    }
+    hasEnded = true;
+  }
+
+  /// Called when a call has failed.
+  public void failed() {
+    call = null;
+    hasFailed = true;
+  }
+
+  /// Called when a call has succeeded.
+  public void answered(Table table, long now) {
+    Call done = call;
+    call = null;
+    View view = table.view();
+    if (done == null || hasEnded || hasGoneBack(done.known, view, now)) {
+      return;
+    }
+    Planner present = see(table, now);
+    if (done.planned.contains(new Command.Replace(view))) {
+      own.announce(view);
+    }
+    if (own.follow(view, now) && done.renewal.report().isMember() && !own.isMember()) {
+      isUrgent = true; // to join again
+    }
+    own.stored(done.asked, table.grants(done.renewal));
+    done.ofClients.forEach(
+        each -> port.send(each.renewal().node(), Message.Renewed.of(each, table)));
+    plan(present, table, done.renewal.report(), now);
+    if (isUrgent || !planned.isEmpty()) {
+      call(now);
+    }
+  }
+
+  private boolean hasGoneBack(Optional<View> known, View stored, long now) {
+    if (known.isEmpty()
+        || (known.get().origin().equals(stored.origin())
+            && known.get().number() <= stored.number())) {
+      return false;
+    }
+    end(
+        """
+        The database has gone back from the view %d of the cluster to the view %d. Probably a backup \
+        or a standby that lagged behind has replaced it, so two nodes could own one actor or lock. \
+        Start this node again, and use synchronous replication\
+        """
+            .formatted(known.get().number(), stored.number()),
+        now);
+    return true;
+  }
+
+  /// Ends the membership of this node.
+  ///
+  /// @param why the reason, and what to do
+  public void end(String why, long now) {
+    if (!hasEnded) {
+      hasEnded = true;
+      own.endLease(now);
+      port.refused(why);
+    }
+  }
+
+  private Planner see(Table table, long now) {
+    if (planner == null) {
+      planner = new Planner(rules, table, now);
+    } else {
+      if (hasFailed || !reachesEngine(now)) {
+        planner.forgiveUntil(now); // the other members need time to renew, too
+        if (own.isMember()) {
+          planner.awaitReturn(now);
+        }
+      }
+      planner.saw(table, now);
+    }
+    hasFailed = false;
+    return planner;
+  }
+
+  // --- planning
+
+  private void plan(Planner present, Table table, Report stored, long now) {
+    List<AgreedMember> members = table.view().members();
+    List<NodeId> atWork =
+        members.stream().filter(m -> present.isAtWork(m, now)).map(AgreedMember::id).toList();
+    int rank = atWork.isEmpty() ? 0 : atWork.indexOf(self);
+    if (rank != 0 && !storedReport.equals(Optional.of(stored))) {
+      port.send(atWork.getFirst(), new Message.Changed());
+    }
+    storedReport = Optional.of(stored);
+    boolean admits =
+        table.view().contains(self)
+            || members.stream().allMatch(m -> m.isClient() || present.isLost(m, now));
+    List<Command> needed =
+        rank < 0
+            ? List.of()
+            : present.plan(
+                id -> admits && (id.equals(self) || welcome.contains(id)),
+                table.view().voters(),
+                now,
+                port.wallClock());
+    if (needed.isEmpty()) {
+      wrongSince = OptionalLong.empty();
+      return;
+    }
+    wrongSince = OptionalLong.of(wrongSince.orElse(now));
+    if (now - wrongSince.getAsLong() >= Math.min(rank, LAST_RANK) * rules.period()) {
+      planned = needed;
+    }
+  }
+
+  // --- messages
+
+  @Override
+  public void received(NodeId from, Message message, long now) {
+    switch (message) {
+      case Message.Changed() -> callSoon(now);
+      case Message.Decided(View view) when isOwn(view.origin()) -> decided(view, now);
+      case Message.Hello hello -> greeted(from, hello, now);
+      case Message.Renew renew when isOwn(renew.origin()) && isOfClient(from, renew) -> {
+        ofClients.put(from, renew);
+        callSoon(now);
+      }
+      default -> {}
+    }
+  }
+
+  private boolean isOwn(Origin origin) {
+    return !hasEnded && own.view().filter(view -> view.origin().equals(origin)).isPresent();
+  }
+
+  private static boolean isOfClient(NodeId from, Message.Renew renew) {
+    return renew.renewal().node().equals(from) && renew.renewal().report().offer().isClient();
+  }
+
+  private void decided(View view, long now) {
+    if (own.follow(view, now)) {
+      wrongSince = OptionalLong.empty();
+      if (own.isMember() && !own.hasLease(now)) {
+        callSoon(now);
+      }
+    }
+  }
+
+  private void greeted(NodeId from, Message.Hello hello, long now) {
+    Standing standing = hello.standing();
+    if (standing.state() == Standing.State.CLIENT) {
+      own.greeted(from, hello, now);
+    } else if (standing.state() != Standing.State.SETTLED || standing.known().isEmpty()) {
+      port.send(from, new Message.OtherEngine());
+    } else {
+      end(
+          """
+          This node keeps the view of its cluster in a database, but %s belongs to a cluster of the \
+          same name that has only seeds. To change the engine, stop all nodes, then start the new \
+          ones\
+          """
+              .formatted(from),
+          now);
+    }
+  }
+}

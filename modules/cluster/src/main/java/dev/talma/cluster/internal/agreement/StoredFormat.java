@@ -1,0 +1,42 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.codec.format.MalformedException;
+
+/// Converts views and reports to the bytes that a database keeps. The first byte is the version of
+/// the format.
+public final class StoredFormat {
+  private static final int VERSION = 1;
+
+  private StoredFormat() {}
+
+  public static byte[] bytes(View view) {
+    return new FormatWriter().kind(VERSION).view(view).toBytes();
+  }
+
+  public static byte[] bytes(Report report) {
+    return new FormatWriter().kind(VERSION).report(report).toBytes();
+  }
+
+  /// {@return the view that some bytes contain}
+  ///
+  /// @throws MalformedException if this release cannot read the bytes
+  public static View view(byte[] bytes) {
+    return FormatReader.read(bytes, in -> checked(in).view());
+  }
+
+  /// {@return the report that some bytes contain}
+  ///
+  /// @throws MalformedException if this release cannot read the bytes
+  public static Report report(byte[] bytes) {
+    return FormatReader.read(bytes, in -> checked(in).report());
+  }
+
+  private static FormatReader checked(FormatReader in) {
+    int version = in.kind();
+    if (version != VERSION) {
+      throw new MalformedException(
+          "it has the format " + version + ", and this release of Talma reads " + VERSION);
+    }
+    return in;
+  }
+}

@@ -1,0 +1,51 @@
+package dev.talma.cluster.internal.agreement;
+
+import dev.talma.cluster.NodeId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// All that an engine keeps, as it was at one moment. So no report in a table is older than the
+/// reports from which the view was computed.
+///
+/// @param view the newest view; it has the number 0 in a new cluster
+/// @param rows the rows of the members, and of the nodes that have lately wanted to be members
+public record Table(View view, Map<NodeId, Row> rows) {
+  /// Copies the rows, and keeps their order.
+  public Table {
+    rows = Collections.unmodifiableMap(new LinkedHashMap<>(rows));
+  }
+
+  /// {@return the table after a command}
+  public Table after(Command command) {
+    Map<NodeId, Row> next = new LinkedHashMap<>(rows);
+    switch (command) {
+      case Command.Renew(NodeId node, long beat, long follows, Report report) ->
+          next.merge(
+              node,
+              new Row(beat, follows, 0, report),
+              (old, _) -> old.beat() < beat ? new Row(beat, follows, old.revoked(), report) : old);
+      case Command.Revoke(NodeId node, long beat, long since) ->
+          next.computeIfPresent(
+              node,
+              (_, old) ->
+                  old.beat() == beat && old.revoked() < since
+                      ? new Row(beat, old.follows(), since, old.report())
+                      : old);
+      case Command.Forget(NodeId node, long beat) ->
+          next.computeIfPresent(node, (_, old) -> old.beat() == beat ? null : old);
+      case Command.Replace(View other) -> {
+        return other.number() == view.number() + 1 ? new Table(other, rows) : this;
+      }
+    }
+    return new Table(view, next);
+  }
+
+  /// Returns whether a stored renewal has given its node a lease.
+  public boolean grants(Command.Renew renewal) {
+    Row row = rows.get(renewal.node());
+    return row != null
+        && row.beat() >= renewal.beat()
+        && view.find(renewal.node()).filter(member -> member.since() > row.revoked()).isPresent();
+  }
+}

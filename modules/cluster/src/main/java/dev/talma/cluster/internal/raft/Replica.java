@@ -1,0 +1,206 @@
+package dev.talma.cluster.internal.raft;
+
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Command;
+import dev.talma.cluster.internal.agreement.Message;
+import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.Planner;
+import dev.talma.cluster.internal.agreement.Rules;
+import dev.talma.cluster.internal.agreement.Table;
+import dev.talma.cluster.internal.agreement.View;
+import io.microraft.Ordered;
+import io.microraft.RaftConfig;
+import io.microraft.RaftEndpoint;
+import io.microraft.RaftNode;
+import io.microraft.RaftNodeStatus;
+import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.statemachine.StateMachine;
+import io.microraft.transport.Transport;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/// The Raft node of one [Seat], with its copy of the [Table].
+///
+/// In parts of a lease, the leader sends a heartbeat each 1/30, the others elect a new leader after
+/// 1/3 without one, and an election is repeated after about 1/6.
+final class Replica {
+  private static final RaftConfig CONFIG =
+      RaftConfig.newBuilder()
+          .setLeaderHeartbeatPeriodSecs(1)
+          .setLeaderHeartbeatTimeoutSecs(RaftTime.LEASE_SECONDS / 3)
+          .setLeaderElectionTimeoutMillis(RaftTime.ELECTION_MILLIS)
+          .setCommitCountToTakeSnapshot(500)
+          .setMaxPendingLogEntryCount(1000)
+          .setAppendEntriesRequestBatchSize(50)
+          .setTransferSnapshotsFromFollowersEnabled(false)
+          .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE / 1000)
+          .build();
+
+  private final Seat seat;
+  private final Origin origin;
+  private final BiConsumer<NodeId, Message.Raft> network;
+  private final RaftTime time;
+  private final RaftNode raft;
+  private final Planner planner;
+
+  /// Until this time, this node does not ask for votes. So the founder wins the first election.
+  private final long modestUntil;
+
+  private Table table;
+  private long now;
+
+  /// @param first the first voters. A later voter needs only one seat here, which is not its own:
+  ///   it learns the voters from the log
+  Replica(
+      Seat seat,
+      Origin origin,
+      List<Seat> first,
+      Rules rules,
+      RandomGenerator random,
+      BiConsumer<NodeId, Message.Raft> network,
+      long now) {
+    this.seat = seat;
+    this.origin = origin;
+    this.network = network;
+    this.now = now;
+    this.modestUntil =
+        origin.founder().equals(seat.node()) ? now : now + rules.lease().toNanos() / 3;
+    this.time = new RaftTime(rules.lease(), random, now);
+    List<NodeId> voters = first.stream().map(Seat::node).toList();
+    this.table = new Table(View.founding(origin, voters, rules.shards()), Map.of());
+    this.planner = new Planner(rules, table, now);
+    this.raft =
+        RaftNode.newBuilder()
+            .setGroupId(origin)
+            .setLocalEndpoint(seat)
+            .setInitialGroupMembers(List.copyOf(first))
+            .setConfig(CONFIG)
+            .setExecutor(time)
+            .setClock(time)
+            .setRandom(new Random(random.nextLong()))
+            .setTransport(new ToOthers())
+            .setStateMachine(new Copy())
+            .build();
+    var _ = raft.start();
+  }
+
+  Seat seat() {
+    return seat;
+  }
+
+  /// {@return the table after the last command that this node knows to be committed}
+  Table table() {
+    return table;
+  }
+
+  Planner planner() {
+    return planner;
+  }
+
+  RaftNode raft() {
+    return raft;
+  }
+
+  /// Returns whether the group has removed this seat.
+  boolean isOver() {
+    return raft.getStatus() == RaftNodeStatus.TERMINATED;
+  }
+
+  Optional<Seat> leader() {
+    return isOver()
+        ? Optional.empty()
+        : Optional.ofNullable((Seat) raft.getTerm().getLeaderEndpoint());
+  }
+
+  boolean leads() {
+    return leader().equals(Optional.of(seat));
+  }
+
+  static List<Seat> seats(Collection<RaftEndpoint> endpoints) {
+    return endpoints.stream().map(Seat.class::cast).toList();
+  }
+
+  /// Lets Raft handle all that is due.
+  void run(long present) {
+    now = present;
+    time.run(present);
+  }
+
+  /// Replicates a command. The result is the table after the command.
+  CompletableFuture<Table> write(Command command) {
+    return raft.<Table>replicate(command).thenApply(Ordered::getResult);
+  }
+
+  void received(RaftMessage message) {
+    if (isOver()) {
+      return;
+    }
+    // MicroRaft 0.9 ignores the higher term in a refused pre-vote. If the voter with the longest
+    // log
+    // has a lower term than another voter, neither of them would ever win.
+    if (message instanceof PreVoteResponse answer
+        && !answer.isGranted()
+        && answer.getTerm() > raft.getTerm().getTerm() + 1
+        && leader().isEmpty()) {
+      ((RaftNodeImpl) raft).toFollower(answer.getTerm());
+    }
+    raft.handle(message);
+  }
+
+  private final class ToOthers implements Transport {
+    @Override
+    public void send(RaftEndpoint endpoint, RaftMessage message) {
+      Seat to = (Seat) endpoint;
+      boolean isEarly = message instanceof PreVoteRequest && now - modestUntil < 0;
+      if (!isEarly && !to.node().equals(seat.node())) {
+        byte[] bytes = RaftFormat.bytes(new RaftFormat.Packet(to, message));
+        network.accept(to.node(), new Message.Raft(origin, bytes));
+      }
+    }
+
+    @Override
+    public boolean isReachable(RaftEndpoint endpoint) {
+      return true; // only the transfer of snapshots between followers asks this
+    }
+  }
+
+  private final class Copy implements StateMachine {
+    @Override
+    public Object runOperation(long index, Object operation) {
+      if (operation instanceof Command command) {
+        replace(table.after(command));
+      }
+      return table;
+    }
+
+    private void replace(Table next) {
+      table = next;
+      planner.saw(next, now);
+    }
+
+    @Override
+    public void takeSnapshot(long index, Consumer<Object> chunks) {
+      chunks.accept(table);
+    }
+
+    @Override
+    public void installSnapshot(long index, List<Object> chunks) {
+      replace((Table) chunks.getFirst());
+    }
+
+    @Override
+    public Object getNewTermOperation() {
+      return RaftFormat.NEW_TERM;
+    }
+  }
+}

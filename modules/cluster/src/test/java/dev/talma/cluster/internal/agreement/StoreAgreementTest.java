@@ -1,0 +1,125 @@
+package dev.talma.cluster.internal.agreement;
+
+import static dev.talma.cluster.internal.agreement.Views.RULES;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
+
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.Versions;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests a member and a client on one table in memory, with simulated time.
+class StoreAgreementTest {
+  private static final NodeId MEMBER = Views.id("member");
+  private static final NodeId CLIENT = Views.id("client");
+
+  private final Queue<Runnable> answers = new ArrayDeque<>();
+  private final Map<NodeId, StoreAgreement> nodes = new LinkedHashMap<>();
+  private final List<Message> sent = new ArrayList<>();
+  private Table table = new Table(View.founding(new Origin(1, MEMBER), List.of(), 8), Map.of());
+  private long now;
+
+  private final class Quiet implements Agreement.Port {
+    @Override
+    public void send(NodeId to, Message message) {
+      sent.add(message);
+    }
+
+    @Override
+    public void follow(View view) {}
+
+    @Override
+    public void leaseEnds(long time) {}
+
+    @Override
+    public void refused(String why) {
+      fail(why);
+    }
+
+    @Override
+    public void foundsWithout(List<String> absent) {}
+
+    @Override
+    public void waitsFor(List<String> absent) {}
+
+    @Override
+    public Founders founders() {
+      return Founders.alone();
+    }
+
+    @Override
+    public long wallClock() {
+      return 1;
+    }
+  }
+
+  private StoreAgreement start(NodeId id, int weight) {
+    Report report =
+        Report.of(
+            new Offer(Versions.KNOWN, Views.ADDRESS, weight, Set.of(), Map.of(), RULES.lease()));
+    StoreAgreement.Calls calls =
+        commands ->
+            answers.add(
+                () -> {
+                  commands.forEach(command -> table = table.after(command));
+                  nodes.get(id).answered(table, now);
+                });
+    nodes.put(id, new StoreAgreement(id, report, RULES, calls, new Quiet(), now));
+    return nodes.get(id);
+  }
+
+  private void pass(int leases) {
+    for (long end = now + leases * RULES.lease().toNanos(); now < end; now += RULES.period()) {
+      nodes.values().forEach(node -> node.tick(now));
+      while (!answers.isEmpty()) {
+        answers.remove().run();
+      }
+    }
+  }
+
+  @Test
+  @Tag("C-59")
+  void clientThatReachesOnlyDatabaseIsRemovedUntilItReachesMemberAgain() {
+    StoreAgreement member = start(MEMBER, 1);
+    StoreAgreement client = start(CLIENT, 0);
+    for (int round = 0; round < 2; round++) {
+      member.connected(CLIENT, true, now);
+      client.connected(MEMBER, true, now);
+      pass(3);
+      assertTrue(table.view().contains(CLIENT));
+      member.disconnected(CLIENT, now);
+      client.disconnected(MEMBER, now);
+      pass(3);
+      assertFalse(table.view().contains(CLIENT));
+    }
+  }
+
+  @Test
+  void leftoverNodeOfStoppedClusterWithSeedsIsRefusedAndEndsNoMember() {
+    StoreAgreement member = start(MEMBER, 1);
+    pass(1);
+    NodeId old = Views.id("old");
+    var known = Optional.of(new Standing.Known(new Origin(0, old), 7));
+    var standing =
+        new Standing(
+            new Standing.Voter(old, Optional.empty()),
+            Standing.State.ADRIFT,
+            known,
+            true,
+            List.of(),
+            List.of());
+    member.received(old, new Message.Hello(0, standing), now);
+    assertEquals(List.of(new Message.OtherEngine()), sent);
+  }
+}

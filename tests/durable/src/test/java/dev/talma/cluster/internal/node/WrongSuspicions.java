@@ -1,0 +1,31 @@
+package dev.talma.cluster.internal.node;
+
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.Suspicion;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// Lets tests outside of this package make a node suspect a living member.
+public final class WrongSuspicions {
+  private WrongSuspicions() {}
+
+  /// Makes a node report what it would report after a reset by a firewall.
+  public static void report(Cluster reporter, Set<NodeId> suspects) {
+    Map<NodeId, Suspicion> all = new HashMap<>();
+    suspects.forEach(id -> all.put(id, Suspicion.REFUSED));
+    ((ClusterNode) reporter).parts().views.say(report -> report.withSuspects(all));
+  }
+
+  /// Returns whether the view of a node has taken the durable actors from a member.
+  public static boolean isSuspected(Cluster observer, NodeId member) {
+    return ((ClusterNode) observer)
+        .parts()
+        .views
+        .view()
+        .flatMap(view -> view.find(member))
+        .filter(each -> each.suspected() > 0)
+        .isPresent();
+  }
+}
