@@ -1,4 +1,5 @@
 /// The examples. The examples use only the exported packages of Talma.
+@SuppressWarnings("requires-automatic") // the driver of PostgreSQL has no module descriptor
 module dev.talma.examples {
   requires dev.talma;
   requires dev.talma.cluster;
@@ -9,6 +10,7 @@ module dev.talma.examples {
   requires java.net.http;
   requires jdk.httpserver;
   requires org.java_websocket;
+  requires org.postgresql.jdbc;
   requires static org.jspecify;
 
   // gives Talma access to the records that it stores, or sends to other nodes

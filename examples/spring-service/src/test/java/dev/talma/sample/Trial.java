@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -31,8 +32,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Runs two instances of the service under load, kills one of them, and checks what is left. With
-/// `--serve`, runs one instance until Ctrl-C. `sample/try` starts this program.
+/// Runs two instances of the service under load, kills and replaces each of them, and checks what
+/// is left. With `--serve`, runs one instance until Ctrl-C. `./talma sample` starts this program.
 final class Trial {
   private static final List<String> DEVICES =
       IntStream.rangeClosed(1, 10).mapToObj("device %d"::formatted).toList();
@@ -47,7 +48,11 @@ final class Trial {
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Path logs = Files.createTempDirectory("talma-sample");
-  private final String seed = "127.0.0.1:" + FreePort.find();
+
+  /// The instances that get requests, as a load balancer would know them.
+  private final List<Instance> running = new CopyOnWriteArrayList<>();
+
+  private final List<Instance> started = new ArrayList<>();
   private final Set<String> tracedInstances = ConcurrentHashMap.newKeySet();
   private final HttpServer collector =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -77,7 +82,7 @@ final class Trial {
   private boolean serve(String database) throws Exception {
     collectTraces();
     Files.delete(logs);
-    var instance = new Instance("instance-1", seed, database);
+    var instance = new Instance(database);
     instance.command.inheritIO();
     instance.start();
     instance.awaitReady();
@@ -97,22 +102,23 @@ final class Trial {
 
   private boolean run(String database) throws Exception {
     collectTraces();
-    var first = new Instance("instance-1", seed, database);
-    var second = new Instance("instance-2", "127.0.0.1:" + FreePort.find(), database);
+    var first = new Instance(database);
+    var second = new Instance(database);
     say("two instances start, with a new PostgreSQL database");
     first.start();
     second.start();
     first.awaitReady();
     second.awaitReady();
+    running.addAll(started);
 
     say(DEVICES.size() + " devices send readings, and each has a viewer");
     var crash = new CountDownLatch(1);
     var end = new CountDownLatch(1);
     var senders = new ArrayList<Thread>();
     for (String device : DEVICES) {
-      Thread.startVirtualThread(() -> watch(first, device));
+      Thread.startVirtualThread(() -> watch(device));
       CountDownLatch until = SILENT.contains(device) ? crash : end;
-      senders.add(Thread.startVirtualThread(() -> report(device, until, first, second)));
+      senders.add(Thread.startVirtualThread(() -> report(device, until)));
     }
     await("readings of all devices", () -> shown.size() == DEVICES.size());
     end.await(4, TimeUnit.SECONDS); // some load before the crash
@@ -121,38 +127,35 @@ final class Trial {
     for (int i = 0; i < SILENT.size(); i++) {
       senders.get(i).join();
     }
-    second.kill();
-    say("instance-2 is killed, and " + SILENT.size() + " devices fall silent");
-    second.start();
-    second.awaitReady();
-    say("instance-2 runs again");
-    end.await(3, TimeUnit.SECONDS); // some load after the restart
+    say(SILENT.size() + " devices fall silent");
+    Instance third = replace(first, database);
+    Instance fourth = replace(second, database);
+    end.await(3, TimeUnit.SECONDS); // some load after the replacement
     end.countDown();
     for (Thread sender : senders) {
       sender.join();
     }
     say("the other devices fall silent, too");
-    await("an alert for each device", () -> alertsOf(first).size() == DEVICES.size());
+    await("an alert for each device", () -> alertsOf(third).size() == DEVICES.size());
 
     int readings = confirmed.values().stream().mapToInt(Integer::intValue).sum();
     check(
         "all %d confirmed readings are there, and each counts once".formatted(readings),
-        DEVICES.stream().allMatch(device -> readingsOf(second, device) == confirmed.get(device)));
+        DEVICES.stream().allMatch(device -> readingsOf(fourth, device) == confirmed.get(device)));
     check("each live stream went on, up to the last reading", shown.equals(confirmed));
-    for (Instance instance : List.of(first, second)) {
+    for (Instance instance : running) {
       check(
           instance.name + " has metrics of its actors",
           instance.get("/actuator/prometheus").contains("talma_messages_handled_total"));
     }
-    check("one trace has spans of both instances", tracedInstances.size() == 2);
-    JsonNode alerts = JSON.readTree(first.get("/alerts"));
+    check("one trace has spans of several instances", tracedInstances.size() >= 2);
+    JsonNode alerts = JSON.readTree(third.get("/alerts"));
     check(
         "%d alerts: one for each silence".formatted(alerts.get("total").asInt()),
         new HashSet<>(alerts.get("latest").valueStream().toList()).size()
             == alerts.get("total").asInt());
 
-    first.kill();
-    second.kill();
+    running.forEach(Instance::kill);
     collector.stop(0);
     if (failed) {
       say("the logs of the instances are in " + logs);
@@ -162,16 +165,42 @@ final class Trial {
     return failed;
   }
 
+  /// Kills an instance, waits until the other one serves all devices alone, and starts a new one
+  /// with another name and other ports.
+  private Instance replace(Instance old, String database) throws IOException {
+    running.remove(old);
+    old.kill();
+    say(old.name + " is killed");
+    Instance survivor = running.getFirst();
+    await(
+        survivor.name + " serves all devices",
+        () ->
+            DEVICES.stream()
+                .allMatch(device -> survivor.get(path(device)).contains("\"readings\"")));
+    say(survivor.name + " serves all devices alone");
+    var next = new Instance(database);
+    next.start();
+    next.awaitReady();
+    running.add(next);
+    say(next.name + " has replaced " + old.name);
+    return next;
+  }
+
+  private Instance any(int choice) {
+    List<Instance> now = List.copyOf(running);
+    return now.get(choice % now.size());
+  }
+
   /// Sends readings until the latch opens. Repeats each request until an instance confirms it, and
   /// sends every tenth request once more.
-  private void report(String device, CountDownLatch until, Instance... instances) {
+  private void report(String device, CountDownLatch until) {
     try {
       for (int i = 1; !until.await(200, TimeUnit.MILLISECONDS); i++) {
-        for (int attempt = i; !instances[attempt % 2].report(device, i); attempt++) {
+        for (int attempt = i; !any(attempt).report(device, i); attempt++) {
           pause();
         }
         if (i % 10 == 0) {
-          boolean _ = instances[0].report(device, i);
+          boolean _ = any(0).report(device, i);
         }
         confirmed.put(device, i);
       }
@@ -180,7 +209,17 @@ final class Trial {
     }
   }
 
-  /// Reads the live stream of a device, as a browser does, but does not connect again.
+  /// Reads the live stream of a device, as a browser does. It connects again only when its instance
+  /// is gone, so a stream has to go on when its device moves.
+  private void watch(String device) {
+    for (Instance instance = running.getLast(); ; instance = running.getLast()) {
+      watch(instance, device);
+      if (running.contains(instance)) {
+        return;
+      }
+    }
+  }
+
   private void watch(Instance instance, String device) {
     var request = HttpRequest.newBuilder(instance.uri(path(device) + "/live")).build();
     try (Stream<String> lines = http.send(request, BodyHandlers.ofLines()).body()) {
@@ -254,8 +293,8 @@ final class Trial {
   }
 
   private void deleteLogs() throws IOException {
-    for (String name : List.of("instance-1", "instance-2")) {
-      Files.delete(logs.resolve(name));
+    for (Instance instance : started) {
+      Files.delete(instance.log);
     }
     Files.delete(logs);
   }
@@ -268,8 +307,9 @@ final class Trial {
     private final ProcessBuilder command;
     private Process process;
 
-    Instance(String name, String address, String database) throws IOException {
-      this.name = name;
+    Instance(String database) throws IOException {
+      started.add(this);
+      this.name = "instance-" + started.size();
       this.command =
           new ProcessBuilder(
               Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -284,8 +324,6 @@ final class Trial {
               "--spring.datasource.url=" + database,
               "--sample.patience=10s",
               "--talma.cluster.node=" + name,
-              "--talma.cluster.bind=" + address,
-              "--talma.cluster.seeds=" + seed,
               "--talma.cluster.lease=5s", // this machine may be busy
               "--management.opentelemetry.tracing.export.schedule-delay=1s",
               "--management.opentelemetry.tracing.export.otlp.endpoint=http://127.0.0.1:%d/%s"

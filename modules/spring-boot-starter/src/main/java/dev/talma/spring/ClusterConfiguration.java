@@ -6,9 +6,13 @@ import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Tls;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -16,6 +20,7 @@ import org.springframework.boot.autoconfigure.ssl.PemSslBundleProperties;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBinding;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -74,7 +79,9 @@ class ClusterConfiguration {
   @Bean(FACTORY)
   ActorSystemFactory talmaNodeFactory(
       ClusterProperties properties,
+      TalmaProperties talma,
       Environment environment,
+      BeanFactory beans,
       ObjectProvider<SslProperties> ssl,
       ObjectProvider<ClusterSettingsCustomizer> customizers) {
     return (_, system) ->
@@ -84,6 +91,9 @@ class ClusterConfiguration {
                   properties
                       .applyTo(defaults, new PropertyChecks(environment))
                       .withSystem(_ -> system);
+              if (properties.engine() == ClusterProperties.Engine.POSTGRES) {
+                settings = settings.withPostgres(postgres(properties, talma, beans));
+              }
               if (properties.ssl().bundle() != null) {
                 settings = settings.withTls(tls(properties.ssl(), ssl.getObject()));
               }
@@ -92,6 +102,32 @@ class ClusterConfiguration {
               }
               return settings;
             });
+  }
+
+  private static DataSource postgres(
+      ClusterProperties properties, TalmaProperties talma, BeanFactory beans) {
+    String own = properties.dataSource();
+    String name = own == null || own.isBlank() ? talma.store().dataSource() : own;
+    DataSource source =
+        DataSources.find(name, "talma.cluster.data-source", "the cluster uses", beans)
+            .orElseThrow(() -> noPostgres("The application has no DataSource"));
+    try (Connection connection = source.getConnection()) {
+      String product = connection.getMetaData().getDatabaseProductName();
+      if (!product.equals("PostgreSQL")) {
+        throw noPostgres("The DataSource leads to " + product);
+      }
+    } catch (SQLException _) {
+      // The node tries the database again and again, and logs why it fails.
+    }
+    return source;
+  }
+
+  private static InvalidConfigurationPropertyValueException noPostgres(String reason) {
+    return new InvalidConfigurationPropertyValueException(
+        "talma.cluster.engine",
+        "postgres",
+        reason
+            + ". Set spring.datasource.url to a PostgreSQL, or name its bean with talma.cluster.data-source");
   }
 
   /// {@return the certificates of an SSL bundle} Talma reads the files itself, because it reads

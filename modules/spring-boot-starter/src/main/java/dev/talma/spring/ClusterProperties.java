@@ -17,6 +17,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param name Name of the cluster. Nodes of another cluster are refused.
 /// @param bind Address at which this node listens, as host:port. Port 0 is a free port.
 /// @param advertised Address at which other nodes reach this node, as host:port.
+/// @param engine What keeps the members and locks: the seeds, or the application's PostgreSQL.
+/// @param dataSource Name of the DataSource bean for the engine. Defaults to that of the store.
+/// @param fastFailover Whether durable actors leave a node that seems to be dead before its lease
+///   ends. On by default with PostgreSQL.
+/// @param client Whether this node only reaches the actors of other nodes.
 /// @param seeds Addresses at which this node looks for other nodes. The same on all nodes.
 /// @param roles Roles of this node.
 /// @param weight Share of the named actors that this node gets, relative to other nodes.
@@ -34,6 +39,10 @@ record ClusterProperties(
     @DefaultValue("talma") String name,
     @DefaultValue("127.0.0.1:0") Address bind,
     @Nullable Address advertised,
+    @DefaultValue("seeds") Engine engine,
+    @Nullable String dataSource,
+    @Nullable Boolean fastFailover,
+    @DefaultValue("false") boolean client,
     @DefaultValue List<Address> seeds,
     @DefaultValue List<String> roles,
     @DefaultValue("1") int weight,
@@ -47,13 +56,19 @@ record ClusterProperties(
 
   private static final String PREFIX = "talma.cluster.";
 
+  /// What keeps the view of the cluster.
+  enum Engine {
+    SEEDS,
+    POSTGRES
+  }
+
   /// The properties of the certificates.
   ///
   /// @param bundle Name of the SSL bundle with the certificates. It has to name PEM files.
   /// @param verifyHostNames Whether the certificate of another node must contain its host.
   record SslProperties(@Nullable String bundle, @DefaultValue("false") boolean verifyHostNames) {}
 
-  /// {@return the settings with these properties, except the certificates}
+  /// {@return the settings with these properties, except the certificates and the database}
   ClusterSettings applyTo(ClusterSettings settings, PropertyChecks checks) {
     for (String duration : List.of("lease", "leave-timeout", "ready-timeout")) {
       checks.requireUnit(PREFIX + duration, PropertyChecks.LEAST_TIMEOUT);
@@ -78,6 +93,8 @@ record ClusterProperties(
           checks.apply(
               changed, PREFIX + "advertised", s -> s.withAdvertised(outer.host(), outer.port()));
     }
+    changed = fastFailover == null ? changed : changed.withFastFailover(fastFailover);
+    changed = client ? changed.withClient() : changed;
     return insecure ? changed.withInsecure() : changed;
   }
 }

@@ -11,7 +11,6 @@ import java.sql.Statement;
 import java.util.Optional;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.context.annotation.Bean;
@@ -51,23 +50,8 @@ class StoreConfiguration {
     if (properties.file() != null) {
       return Optional.of(sqlite(properties.file(), shared));
     }
-    return dataSource(properties, beans).map(source -> open(source, shared));
-  }
-
-  private static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {
-    String name = properties.dataSource();
-    if (name != null) {
-      return Optional.of(beans.getBean(name, DataSource.class));
-    }
-    try {
-      return Optional.ofNullable(beans.getBeanProvider(DataSource.class).getIfAvailable());
-    } catch (NoUniqueBeanDefinitionException several) {
-      throw new InvalidConfigurationPropertyValueException(
-          DATA_SOURCE,
-          "",
-          "The application has several DataSource beans: %s. Name the bean that durable actors use"
-              .formatted(several.getBeanNamesFound()));
-    }
+    return DataSources.find(properties.dataSource(), DATA_SOURCE, "durable actors use", beans)
+        .map(source -> open(source, shared));
   }
 
   private static Store open(DataSource source, boolean shared) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class ClusterNodeTest {
   private final ApplicationContextRunner runner =
@@ -59,6 +61,51 @@ class ClusterNodeTest {
                 assertThat(second.members().getLast().roles()).containsOnly("edge", "office");
                 assertThat(context.getBean(HealthIndicator.class).health().getStatus())
                     .isEqualTo(Status.UP);
+              });
+    }
+  }
+
+  @Test
+  void engineOfPostgresNeedsItsDatabase() {
+    var postgres =
+        runner.withPropertyValues("talma.cluster.engine=postgres", "talma.store.enabled=false");
+    postgres.run(
+        context ->
+            assertThat(context)
+                .getFailure()
+                .rootCause()
+                .hasMessageContaining("talma.cluster.engine")
+                .hasMessageContaining("has no DataSource"));
+    postgres
+        .withBean(DataSource.class, () -> new DriverManagerDataSource("jdbc:h2:mem:"))
+        .run(
+            context ->
+                assertThat(context).getFailure().rootCause().hasMessageContaining("leads to H2"));
+  }
+
+  @Test
+  void clientReachesActorsOfMember() {
+    try (Cluster member =
+        Cluster.join(
+            c -> c.withNode("member").withTiming(Timing.local()).withTypes(Device.type()))) {
+      runner
+          .withPropertyValues(
+              "talma.cluster.client=yes",
+              "talma.cluster.fast-failover=on",
+              "talma.cluster.seeds=" + member.address())
+          .withBean(
+              ClusterSettingsCustomizer.class,
+              () ->
+                  settings -> {
+                    assertThat(settings.hasFastFailover()).isTrue();
+                    return settings;
+                  })
+          .run(
+              context -> {
+                assertThat(context.getBean(Cluster.class).awaitReady(Duration.ofSeconds(30)))
+                    .isTrue();
+                assertThat(Device.in(context).get("door").ask(new Device.SwitchOn())).isEqualTo(1);
+                assertThat(member.members()).hasSize(1);
               });
     }
   }

@@ -10,7 +10,7 @@ final class AskTool {
   static int run(List<String> arguments) throws Exception {
     CommandLine line = CommandLine.parse(arguments, Visitor.VALUED, Visitor.FLAGS);
     Questions.Question question = Questions.parse(line.rest());
-    try (var visitor = Visitor.join(line)) {
+    try (var visitor = Visitor.join(line, ExampleTypes::known)) {
       System.out.println(question.ask(visitor.cluster()));
       visitor
           .cluster()

@@ -3,17 +3,15 @@ package dev.talma.examples.cluster;
 import dev.talma.ActorType;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
+import dev.talma.durable.Store;
 import dev.talma.examples.distributed.DistributedCounter;
 import dev.talma.examples.distributed.LeaderElection;
 import dev.talma.examples.distributed.ServiceRegistry;
 import dev.talma.examples.distributed.ShardedCache;
-import dev.talma.store.Stores;
-import java.nio.file.Path;
 import java.util.List;
 
 /// The kinds of actors that live on the nodes of the examples. Only nodes with the role [#ROLE] get
-/// these actors. So a process that only shows members or asks an actor can join the cluster without
-/// this role, and gets no actors.
+/// these actors.
 public final class ExampleTypes {
   /// The role of the nodes with these actors.
   public static final String ROLE = "node";
@@ -53,13 +51,13 @@ public final class ExampleTypes {
   /// {@return the settings with durable counters}
   ///
   /// @param settings the settings of a node with all types
-  /// @param file the file that keeps the counts; all nodes run on one machine and use the same file
-  static ClusterSettings durable(ClusterSettings settings, Path file) {
+  /// @param store keeps the counts of all nodes
+  static ClusterSettings durable(ClusterSettings settings, Store store) {
     return settings
         .withTypes(
             settings.types().stream()
                 .map(type -> type == DistributedCounter.COUNTER ? type.durable() : type)
                 .toArray(ActorType<?>[]::new))
-        .withSystem(system -> system.withStore(Stores.sharedSqlite(file)));
+        .withSystem(system -> system.withStore(store));
   }
 }

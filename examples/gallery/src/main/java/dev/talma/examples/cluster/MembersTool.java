@@ -1,11 +1,13 @@
 package dev.talma.examples.cluster;
 
+import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Member;
 import dev.talma.cluster.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Shows the members of a cluster.
 final class MembersTool {
@@ -14,8 +16,9 @@ final class MembersTool {
   static int run(List<String> arguments) throws Exception {
     CommandLine line = CommandLine.parse(arguments, Visitor.VALUED, Visitor.FLAGS);
     line.noRest();
-    try (var visitor = Visitor.join(line)) {
-      print(visitor.others(), Shares.of(visitor.cluster())).forEach(System.out::println);
+    try (var visitor = Visitor.join(line, UnaryOperator.identity())) {
+      Cluster cluster = visitor.cluster();
+      print(cluster.members(), cluster.shares()).forEach(System.out::println);
     }
     return 0;
   }

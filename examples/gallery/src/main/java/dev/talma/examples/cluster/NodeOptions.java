@@ -3,6 +3,7 @@ package dev.talma.examples.cluster;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Timing;
+import dev.talma.store.Stores;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /// The command line of a node.
 ///
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
 /// @param seeds the addresses of other nodes
 /// @param tls the directory with certificates
 /// @param store the file in which the nodes of this machine keep the counters
+/// @param postgres the JDBC URL of the database that keeps the view and the counters
 /// @param roles more roles, besides the role of the examples
 /// @param insecure whether the node may listen at any address without certificates
 /// @param attached whether the node ends when its standard input ends
@@ -31,18 +35,22 @@ record NodeOptions(
     List<String> seeds,
     Optional<Path> tls,
     Optional<Path> store,
+    Optional<String> postgres,
     List<String> roles,
     boolean insecure,
     boolean attached) {
 
   private static final Set<String> VALUED =
-      Set.of("name", "port", "bind", "advertise", "seed", "tls", "store", "roles");
+      Set.of("name", "port", "bind", "advertise", "seed", "tls", "store", "postgres", "roles");
   private static final Set<String> FLAGS = Set.of("insecure", "attached");
 
   static NodeOptions parse(List<String> arguments) throws UsageException {
     CommandLine line = CommandLine.parse(arguments, VALUED, FLAGS);
     line.noRest();
     List<String> seeds = seeds(line);
+    if (line.find("postgres").isPresent() && (!seeds.isEmpty() || line.find("store").isPresent())) {
+      throw new UsageException("--postgres replaces --seed and --store");
+    }
     Optional<String> advertise = line.find("advertise");
     return new NodeOptions(
         line.get("name"),
@@ -51,6 +59,7 @@ record NodeOptions(
         seeds,
         line.find("tls").map(Path::of),
         line.find("store").map(Path::of),
+        line.find("postgres"),
         line.all("roles").stream().flatMap(each -> Arrays.stream(each.split(",", -1))).toList(),
         line.has("insecure"),
         line.has("attached"));
@@ -121,9 +130,24 @@ record NodeOptions(
       made = made.withTls(CertificateFiles.of(tls.get(), name));
     }
     if (store.isPresent()) {
-      made = ExampleTypes.durable(made, store.get());
+      made = ExampleTypes.durable(made, Stores.sharedSqlite(store.get()));
+    }
+    if (postgres.isPresent()) {
+      DataSource source = dataSource(postgres.get());
+      made = ExampleTypes.durable(made.withPostgres(source), Stores.postgres(source));
     }
     return insecure ? made.withInsecure() : made;
+  }
+
+  private static DataSource dataSource(String url) throws UsageException {
+    var source = new PGSimpleDataSource();
+    try {
+      source.setUrl(url);
+    } catch (IllegalArgumentException _) { // its text would show the password
+      throw new UsageException(
+          "--postgres needs a URL like jdbc:postgresql://HOST/DATABASE?user=NAME");
+    }
+    return source;
   }
 
   /// {@return the timing for a node that listens at an address} All nodes of a cluster get the same

@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
-/// Joins a cluster as a node without actors, and opens the page of the observer, until Ctrl-C.
+/// Joins a cluster as a client, and opens the page of the observer, until Ctrl-C.
 final class ObserveTool {
   private static final Duration DAY = Duration.ofDays(1);
 
@@ -23,7 +24,7 @@ final class ObserveTool {
     int port = NodeOptions.port(line.find("page").orElse("0"), "--page");
     ObserverSettings page = ObserverSettings.defaults().withPort(port);
     ObserverSettings settings = line.has("control") ? page.withControl() : page;
-    var visitor = Visitor.join(line);
+    var visitor = Visitor.join(line, UnaryOperator.identity());
     Runtime.getRuntime().addShutdownHook(new Thread(visitor::close));
     System.out.println(Observer.open(visitor.cluster(), _ -> settings).address());
     while (!visitor.cluster().awaitTermination(DAY)) {} // until Ctrl-C

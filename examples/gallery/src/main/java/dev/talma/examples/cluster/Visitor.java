@@ -3,7 +3,6 @@ package dev.talma.examples.cluster;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
-import dev.talma.cluster.Member;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
@@ -14,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
 
-/// A node that joins the cluster only for a short time. A visitor does not have the role of the
-/// other nodes, so no actor moves to a visitor.
+/// A client of a cluster, for one command. No actor moves to it, and it never votes.
 final class Visitor implements AutoCloseable {
   /// The options that take a value. They say how the visitor connects to the cluster.
   static final Set<String> VALUED = Set.of("seed", "bind", "tls");
@@ -25,7 +24,6 @@ final class Visitor implements AutoCloseable {
   static final Set<String> FLAGS = Set.of("insecure");
 
   private static final Duration FIRST = Duration.ofSeconds(8);
-  private static final Duration ALL = Duration.ofMillis(400);
 
   private final Cluster cluster;
 
@@ -35,8 +33,10 @@ final class Visitor implements AutoCloseable {
 
   /// {@return a visitor that has joined the cluster}
   ///
+  /// @param types adds the actor types that the visitor wants to reach
   /// @throws ToolException if the options are wrong, or if no node answers
-  static Visitor join(CommandLine line) throws ToolException, InterruptedException {
+  static Visitor join(CommandLine line, UnaryOperator<ClusterSettings> types)
+      throws ToolException, InterruptedException {
     List<String> seeds = NodeOptions.seeds(line);
     if (seeds.isEmpty()) {
       throw new UsageException("--seed is missing: where is a node of the cluster?");
@@ -44,7 +44,9 @@ final class Visitor implements AutoCloseable {
     Address first = NodeOptions.address(seeds.getFirst(), "--seed");
     String host = line.find("bind").orElseGet(() -> towards(first));
     ClusterSettings made =
-        ExampleTypes.known(ClusterSettings.defaults())
+        types
+            .apply(ClusterSettings.defaults())
+            .withClient()
             .withNode(
                 "visitor-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()))
             .withBind(host, 0)
@@ -56,7 +58,7 @@ final class Visitor implements AutoCloseable {
     }
     ClusterSettings settings = line.has("insecure") ? made.withInsecure() : made;
     var visitor = new Visitor(Cluster.join(_ -> settings));
-    if (!visitor.meet()) {
+    if (!visitor.cluster.awaitReady(FIRST)) {
       visitor.close();
       throw new ToolException(
           "no node has answered at "
@@ -79,25 +81,8 @@ final class Visitor implements AutoCloseable {
     }
   }
 
-  /// Waits until the seed node has answered, and until no new member has appeared for a short time.
-  private boolean meet() throws InterruptedException {
-    if (!cluster.awaitMembers(2, FIRST)) {
-      return false;
-    }
-    int known = 2;
-    while (cluster.awaitMembers(known + 1, ALL)) {
-      known++;
-    }
-    return true;
-  }
-
   Cluster cluster() {
     return cluster;
-  }
-
-  /// {@return the other members}
-  List<Member> others() {
-    return cluster.members().stream().filter(member -> !member.id().equals(cluster.id())).toList();
   }
 
   @Override
