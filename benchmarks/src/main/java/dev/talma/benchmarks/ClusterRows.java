@@ -4,9 +4,14 @@ import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.PEKKO;
 
 import dev.talma.benchmarks.cluster.ChangesProbe;
+import dev.talma.benchmarks.cluster.FailoverProbe;
+import dev.talma.benchmarks.cluster.IdleProbe;
 import dev.talma.benchmarks.cluster.LossProbe;
 import dev.talma.benchmarks.cluster.MessagesProbe;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// The rows about clusters.
@@ -18,6 +23,8 @@ final class ClusterRows {
         messages("cluster-messages", "plain", ""),
         messages("cluster-messages-tls", "tls", ", TLS"),
         changes(),
+        failover(),
+        idle(),
         loss("lan", "LAN"),
         loss("wan", "WAN"));
   }
@@ -65,6 +72,54 @@ final class ClusterRows {
                 .with(EVENTS, job, "silent"),
             Line.of(name + "-killed", "  is killed, removed by all", "ms")
                 .with(EVENTS, job, "killed")));
+  }
+
+  private static Row failover() {
+    List<Line> lines = new ArrayList<>();
+    for (var engine :
+        List.of(
+            Map.entry("postgres", "PostgreSQL, 2 nodes"),
+            Map.entry("seeds-fast", "seeds and fast failover, 3 nodes"),
+            Map.entry("seeds", "seeds, 3 nodes"))) {
+      var job = new Job.Probe(FailoverProbe.class.getName(), List.of(engine.getKey()), List.of());
+      String name = "cluster-failover-" + engine.getKey();
+      Line killed =
+          Line.of(name + "-killed", engine.getValue() + ": kill -9 to a durable answer", "ms")
+              .with(EVENTS, job, "killed");
+      lines.add(lines.isEmpty() ? killed.target(EVENTS, new Target.AtMost(1_000)) : killed);
+      lines.add(
+          Line.of(name + "-silent", "  the node falls silent", "ms").with(EVENTS, job, "silent"));
+    }
+    return new Row(
+        "cluster-failover",
+        "a process is killed or frozen; until one of its durable actors answers on another node",
+        Row.Group.CLUSTER,
+        Row.Processes.ONE,
+        lines);
+  }
+
+  private static Row idle() {
+    List<Line> lines = new ArrayList<>();
+    for (String engine : List.of("postgres", "seeds")) {
+      var job =
+          new Job.Probe(
+              IdleProbe.class.getName(), List.of(engine), List.of(), Duration.ofMinutes(10));
+      for (int size : List.of(5, 20, 50)) {
+        String name = "cluster-idle-" + engine + "-" + size;
+        lines.add(
+            Line.of(name, "%s, %d idle nodes: messages of a member".formatted(engine, size), "1/s")
+                .with(EVENTS, job, "member-" + size));
+        lines.add(
+            Line.of(name + "-busiest", "  of the busiest node", "1/s")
+                .with(EVENTS, job, "busiest-" + size));
+      }
+    }
+    return new Row(
+        "cluster-idle",
+        "5, 20 and 50 processes: the messages that each idle node sends",
+        Row.Group.CLUSTER,
+        Row.Processes.ONE,
+        lines);
   }
 
   private static Row changes() {

@@ -1,122 +1,68 @@
 package dev.talma.benchmarks.cluster;
 
+import dev.talma.Cancellable;
 import dev.talma.cluster.Cluster;
-import dev.talma.cluster.ClusterSettings;
-import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.MemberEvent;
-import dev.talma.cluster.Timing;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
-/// Measures the time until all nodes of a cluster have removed a lost node. The lost node runs in a
-/// separate process. All other nodes run in this process.
+/// Measures the time until all nodes of a cluster with three seeds have removed a lost node. The
+/// lost node runs in a separate process. All other nodes run in this process.
 ///
-/// Prints samples in milliseconds. The probe first pauses the process, whose connections stay open.
-/// `sample silent MS` is the time from the pause until the last node has removed the lost one.
-/// `sample silent-first MS` is the time until the first node has removed it. `sample killed MS` and
-/// `sample killed-first MS` are the same times after `kill -9`. [dev.talma.benchmarks.Main] runs
-/// this program in a new JVM. Needs the command `kill`.
+/// Prints `sample silent MS` after `kill -STOP`, and `sample killed MS` after `kill -9`.
 public final class LossProbe {
   private static final int ROUNDS = 3;
-  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private LossProbe() {}
 
   /// Runs the measurement.
   ///
-  /// @param args the timing, `lan` or `wan`; the number of nodes; the number of rounds, at most
-  ///   three. For the process of the lost node, the arguments are `gone`, the timing, and the
-  ///   address of a seed
+  /// @param args the timing, `lan` or `wan`; the number of nodes; the number of rounds, of which
+  ///   more than three do not count
   public static void main(String... args) throws Exception {
-    if (args[0].equals("gone")) {
-      beGone(timing(args[1]), args[2]);
-      return;
-    }
-    int nodes = Integer.parseInt(args[1]);
-    Timing timing = timing(args[0]);
-    try (var others =
-        DevelopmentCluster.start(nodes - 1, settings -> settings.withTiming(timing))) {
-      for (int i = 0; i < Math.min(ROUNDS, Integer.parseInt(args[2])); i++) {
-        measure(others, args[0], "silent", "-STOP");
-        measure(others, args[0], "killed", "-KILL");
-      }
+    var setup = new BenchNode.Setup("", NodeProcess.seeds(), false, args[0]);
+    List<Cluster> others =
+        IntStream.range(0, Integer.parseInt(args[1]) - 1)
+            .mapToObj(
+                i -> Cluster.join(s -> setup.applyTo(s, "node-" + i, NodeProcess.port(setup, i))))
+            .toList();
+    for (int i = 0; i < Math.min(ROUNDS, Integer.parseInt(args[2])); i++) {
+      System.out.println("sample silent " + measure(others, setup, true));
+      System.out.println("sample killed " + measure(others, setup, false));
     }
     System.out.flush();
     Runtime.getRuntime().halt(0);
   }
 
-  private static Timing timing(String name) {
-    return switch (name) {
-      case "lan" -> Timing.lan();
-      case "wan" -> Timing.wan();
-      default -> throw new IllegalArgumentException(name);
-    };
-  }
-
-  private static void beGone(Timing timing, String seed) throws IOException {
-    Cluster _ = Cluster.join(settings -> gone(settings, timing).withSeeds(seed));
-    while (System.in.read() >= 0) {
-      Thread.onSpinWait(); // ignores the input, and waits for its end
-    }
-    Runtime.getRuntime().halt(0);
-  }
-
-  private static ClusterSettings gone(ClusterSettings settings, Timing timing) {
-    return settings.withNode("gone").withBind("127.0.0.1", 0).withTiming(timing);
-  }
-
-  private static void measure(
-      DevelopmentCluster others, String timing, String metric, String signal) throws Exception {
-    int count = others.nodes().size();
-    Process process = start(timing, others.node(0).address().toString());
-    try {
-      for (Cluster node : others.nodes()) {
-        if (!node.awaitMembers(count + 1, TIMEOUT)) {
+  private static double measure(List<Cluster> others, BenchNode.Setup setup, boolean isSilent)
+      throws IOException, InterruptedException {
+    try (var lost = new NodeProcess("lost", 0, setup)) {
+      lost.awaitMembers(others.size() + 1);
+      var removed = new CountDownLatch(others.size());
+      List<Cancellable> listeners = new ArrayList<>();
+      for (Cluster node : others) {
+        if (!node.awaitMembers(others.size() + 1, BenchNode.PATIENCE)) {
           throw new IllegalStateException(
-              node + " does not know the node that this benchmark is about to stop");
+              node + " does not know the node that is about to be lost");
         }
-      }
-      var all = new CountDownLatch(count);
-      var first = new AtomicLong(Long.MAX_VALUE);
-      var last = new AtomicLong(Long.MIN_VALUE);
-      for (Cluster node : others.nodes()) {
-        var _ =
-            node.onMember(
-                MemberEvent.Removed.class,
-                event -> {
-                  long now = System.nanoTime();
-                  first.accumulateAndGet(now, Math::min);
-                  last.accumulateAndGet(now, Math::max);
-                  all.countDown();
-                });
+        listeners.add(node.onMember(MemberEvent.Removed.class, _ -> removed.countDown()));
       }
       long begin = System.nanoTime();
-      int exit = new ProcessBuilder("kill", signal, "" + process.pid()).start().waitFor();
-      if (exit != 0 || !all.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-        throw new IllegalStateException(
-            "the lost node is still a member in the view of other nodes: " + all.getCount());
+      if (isSilent) {
+        lost.freeze();
+      } else {
+        lost.kill();
       }
-      System.out.println("sample " + metric + "-first " + (first.get() - begin) / 1e6);
-      System.out.println("sample " + metric + " " + (last.get() - begin) / 1e6);
-    } finally {
-      process.destroyForcibly();
+      if (!removed.await(BenchNode.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+        throw new IllegalStateException(
+            removed.getCount() + " nodes have not removed the lost one");
+      }
+      listeners.forEach(Cancellable::cancel);
+      return (System.nanoTime() - begin) / 1e6;
     }
-    others.awaitMembers();
-  }
-
-  private static Process start(String timing, String seed) throws IOException {
-    var command = new ArrayList<String>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(LossProbe.class.getName(), "gone", timing, seed));
-    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
   }
 }
