@@ -107,6 +107,7 @@
     <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
     <dbos.version>1.1.0-m6</dbos.version>
+    <checker-qual.version>3.55.1</checker-qual.version>
     <hikari.version>7.1.0</hikari.version>
     <opentelemetry.version>1.69.0</opentelemetry.version>
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
