@@ -41,6 +41,18 @@ class SeedsEngineTest {
   }
 
   @Test
+  @Tag("C-35")
+  void restartedSeedIsReadyOnlyWhenItVotes() throws Exception {
+    Timing slow = Timing.local().withLease(Duration.ofSeconds(20));
+    try (Nodes nodes = new Nodes(Nodes.Engine.SEEDS, s -> s.withTiming(slow)).start(3)) {
+      nodes.leave(nodes.get(2));
+      Cluster restarted = nodes.join(UnaryOperator.identity());
+      assertTrue(restarted.awaitReady(LONG));
+      assertTrue(restarted.view().orElseThrow().voters().contains(restarted.id()));
+    }
+  }
+
+  @Test
   @Tag("C-56")
   void clusterOutlivesItsOnlySeed() throws Exception {
     try (Nodes nodes =

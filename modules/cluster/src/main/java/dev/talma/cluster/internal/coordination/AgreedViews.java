@@ -1,5 +1,7 @@
 package dev.talma.cluster.internal.coordination;
 
+import java.util.OptionalLong;
+
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
@@ -59,6 +61,11 @@ public final class AgreedViews {
   private @Nullable Agreement agreement;
   private volatile long validUntil = System.nanoTime();
   private volatile boolean reachesEngine;
+
+  /// Until when this node waits for its first vote; empty if it does not wait.
+  private volatile OptionalLong voteDue = OptionalLong.empty();
+
+  private boolean hasJoined;
   private volatile Optional<View> view = Optional.empty();
 
   private record Peer(Session session, boolean mayJoin) {}
@@ -163,6 +170,12 @@ public final class AgreedViews {
     return validUntil - System.nanoTime() > 0;
   }
 
+  /// Returns whether this node is a seed that has just joined, and does not vote yet. Until it does,
+  /// the cluster does not survive the loss of another seed, so a deploy must not go on.
+  public boolean awaitsVote() {
+    return voteDue.stream().anyMatch(time -> time - System.nanoTime() > 0);
+  }
+
   /// See [Agreement#reachesEngine].
   public boolean reachesEngine() {
     return reachesEngine;
@@ -223,6 +236,12 @@ public final class AgreedViews {
     public void follow(View next) {
       Optional<View> former = view;
       view = Optional.of(next);
+      if (next.voters().contains(self)) {
+        voteDue = OptionalLong.empty();
+      } else if (!hasJoined && next.contains(self) && SeedAgreement.needsVote(founders.get())) {
+        voteDue = OptionalLong.of(System.nanoTime() + 2 * engine.rules().lease().toNanos());
+      }
+      hasJoined |= next.contains(self);
       listener.follow(former, next);
     }
 

@@ -414,7 +414,7 @@ public final class ClusterNode implements Cluster, Extension {
 
   /// Called when this node and all other nodes are about to be closed.
   public void allClose() {
-    parts.allClose();
+    parts.viewChanges.allClose();
   }
 
   /// Ends the node as `kill -9` ends a process: it sends nothing more, and its actors run no

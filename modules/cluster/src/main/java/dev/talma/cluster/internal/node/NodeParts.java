@@ -91,21 +91,21 @@ final class NodeParts {
   final Members members;
   final Leases leases;
   final Traffic traffic = new Traffic();
+  final Gateway gateway;
+  final Sessions sessions;
+  final Engine engine;
+  final ViewChanges viewChanges;
   private final ClusterSettings settings;
   private final NodeId id;
-  private final Gateway gateway;
   private final Runnable end;
   private final byte[] greeting;
   private final Links links = new Links();
   private final Correlations correlations = new Correlations();
   private final Outgoing outgoing;
   private final Processes processes;
-  private final Sessions sessions;
-  private final Engine engine;
   private final boolean isDevelopment;
   private final Versions versions;
   private final JoinCheck joinCheck;
-  private volatile boolean allClose;
   private @Nullable NettyNetwork network;
 
   /// Runs the checks that are repeated every second. This thread may run code of the program.
@@ -157,7 +157,8 @@ final class NodeParts {
     List<String> seeds = hasSeeds() ? settings.seeds() : List.of();
     this.membership =
         new Membership(id, seeds.stream().map(Address::parse).toList(), settings.timing(), members);
-    this.views = new AgreedViews(id, engine, membership::founders, new OfViews());
+    this.viewChanges = new ViewChanges(id, this);
+    this.views = new AgreedViews(id, engine, membership::founders, viewChanges);
     membership.onSuspicions(all -> views.say(report -> report.withSuspects(all)));
     this.joinCheck =
         new JoinCheck(
@@ -317,7 +318,7 @@ final class NodeParts {
     correlations.sweep(outgoing::reaches);
   }
 
-  private boolean hasSession(NodeId node) {
+  boolean hasSession(NodeId node) {
     return network != null && network.session(node).isPresent();
   }
 
@@ -335,7 +336,7 @@ final class NodeParts {
   }
 
   /// Ends the attempts of this node to join the cluster, and closes this node.
-  private void refused(String why) {
+  void refused(String why) {
     if (mover.closed().isPresent()) {
       return;
     }
@@ -346,141 +347,6 @@ final class NodeParts {
   }
 
   // --- events
-
-  /// Carries out the decisions on which the nodes have agreed.
-  private final class OfViews implements AgreedViews.Listener {
-    private boolean valid;
-    private boolean wasValid;
-    private boolean lossIsLogged;
-
-    @Override
-    public void follow(Optional<View> before, View view) {
-      LOG.debug(
-          "{} follows the view {} with the members {} and the voters {}",
-          id,
-          view.number(),
-          view.members(),
-          view.voters());
-      View former = before.orElse(view);
-      if (former.contains(id) && !view.keeps(former, id)) {
-        removed(former.origin(), view.origin());
-      } else {
-        logSuspicion(former, view);
-      }
-      for (AgreedMember each : former.members()) {
-        // This node may not have been a member in the former view. Meanwhile, the members may have
-        // accepted this node, and may have sent actors to it. So the links that work stay.
-        boolean stays = !former.contains(id) && hasSession(each.id());
-        if (!each.id().equals(id) && !view.keeps(former, each.id()) && !stays) {
-          actors.removed(each.id());
-          sessions.lost(each.id(), "it is no member any more for " + id);
-        }
-      }
-      if (view.contains(id)) {
-        Routing routing = mover.routing();
-        mover.follow(view);
-        if (before.isEmpty() || !view.hasSamePlaces(former)) {
-          members.follow(view);
-          logMissingMembers(routing);
-        }
-      }
-      leases.follow(view.contains(id) ? view.leases() : Map.of());
-      // last, so that no event says that a removed member is reachable again
-      if (before.isEmpty() || !former.members().equals(view.members())) {
-        membership.follow(view);
-      }
-    }
-
-    private void logSuspicion(View former, View view) {
-      boolean was = former.find(id).filter(member -> member.suspected() > 0).isPresent();
-      boolean is = view.find(id).filter(member -> member.suspected() > 0).isPresent();
-      if (is && !was) {
-        LOG.warn(
-            "The durable actors of this node start on other nodes, because {}. They come back"
-                + " afterwards",
-            gateway.storeFails()
-                ? "only this node cannot reach the store"
-                : "it seemed to be dead");
-      }
-    }
-
-    private void logMissingMembers(Routing before) {
-      Optional<String> why = mover.routing().refusal();
-      if (why.isPresent()
-          && !why.equals(before.refusal())
-          && mover.leaving().isEmpty()
-          && !allClose) {
-        if (before.owners().isPresent() && before.refusal().isEmpty()) {
-          LOG.warn("{}. The named actors of this node stop", why.get());
-        } else {
-          LOG.info("{}. Named actors start when there are enough members", why.get());
-        }
-      }
-    }
-
-    @Override
-    public void lease(boolean now) {
-      if (now == valid) {
-        return;
-      }
-      valid = now;
-      mover.lease(now);
-      Optional<View> view = views.view().filter(known -> known.contains(id));
-      leases.follow(view.filter(_ -> now).map(View::leases).orElse(Map.of()));
-      if (wasValid && view.isPresent() && mover.leaving().isEmpty() && now == lossIsLogged) {
-        logLease(now, view.get());
-        lossIsLogged = !now;
-      }
-      wasValid = true;
-    }
-
-    private void logLease(boolean now, View view) {
-      if (now) {
-        LOG.warn("This node has its lease again. Its named actors go on");
-      } else {
-        LOG.warn(
-            "This node has lost its lease, because it does not reach {}. So other nodes may run its"
-                + " named actors soon. The named actors of this node stop until it has its lease"
-                + " again",
-            engine.shown(view));
-      }
-    }
-
-    @Override
-    public void refused(String why) {
-      NodeParts.this.refused(why);
-    }
-  }
-
-  /// Called when the present named actors of this node have to end, because other nodes may run
-  /// actors with the same names.
-  ///
-  /// @param former the cluster that this node has belonged to
-  /// @param next the cluster whose view it follows now
-  private void removed(Origin former, Origin next) {
-    mover.removed();
-    if (mover.leaving().isPresent()) {
-      return;
-    }
-    String why;
-    if (former.equals(next)) {
-      LOG.warn(
-          "The other nodes have removed this node, because it was silent for too long. Its named"
-              + " actors have ended without their states. This node joins again");
-      why = "the other nodes have removed " + id.name() + ", because it was silent";
-    } else if (next.outranks(former)) {
-      LOG.warn(
-          "Two clusters of one name have run at the same time. This node leaves the younger one, and"
-              + " joins the older one. Its named actors have ended without their states");
-      why = id.name() + " has joined an older cluster";
-    } else {
-      LOG.warn(
-          "The cluster has lost its quorum, and was created again. The named actors of this node have"
-              + " ended without their states");
-      why = "the cluster of " + id.name() + " was created again";
-    }
-    actors.dropAll(why);
-  }
 
   /// Tells the parts of this node when a link with another node begins, and when the other node is
   /// lost.
@@ -514,7 +380,7 @@ final class NodeParts {
   /// Returns whether this node can deliver messages to named actors. The result stays true while
   /// other nodes join and leave.
   boolean isReady() {
-    return isOpen() && mover.routing().isReady();
+    return isOpen() && mover.routing().isReady() && !views.awaitsVote();
   }
 
   /// Returns whether there are enough members, this node has a link with each of them, and it has
@@ -544,12 +410,6 @@ final class NodeParts {
   }
 
   // --- the end
-
-  /// Called when all nodes of the cluster are about to be closed. After this call, the log does not
-  /// say that there are too few members.
-  void allClose() {
-    allClose = true;
-  }
 
   /// Moves all named actors to other nodes, and ends the tasks of leaders. Waits for both, at most
   /// for the leave timeout.
@@ -635,11 +495,13 @@ final class NodeParts {
     await(this::hasSentAll, FLUSH);
     failAsks();
     NodeLog.flush();
+    // The members end their sessions when they remove this node. It must not connect again, and then
+    // close in the middle of a handshake.
+    membership.close();
     views.say(report -> report.with(Report.Phase.HAS_LEFT));
     await(() -> !views.isAwaited(), GOODBYE);
     views.close();
     await(views::isOver, GOODBYE);
-    membership.close();
     await(this::hasSentAll, GOODBYE);
     closeNetwork();
   }

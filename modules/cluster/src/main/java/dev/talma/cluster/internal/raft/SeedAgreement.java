@@ -1,5 +1,7 @@
 package dev.talma.cluster.internal.raft;
 
+import dev.talma.cluster.internal.agreement.Founders;
+
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
@@ -84,6 +86,11 @@ public final class SeedAgreement implements Agreement {
     this.nextRenewal = now;
     this.nextHello = now;
     this.changedAt = OptionalLong.of(now);
+  }
+
+  /// Returns whether a node with these seeds always becomes a voter.
+  public static boolean needsVote(Founders seeds) {
+    return seeds.hasSelf() && seeds.count() >= 3 && seeds.count() <= Voters.MOST_SEEDS;
   }
 
   /// {@return the cluster that this node belongs to, or wants to belong to}

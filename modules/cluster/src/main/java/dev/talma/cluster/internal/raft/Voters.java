@@ -17,7 +17,7 @@ final class Voters {
   private static final int MOST = 5;
 
   /// More voters make each renewal slower, and rarely help.
-  private static final int MOST_SEEDS = 7;
+  static final int MOST_SEEDS = 7;
 
   /// One change of the Raft group.
   sealed interface Step {

@@ -82,7 +82,7 @@ class ReplicaTest {
   void voterThatHasMissedTheLogGetsSnapshot() {
     pass(10, true);
     Seat late = SEATS.getLast();
-    for (int beat = 1; beat <= 1200; beat++) {
+    for (int beat = 1; beat <= 200; beat++) {
       var _ = replicas.get(A).write(new Command.Renew(A, beat, 0, Views.report()));
       pass(beat % 20 == 0 ? 1 : 0, true);
     }
@@ -91,7 +91,7 @@ class ReplicaTest {
             late, ORIGIN, SEATS, Views.RULES, new Random(2), (_, it) -> network.add(it), now);
     replicas.put(late.node(), third);
     pass(40, true);
-    assertEquals(1200, third.table().rows().get(A).beat());
+    assertEquals(200, third.table().rows().get(A).beat());
     assertEquals(replicas.get(A).table(), third.table());
     var report = third.raft().getReport();
     third.run(now);

@@ -1,0 +1,218 @@
+package dev.talma.cluster.internal.node;
+
+import dev.talma.ActorType;
+import dev.talma.cluster.Address;
+import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.AgreedMember;
+import dev.talma.cluster.internal.agreement.Offer;
+import dev.talma.cluster.internal.agreement.Origin;
+import dev.talma.cluster.internal.agreement.Owners;
+import dev.talma.cluster.internal.agreement.Report;
+import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.coordination.AgreedViews;
+import dev.talma.cluster.internal.coordination.Engine;
+import dev.talma.cluster.internal.coordination.JoinCheck;
+import dev.talma.cluster.internal.coordination.Leases;
+import dev.talma.cluster.internal.coordination.Members;
+import dev.talma.cluster.internal.coordination.MemoryViews;
+import dev.talma.cluster.internal.link.Greeting;
+import dev.talma.cluster.internal.link.Intake;
+import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Links;
+import dev.talma.cluster.internal.link.NodeLog;
+import dev.talma.cluster.internal.link.Roots;
+import dev.talma.cluster.internal.link.SystemMessages;
+import dev.talma.cluster.internal.link.Traffic;
+import dev.talma.cluster.internal.link.TypeMisfits;
+import dev.talma.cluster.internal.link.Worker;
+import dev.talma.cluster.internal.membership.Membership;
+import dev.talma.cluster.internal.placement.Placement;
+import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.cluster.internal.remoting.Correlations;
+import dev.talma.cluster.internal.remoting.Outgoing;
+import dev.talma.cluster.internal.remoting.Post;
+import dev.talma.cluster.internal.remoting.Processes;
+import dev.talma.cluster.internal.sharding.Desk;
+import dev.talma.cluster.internal.sharding.Mover;
+import dev.talma.cluster.internal.sharding.NamedActors;
+import dev.talma.cluster.internal.transport.NettyNetwork;
+import dev.talma.cluster.internal.transport.Network;
+import dev.talma.cluster.internal.transport.Versions;
+import dev.talma.codec.format.Schema;
+import dev.talma.durable.Store;
+import dev.talma.remote.Gateway;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/// Tells the parts of a node about each new view and about its lease, and logs what that means for
+/// its actors.
+final class ViewChanges implements AgreedViews.Listener {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
+
+  private final NodeId id;
+  private final NodeParts parts;
+  private volatile boolean allClose;
+
+  // Only the thread of the agreement uses the fields below.
+  private boolean valid;
+  private boolean wasValid;
+  private boolean lossIsLogged;
+
+  ViewChanges(NodeId id, NodeParts parts) {
+    this.id = id;
+    this.parts = parts;
+  }
+
+  /// Called when all nodes of the cluster are about to be closed. After this call, the log does not
+  /// say that there are too few members.
+  void allClose() {
+    allClose = true;
+  }
+
+  @Override
+  public void follow(Optional<View> before, View view) {
+    LOG.debug(
+        "{} follows the view {} with the members {} and the voters {}",
+        id,
+        view.number(),
+        view.members(),
+        view.voters());
+    View former = before.orElse(view);
+    if (former.contains(id) && !view.keeps(former, id)) {
+      removed(former.origin(), view.origin());
+    } else {
+      logSuspicion(former, view);
+    }
+    for (AgreedMember each : former.members()) {
+      // This node may not have been a member in the former view. Meanwhile, the members may have
+      // accepted this node, and may have sent actors to it. So the links that work stay.
+      boolean stays = !former.contains(id) && parts.hasSession(each.id());
+      if (!each.id().equals(id) && !view.keeps(former, each.id()) && !stays) {
+        parts.actors.removed(each.id());
+        parts.sessions.lost(each.id(), id.name() + " regards " + each.id().name() + " as removed");
+      }
+    }
+    if (view.contains(id)) {
+      Routing routing = parts.mover.routing();
+      parts.mover.follow(view);
+      if (before.isEmpty() || !view.hasSamePlaces(former)) {
+        parts.members.follow(view);
+        logMissingMembers(routing);
+      }
+    }
+    parts.leases.follow(view.contains(id) ? view.leases() : Map.of());
+    // last, so that no event says that a removed member is reachable again
+    if (before.isEmpty() || !former.members().equals(view.members())) {
+      parts.membership.follow(view);
+    }
+  }
+
+  private void logSuspicion(View former, View view) {
+    boolean was = former.find(id).filter(member -> member.suspected() > 0).isPresent();
+    boolean is = view.find(id).filter(member -> member.suspected() > 0).isPresent();
+    if (is && !was) {
+      LOG.warn(
+          "The durable actors of this node start on other nodes, because {}. They come back"
+              + " afterwards",
+          parts.gateway.storeFails()
+              ? "only this node cannot reach the store"
+              : "it seemed to be dead");
+    }
+  }
+
+  private void logMissingMembers(Routing before) {
+    Optional<String> why = parts.mover.routing().refusal();
+    if (why.isPresent()
+        && !why.equals(before.refusal())
+        && parts.mover.leaving().isEmpty()
+        && !allClose) {
+      if (before.owners().isPresent() && before.refusal().isEmpty()) {
+        LOG.warn("{}. The named actors of this node stop", why.get());
+      } else {
+        LOG.info("{}. Named actors start when there are enough members", why.get());
+      }
+    }
+  }
+
+  @Override
+  public void lease(boolean now) {
+    if (now == valid) {
+      return;
+    }
+    valid = now;
+    parts.mover.lease(now);
+    Optional<View> view = parts.views.view().filter(known -> known.contains(id));
+    parts.leases.follow(view.filter(_ -> now).map(View::leases).orElse(Map.of()));
+    if (wasValid && view.isPresent() && parts.mover.leaving().isEmpty() && now == lossIsLogged) {
+      logLease(now, view.get());
+      lossIsLogged = !now;
+    }
+    wasValid = true;
+  }
+
+  private void logLease(boolean now, View view) {
+    if (now) {
+      LOG.warn("This node has its lease again. Its named actors go on");
+    } else {
+      LOG.warn(
+          "This node has lost its lease, because it does not reach {}. So other nodes may run its"
+              + " named actors soon. The named actors of this node stop until it has its lease"
+              + " again",
+          parts.engine.shown(view));
+    }
+  }
+
+  @Override
+  public void refused(String why) {
+    parts.refused(why);
+  }
+
+  /// Called when the present named actors of this node have to end, because other nodes may run
+  /// actors with the same names.
+  ///
+  /// @param former the cluster that this node has belonged to
+  /// @param next the cluster whose view it follows now
+  private void removed(Origin former, Origin next) {
+    parts.mover.removed();
+    if (parts.mover.leaving().isPresent()) {
+      return;
+    }
+    String why;
+    if (former.equals(next)) {
+      LOG.warn(
+          "The other nodes have removed this node, because it was silent for too long. Its named"
+              + " actors have ended without their states. This node joins again");
+      why = "the other nodes have removed " + id.name() + ", because it was silent";
+    } else if (next.outranks(former)) {
+      LOG.warn(
+          "Two clusters of one name have run at the same time. This node leaves the younger one, and"
+              + " joins the older one. Its named actors have ended without their states");
+      why = id.name() + " has joined an older cluster";
+    } else {
+      LOG.warn(
+          "The cluster has lost its quorum, and was created again. The named actors of this node have"
+              + " ended without their states");
+      why = "the cluster of " + id.name() + " was created again";
+    }
+    parts.actors.dropAll(why);
+  }
+}
