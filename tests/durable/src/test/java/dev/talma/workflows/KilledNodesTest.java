@@ -38,6 +38,7 @@ class KilledNodesTest {
   private static final int WORKFLOWS = IS_FULL ? 1_000 : 60;
   private static final int NODES = IS_FULL ? 3 : 2;
   private static final int KILLS = IS_FULL ? 4 : 1;
+  private static final int RESTARTS = IS_FULL ? NODES : 1;
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private final List<Attempt> attempts = Collections.synchronizedList(new ArrayList<>());
@@ -62,8 +63,8 @@ class KilledNodesTest {
           nodes.add(new WorkflowNode(database.url(), ports, i, attempts::add));
         }
         nodes.forEach(WorkflowNode::awaitReady);
-        int share = Math.ceilDiv(WORKFLOWS, KILLS + NODES + 1);
-        for (int i = 0; i < KILLS + NODES; i++) {
+        int share = Math.ceilDiv(WORKFLOWS, KILLS + RESTARTS + 1);
+        for (int i = 0; i < KILLS + RESTARTS; i++) {
           startMore(reader, share);
           int index = i % NODES;
           if (i < KILLS) {

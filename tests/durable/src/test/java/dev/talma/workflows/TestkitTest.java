@@ -9,6 +9,7 @@ import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;
@@ -204,8 +205,8 @@ class TestkitTest {
       trip.deliver("mail 17", new Approved("Grace"));
       Ticket ticket = TestWorkflows.finish(system, trip);
       assertEquals(1, ticket.room().number());
-      system.settle();
-      assertEquals("booked", system.actor(orders, "1").ask(new Order.Read()));
+      Await.untilPasses(
+          () -> assertEquals("booked", system.actor(orders, "1").ask(new Order.Read())));
     }
   }
 }

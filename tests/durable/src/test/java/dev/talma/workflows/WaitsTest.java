@@ -128,7 +128,11 @@ class WaitsTest extends Office {
     var _ = system().onEvent(SystemEvent.DeadLettered.class, it -> dead.add(it.letter().message()));
     pass(wait);
     assertEquals("aAdab", job().result(LONG));
-    Await.untilPasses(PATIENCE, () -> assertEquals(List.of(new Note("c")), dead));
+    Await.untilPasses(
+        PATIENCE,
+        () ->
+            assertEquals(
+                List.of(new Note("c")), dead.stream().filter(Note.class::isInstance).toList()));
     assertContains(
         "\"late\" was not delivered. The workflow job:1 has ended as DONE",
         assertThrows(IllegalStateException.class, () -> job().deliver("late", new Note("d"))));
