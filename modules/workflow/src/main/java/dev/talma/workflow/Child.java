@@ -1,5 +1,7 @@
 package dev.talma.workflow;
 
+import java.util.Optional;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
@@ -14,6 +16,7 @@ final class Child {
   final long number;
   final Run run;
   private final ActorSystem system;
+  private final Optional<RunLimit> limit;
   private final ActorRef<Run.Signal> runner;
 
   // What the runner has not been told yet.
@@ -33,6 +36,7 @@ final class Child {
     this.number = number;
     this.run = new Run(ctx.self());
     this.system = ctx.system();
+    this.limit = self.type().limit(self.codecs());
     Actor<Run.Signal> code =
         new Runner<>(self, progress, List.copyOf(journal), run)
             .stopTimeout(self.type().stopTimeout());
@@ -64,8 +68,9 @@ final class Child {
     runner.stop();
   }
 
-  /// Interrupts a step.
+  /// Interrupts a step. A step that ignores this does not keep other functions waiting.
   void kill() {
     runner.kill();
+    limit.ifPresent(it -> it.leave(runner));
   }
 }

@@ -1,5 +1,6 @@
 package dev.talma.workflow;
 
+
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
@@ -217,9 +218,10 @@ final class Flow implements Workflow {
       throw link.fault(new IllegalArgumentException("It awaits itself, and would wait for ever"));
     }
     var _ = link.converted(() -> translatorOf(type.actors(), name)); // the keeper sends to it
-    Encoded _ =
-        waitFor(call, Optional.empty(), Optional.of(other), key -> link.inbox.end(key).isPresent());
-    Encoded end = successful(call, link.inbox.end(replay.keyOf(call)).orElseThrow());
+    Function<String, Optional<Encoded>> ends =
+        key -> link.inbox.end(key).or(() -> link.inbox.end(Recipient.Parent.keyOfStart(id, call)));
+    Encoded _ = waitFor(call, Optional.empty(), Optional.of(other), key -> ends.apply(key).isPresent());
+    Encoded end = successful(call, ends.apply(replay.keyOf(call)).orElseThrow());
     return link.converted(() -> other.codecs().read(type.result(), end));
   }
 
@@ -236,17 +238,24 @@ final class Flow implements Workflow {
         call,
         () -> {
           Pending pending = pending(call, timeout.map(attempts::after));
-          while (true) {
-            if (isCancelDue()) {
-              return Encoded.CANCELLED;
-            } else if (hasArrived.test(pending.key())) {
-              return Encoded.NOTHING;
-            } else if (pending.isDue(attempts.now())) {
-              return Encoded.TIMED_OUT;
-            }
+          Optional<Encoded> known = outcome(pending, hasArrived);
+          while (known.isEmpty()) {
             link.await(new Report.Waiting(pending, awaited));
+            known = outcome(pending, hasArrived);
           }
+          link.flush(); // brings the messages and the cancellation that came during the last step
+          return outcome(pending, hasArrived).orElse(known.get());
         });
+  }
+
+  private Optional<Encoded> outcome(Pending pending, Predicate<String> hasArrived) {
+    if (isCancelDue()) {
+      return Optional.of(Encoded.CANCELLED);
+    }
+    if (hasArrived.test(pending.key())) {
+      return Optional.of(Encoded.NOTHING);
+    }
+    return Optional.of(Encoded.TIMED_OUT).filter(_ -> pending.isDue(attempts.now()));
   }
 
   private Pending pending(Call call, Optional<Instant> until) {

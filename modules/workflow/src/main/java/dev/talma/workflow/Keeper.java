@@ -178,14 +178,25 @@ final class Keeper {
   }
 
   private void awaitedHasEnded(Command.Ended ended) {
-    Pending wait = progress.pending().filter(it -> it.key().equals(ended.key())).orElse(null);
-    if (wait != null) {
+    String ofStart = progress.id() + " ";
+    boolean isOfStart = progress.isOpen() && ended.key().startsWith(ofStart);
+    Optional<Pending> wait =
+        progress.pending().filter(it -> it.call().kind() == Call.Kind.AWAIT)
+            .filter(it -> ended.key().equals(it.key()) || ended.key().equals(ofStart + it.call().name()));
+    if (isOfStart || wait.isPresent()) {
+      String other = wait.map(it -> it.call().name()).orElseGet(() -> ended.key().substring(ofStart.length()));
       End end = ended.end();
-      Encoded value =
-          end.result()
-              .orElseGet(() -> self.codecs().write(Failure.of(end.explain(wait.call().name()))));
+      Encoded value = end.result().orElseGet(() -> self.codecs().write(Failure.of(end.explain(other))));
       arrive(new Entry(new Call(Call.Kind.ENDED, ended.key()), value));
-      resume();
+      wait.ifPresent(_ -> resume());
+    }
+  }
+
+  /// Asks a workflow that this one has started for its end. It may be deleted before it is awaited.
+  private void watchIfStarted(Entry entry) {
+    if (entry.call().kind() == Call.Kind.START && entry.value().is(Encoded.NOTHING)) {
+      String key = Recipient.Parent.keyOfStart(progress.id(), entry.call());
+      self.actorOf(entry.call().name()).send(new Command.Watch(new Recipient.Parent(self.id(), key)));
     }
   }
 
@@ -308,6 +319,7 @@ final class Keeper {
   private void takeEntries(Child from) {
     List<Entry> entries = from.run.takeEntries();
     entries.forEach(notebook::append);
+    entries.forEach(this::watchIfStarted);
     if (!entries.isEmpty() && (progress.pending().isPresent() || progress.phase() == Phase.STUCK)) {
       save(progress.withPending(Optional.empty()).with(WorkflowStatus.of(Phase.RUNNING, "")));
     }

@@ -14,7 +14,15 @@ sealed interface Recipient {
   /// A workflow that awaits this one.
   ///
   /// @param key the key of its wait
-  record Parent(ActorId actor, String key) implements Recipient {}
+  record Parent(ActorId actor, String key) implements Recipient {
+    /// {@return the key under which a workflow keeps the end of a workflow that it has started}
+    ///
+    /// @param id the id of the starting workflow
+    /// @param call its start of the other workflow, or its wait for it
+    static String keyOfStart(String id, Call call) {
+      return id + " " + call.name();
+    }
+  }
 
   /// The durable actor that has started the workflow. A function cannot be stored, so its message
   /// is stored instead, with a gap for the outcome.

@@ -1,5 +1,8 @@
 package dev.talma.workflow;
 
+import java.util.HashSet;
+import java.util.Set;
+
 import dev.talma.ActorRef;
 import dev.talma.TalmaException;
 import java.util.LinkedHashSet;
@@ -14,7 +17,7 @@ final class RunLimit {
 
   // The lock of this object guards these fields.
   private final SequencedSet<ActorRef<Run.Signal>> waiting = new LinkedHashSet<>();
-  private int running;
+  private final Set<ActorRef<Run.Signal>> running = new HashSet<>();
 
   RunLimit(int most) {
     this.most = most;
@@ -23,25 +26,23 @@ final class RunLimit {
   /// {@return false if the runner has to wait for [Run.Signal.Room]} In both cases, the runner must
   /// call [#leave].
   synchronized boolean enter(ActorRef<Run.Signal> runner) {
-    if (running < most) {
-      running++;
+    if (running.size() < most) {
+      running.add(runner);
       return true;
     }
     waiting.add(runner);
     return false;
   }
 
+  /// A second call has no effect.
   void leave(ActorRef<Run.Signal> runner) {
     ActorRef<Run.Signal> next;
     synchronized (this) {
-      if (waiting.remove(runner)) {
-        return;
-      }
-      if (waiting.isEmpty()) {
-        running--;
+      if (waiting.remove(runner) || !running.remove(runner) || waiting.isEmpty()) {
         return;
       }
       next = waiting.removeFirst();
+      running.add(next);
     }
     try {
       next.send(new Run.Signal.Room());

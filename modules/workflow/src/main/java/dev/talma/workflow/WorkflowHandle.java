@@ -198,6 +198,15 @@ public final class WorkflowHandle<I, R> {
     return system.actor(type.keepers(), name);
   }
 
+  /// {@return the actor of another workflow}
+  ///
+  /// @param workflow the text of its handle
+  @SuppressWarnings("unchecked") // all workflows have this protocol
+  ActorRef<Command> actorOf(String workflow) {
+    String[] parts = workflow.split(":", 2);
+    return (ActorRef<Command>) codecs.storage().references().refer(new ActorId(parts[0], parts[1]));
+  }
+
   /// {@return the refusal}
   Optional<String> tryStart(I input) {
     return ask(new Command.Start(encodedInput(input)), "its start").refusal();

@@ -202,6 +202,7 @@ class StepsTest extends Office {
   @Test
   @Tag("WF-5")
   void attemptThatIgnoresItsInterruptFailsAtItsTimeLimit() {
+    type = type.withMaxRunning(1); // the hanging attempt must give its place back
     Semaphore release = new Semaphore(0);
     start(
         (_, flow) ->

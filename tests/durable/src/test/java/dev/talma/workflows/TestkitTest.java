@@ -1,5 +1,7 @@
 package dev.talma.workflows;
 
+import java.util.Set;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -129,20 +131,22 @@ class TestkitTest {
   @Test
   @Tag("WF-20")
   void crashesShowCodeThatDoesNotReplay() {
-    AtomicInteger runs = new AtomicInteger();
+    Set<String> seen = ConcurrentHashMap.newKeySet(); // outside the journal, which is the mistake
     var counting =
         WorkflowType.of(
             "counting",
             String.class,
             Done.class,
             (_, flow) -> {
-              flow.run(runs.incrementAndGet() > 4 ? "late" : "early", _ -> {});
-              flow.run("second", _ -> {});
+              flow.run(seen.contains(flow.name()) ? "late" : "early", _ -> {});
+              flow.run("second", _ -> seen.add(flow.name()));
               return Done.DONE;
             });
     try (TestSystem system = system()) {
-      system.crashes().tolerateAll();
       assertEquals(Done.DONE, TestWorkflows.finish(system, counting.on(system, "0").start("in")));
+    }
+    try (TestSystem system = system()) {
+      system.crashes().tolerateAll();
       var crashed = TestWorkflows.crashing(counting).on(system, "1").start("in");
       Office.assertContains(
           "the journal has the step \"early\" where the code has the step \"late\"",

@@ -200,6 +200,51 @@ class WaitsTest extends Office {
     assertEquals(List.of("a", "undo a"), effects);
   }
 
+  @Test
+  @Tag("WF-9")
+  void cancellationDuringStepComesBeforeEarlyMessage() {
+    start(
+        (_, flow) -> {
+          flow.sleep("first", Duration.ofHours(1));
+          flow.run("slow", _ -> gate.pass());
+          return flow.receive(Note.class).text();
+        });
+    WorkflowStatus wait = await(Phase.WAITING, "first");
+    job().deliver("early", new Note("early"));
+    pass(wait);
+    gate.awaitArrival();
+    job().cancel();
+    gate.open();
+    await(Phase.CANCELLED, "Note");
+  }
+
+  @Test
+  @Tag("WF-16")
+  void startedWorkflowIsAwaitedAfterItsDeletion() {
+    type = type.withRetention(Duration.ofHours(1));
+    start(
+        (input, flow) -> {
+          if (!input.equals("in")) {
+            return flow.receive(Note.class).text();
+          }
+          flow.start(type, "child", "other");
+          flow.sleep("long", Duration.ofDays(30));
+          return flow.await(type, "child");
+        });
+    WorkflowStatus wait = await(Phase.WAITING, "long");
+    await(job("child"), Phase.WAITING, "Note");
+    job("child").deliver("1", new Note("result"));
+    assertEquals("result", job("child").result(LONG));
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          time.advance(Duration.ofMinutes(20));
+          assertEquals(List.of(), type.list(system(), Phase.DONE, "", 9));
+        });
+    pass(wait);
+    assertEquals("result", job().result(LONG));
+  }
+
   private Workflow.Body<String, String> failsAndUndoes(int failuresOfUndo) {
     AtomicInteger attempts = new AtomicInteger();
     return (_, flow) -> {
