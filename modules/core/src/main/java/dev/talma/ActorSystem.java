@@ -4,6 +4,7 @@ import dev.talma.durable.ParkedWork;
 import dev.talma.internal.LocalSystem;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
+import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
 import java.util.Optional;
@@ -171,6 +172,11 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   ///   [format][dev.talma.durable.Store#format()] 1
   default ParkedWork parkedWork() {
     throw new UnsupportedOperationException(getClass().getName() + " has no parked work");
+  }
+
+  /// {@return what is wrong with this system now, such as a store that is down}
+  default Problems problems() {
+    throw new UnsupportedOperationException(getClass().getName() + " has no list of problems");
   }
 
   /// {@return the tree of the living actors} While actors run, the parts of the tree may be from

@@ -132,6 +132,13 @@ public interface Store extends AutoCloseable {
     return isOwner(owned);
   }
 
+  /// {@return the store as an operator sees it; empty by default} Without it, the system does not
+  /// report parked work, overdue reminders and stuck workflows as
+  /// [problems][dev.talma.observation.Problems], and the observer lists no stored work.
+  default Optional<StoreAdmin> admin() {
+    return Optional.empty();
+  }
+
   /// {@return which data the store can keep: 1, 2 or 3} The default is 1. The runtime calls the
   /// methods of a format only if the result is at least its number.
   default int format() {

@@ -21,6 +21,7 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      durable.Intervention$Action
       durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef
@@ -41,6 +42,8 @@ final class ClassInitializer implements Runnable {
       internal.Idleness
       internal.Inbox$Push
       internal.Instruments
+      internal.Interventions
+      internal.Interventions$1
       internal.KillEnforcer
       internal.LaneMonitor
       internal.Life
@@ -55,6 +58,7 @@ final class ClassInitializer implements Runnable {
       internal.OpenSystems
       internal.PendingAsk
       internal.PostponedWork
+      internal.ProblemBoard
       internal.RepeatingAsk
       internal.RequestShape
       internal.RuntimeTimers
@@ -69,6 +73,7 @@ final class ClassInitializer implements Runnable {
       internal.Undeliverable$1
       internal.Wait
       internal.Worker
+      internal.durable.Checkup
       internal.durable.CleanUp
       internal.durable.Commits
       internal.durable.Commits$1
@@ -81,12 +86,16 @@ final class ClassInitializer implements Runnable {
       internal.durable.Need
       internal.durable.Outbox
       internal.durable.Step
+      internal.durable.StoreHealth
       internal.durable.StoreOutage
       internal.durable.StoreQueue
       internal.durable.StoreWriter
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
       observation.DeadLetter$Reason
+      observation.Gauge
+      observation.Problem$Kind
+      observation.Problem$Severity
       remote.Gateway
       remote.Parcel$Kind
       routing.RouterHandler

@@ -16,6 +16,7 @@ import dev.talma.internal.durable.DurableSystem;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
+import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.Extension;
 import dev.talma.spi.TimeSource;
@@ -44,6 +45,7 @@ public final class LocalSystem implements ActorSystem {
   private final DeadLetterLog deadLetterLog = new DeadLetterLog();
   private final AtomicLong ids = new AtomicLong();
   private final ExitCallers exitCallers = new ExitCallers();
+  private final ProblemBoard problems;
   private final TypedActors typed;
   private final ActorCell<?> root;
 
@@ -108,6 +110,7 @@ public final class LocalSystem implements ActorSystem {
     this.settings = settings;
     this.time =
         settings.timeSource() == SystemTime.INSTANCE ? RuntimeTimers.SHARED : settings.timeSource();
+    this.problems = new ProblemBoard(time);
     this.instruments = Instruments.of(settings);
     this.historyUsers = settings.tracing().isPresent() ? 1 : 0;
     this.recordsHistory = historyUsers > 0;
@@ -135,6 +138,7 @@ public final class LocalSystem implements ActorSystem {
     typed.begin();
     if (instruments != null) {
       instruments.begin(this);
+      problems.begin(instruments);
     }
   }
 
@@ -482,6 +486,11 @@ public final class LocalSystem implements ActorSystem {
   @Override
   public Counters counters() {
     return systemCounters.counters(instruments == null ? Map.of() : instruments.waiting());
+  }
+
+  @Override
+  public Problems problems() {
+    return problems;
   }
 
   @Override

@@ -5,8 +5,10 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
 import dev.talma.internal.durable.SystemHost;
+import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +77,20 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
 
   private boolean askToRetry(ActorId owner, String id) {
     return SystemCalls.ask(refer(owner), new RetryParked(id), settings().askTimeout());
+  }
+
+  @Override
+  public void carryOut(Intervention intervention) {
+    try {
+      boolean _ = intervention.carryOut(system.facade());
+    } catch (RuntimeException _) {
+      // it is in the log, and the operator's tool sees that nothing has changed
+    }
+  }
+
+  @Override
+  public Problems problems() {
+    return system.problems();
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.talma.spi;
 
 import dev.talma.ActorSystem;
+import dev.talma.observation.Gauge;
 import java.time.Duration;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 
 /// Collects the metrics of systems, for example for a monitoring server. To use it, give it to
@@ -69,6 +71,15 @@ public interface Metrics {
     /// @param succeeded whether the attempt has returned a result
     /// @param took the time of the attempt
     default void stepAttempted(String type, boolean succeeded, Duration took) {}
+
+    /// Called once for each gauge and subject: see [dev.talma.observation.Problems#publish]. Does
+    /// nothing by default.
+    ///
+    /// @param gauge the gauge
+    /// @param subject the value of its tag
+    /// @param value gives the present value. It lives as long as the system, and every thread can
+    ///   call it at every time
+    default void gaugeStarted(Gauge gauge, String subject, DoubleSupplier value) {}
 
     /// Called once, when the system has closed. Other methods can still be called afterwards.
     void end();

@@ -3,6 +3,7 @@ package dev.talma.micrometer;
 import dev.talma.ActorSystem;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
+import dev.talma.observation.Gauge;
 import dev.talma.spi.Metrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToDoubleFunction;
 
@@ -44,6 +46,11 @@ final class SystemMeters implements Metrics.Recorder {
   private final Map<String, LongAdder> parked = new ConcurrentHashMap<>();
 
   private final Map<WorkflowEvent, LongAdder> workflows = new ConcurrentHashMap<>();
+
+  /// The values of the published gauges. Only [#OTHER] has several values.
+  private final Map<Series, List<DoubleSupplier>> gauges = new ConcurrentHashMap<>();
+
+  private record Series(Gauge gauge, String tag) {}
 
   private record WorkflowEvent(String type, String event, String cause) {}
 
@@ -218,6 +225,24 @@ final class SystemMeters implements Metrics.Recorder {
             "outcome",
             succeeded ? "returned" : "failed")
         .record(took);
+  }
+
+  @Override
+  public void gaugeStarted(Gauge gauge, String subject, DoubleSupplier value) {
+    String tag = gauge.tag().equals("type") ? tag(subject) : subject;
+    gauges.computeIfAbsent(new Series(gauge, tag), this::sum).add(value);
+  }
+
+  private List<DoubleSupplier> sum(Series series) {
+    List<DoubleSupplier> values = new CopyOnWriteArrayList<>();
+    meters.gauge(
+        series.gauge.name(),
+        series.gauge.description(),
+        values,
+        all -> all.stream().mapToDouble(DoubleSupplier::getAsDouble).sum(),
+        series.gauge.tag(),
+        series.tag);
+    return values;
   }
 
   private Timer commits(boolean succeeded) {

@@ -10,6 +10,7 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowType;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -74,6 +75,8 @@ class MetricsPageTest {
                                 .withMetrics(new TalmaMetrics(registry))))) {
       int _ = cluster.actor(SAVED, "1").ask(new Save());
       String _ = JOB.on(cluster.node(0), "1").start("in").result(Duration.ofMinutes(1));
+      Await.until(
+          "the store is checked", () -> registry.find("talma.workflows.stuck").gauge() != null);
       assertEquals(
           registry.getMeters().stream()
               .map(meter -> meter.getId().getName() + type(meter) + tags(meter))

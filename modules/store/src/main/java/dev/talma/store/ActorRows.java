@@ -253,7 +253,7 @@ final class ActorRows {
         cause);
   }
 
-  private static StoredTimer timer(Database database, ResultSet row) throws SQLException {
+  static StoredTimer timer(Database database, ResultSet row) throws SQLException {
     try {
       return new StoredTimer(
           Texts.read(row.getString(3)),

@@ -12,6 +12,7 @@ import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
@@ -309,6 +310,11 @@ final class JdbcStore implements Store {
   public boolean discard(String id) {
     return hasTables()
         && sessions.write("discard parked work", session -> FailureRows.discard(session, id));
+  }
+
+  @Override
+  public Optional<StoreAdmin> admin() {
+    return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables));
   }
 
   // --- properties

@@ -11,6 +11,7 @@ import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
@@ -55,6 +56,7 @@ public final class MemoryStore implements Store {
   private final Map<String, List<String>> schemas = new HashMap<>();
   private final Set<ActorId> rejected = new HashSet<>();
   private final Map<String, StoredFailure> failures = new HashMap<>();
+  private final StoreAdmin admin = new MemoryAdmin(this, entries);
   private long epoch;
   private int commits;
   private int waiting;
@@ -480,6 +482,11 @@ public final class MemoryStore implements Store {
         () -> failures.values().removeIf(each -> each.id().equals(id) && each.status().isParked()));
   }
 
+  @Override
+  public Optional<StoreAdmin> admin() {
+    return Optional.of(admin);
+  }
+
   /// {@return true: two systems can use the same store, as two nodes of a cluster would}
   @Override
   public boolean isShared() {
@@ -492,7 +499,7 @@ public final class MemoryStore implements Store {
 
   /// Runs a call of the runtime. The call first waits if the test has called [#hold()], and fails
   /// if the test has called [#disconnect()].
-  private <T> T call(Supplier<T> work) {
+  <T> T call(Supplier<T> work) {
     return get(
         () -> {
           waiting++;

@@ -14,6 +14,7 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteOpenMode;
 
 /// Connects a [JdbcStore] with a file of SQLite, for one system or for the nodes of a cluster on
 /// one machine.
@@ -29,6 +30,7 @@ final class Sqlite implements Database {
   private final @Nullable FileOwner owner;
 
   private final SQLiteConfig config = new SQLiteConfig();
+  private final boolean isForTool;
 
   Sqlite(Path file, boolean shared) {
     this.file = file.toAbsolutePath().normalize();
@@ -44,6 +46,17 @@ final class Sqlite implements Database {
     config.setJournalSizeLimit(64 * 1024 * 1024);
     config.setGetGeneratedKeys(false);
     this.owner = shared ? null : FileOwner.of(this.file);
+    this.isForTool = false;
+  }
+
+  /// Opens a file that a system may own. Does not create the file, and leaves its log as it is.
+  Sqlite(Path file, SQLiteOpenMode mode) {
+    this.file = file.toAbsolutePath().normalize();
+    config.setBusyTimeout((int) BUSY.toMillis());
+    config.setReadOnly(mode == SQLiteOpenMode.READONLY);
+    config.resetOpenMode(SQLiteOpenMode.CREATE);
+    this.owner = null;
+    this.isForTool = true;
   }
 
   /// If several programs open a new file at the same time, SQLite reports that the file is locked,
@@ -66,6 +79,9 @@ final class Sqlite implements Database {
   private Connection open() throws SQLException {
     // The name is a URI, because the driver would cut off a plain name at a question mark.
     Connection connection = config.createConnection("jdbc:sqlite:" + file.toUri());
+    if (isForTool) {
+      return connection;
+    }
     try (Statement statement = connection.createStatement()) {
       // On macOS, a commit waits for the disk only with the setting `fullfsync`. Other systems
       // ignore the setting.

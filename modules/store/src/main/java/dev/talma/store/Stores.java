@@ -1,9 +1,13 @@
 package dev.talma.store;
 
 import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoreException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.sqlite.SQLiteOpenMode;
 
 /// Creates the stores in which [durable][dev.talma.ActorType#durable()] actors keep their state.
 ///
@@ -78,6 +82,32 @@ public final class Stores {
   /// @return the store
   public static Store postgres(DataSource source) {
     return new JdbcStore(new Postgres(Objects.requireNonNull(source, "source")));
+  }
+
+  /// Opens the store in a file of SQLite for a tool, also while a system uses the file. Unlike
+  /// [#sqlite(Path)], this method neither creates nor migrates anything.
+  ///
+  /// @param file the file
+  /// @return the store as an operator sees it; close it afterwards
+  /// @throws StoreException if the file cannot be read, or has no tables of this version of Talma
+  public static StoreAdmin admin(Path file) {
+    if (!Files.isRegularFile(file)) {
+      throw new StoreException("There is no file " + file);
+    }
+    return JdbcAdmin.ofTool(
+        new Sqlite(file, SQLiteOpenMode.READONLY), new Sqlite(file, SQLiteOpenMode.READWRITE));
+  }
+
+  /// Opens the store in a database of PostgreSQL for a tool. Unlike [#postgres(DataSource)], this
+  /// method neither creates nor migrates tables, so a role that may only read is enough to look.
+  ///
+  /// @param source gives the connections; the tables are in the first schema of their search path
+  /// @return the store as an operator sees it; close it afterwards
+  /// @throws StoreException if the database cannot be reached, or has no tables of this version of
+  ///   Talma
+  public static StoreAdmin admin(DataSource source) {
+    Postgres database = new Postgres(Objects.requireNonNull(source, "source"));
+    return JdbcAdmin.ofTool(database, database);
   }
 
   /// {@return the SQL that creates the tables in PostgreSQL, or brings them up to date} If the role

@@ -10,6 +10,7 @@ import dev.talma.SystemSettings;
 import dev.talma.durable.ParkedWork;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
+import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
 import java.util.Objects;
@@ -342,6 +343,11 @@ public final class TestSystem implements ActorSystem {
   @Override
   public ParkedWork parkedWork() {
     return system.parkedWork();
+  }
+
+  @Override
+  public Problems problems() {
+    return system.problems();
   }
 
   @Override

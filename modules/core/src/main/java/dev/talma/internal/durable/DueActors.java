@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Regularly runs a [DueSearch] for each durable type, and the [CleanUp]. The search starts the
-/// actors that have to run even if they get no message: those with a due reminder, and those whose
+/// Regularly runs a [DueSearch] for each durable type, the [CleanUp] and the [Checkup]. The
+/// search starts the actors that have to run even if they get no message: those with a due reminder, and those whose
 /// messages are not confirmed.
 ///
 /// *Threading*: any thread.
@@ -29,6 +29,8 @@ final class DueActors {
   private final DurableSystem system;
   private final Map<String, Job> searches = new ConcurrentHashMap<>();
   private final Job cleanUp;
+  private final Checkup checkup;
+  private final Job check;
 
   /// How often a process with actors of the store may have crashed.
   private final AtomicInteger crashes = new AtomicInteger();
@@ -42,6 +44,8 @@ final class DueActors {
   DueActors(DurableSystem system) {
     this.system = system;
     this.cleanUp = new Job("talma-clean-up", new CleanUp(system)::run);
+    this.checkup = new Checkup(system);
+    this.check = new Job("talma-checkup", checkup::run);
   }
 
   /// Code that runs in the background, in one thread at a time.
@@ -79,6 +83,7 @@ final class DueActors {
   /// Called when the system gets to know an actor type. Starts the actors of this type that have to
   /// run, at once and then regularly.
   void add(ActorType<?> type) {
+    checkup.add(type.name());
     var search = new DueSearch(type, system);
     if (searches.putIfAbsent(type.name(), new Job("talma-reminders", () -> run(search))) == null) {
       requestAll();
@@ -101,6 +106,8 @@ final class DueActors {
   private void requestJobs() {
     searches.values().forEach(Job::request);
     cleanUp.request();
+    system.writer.storeHealth.look(system.health());
+    check.request();
   }
 
   private void run(DueSearch search) {

@@ -26,21 +26,6 @@ final class DurableLog {
     this.host = host;
   }
 
-  void storeFails(Store store, Throwable cause) {
-    host.log(
-        () ->
-            LOG.error(
-                "The store {} does not work. Durable actors keep their messages and replies until"
-                    + " it works again: {}",
-                store,
-                cause.toString(),
-                cause));
-  }
-
-  void storeIsBack(Store store, Duration outage) {
-    host.log(() -> LOG.info("The store {} works again, after {} ms", store, outage.toMillis()));
-  }
-
   void storeTaskFailed(Store store, Throwable cause) {
     host.log(() -> LOG.error("A call to the store {} failed", store, cause));
   }

@@ -2,7 +2,6 @@ package dev.talma.internal.durable;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
-import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +16,7 @@ import java.util.function.Supplier;
 
 /// Repeats the calls of a store while it fails. Several threads call the store, one for each lane,
 /// and an outage affects all of them. So only the first thread that fails and the last thread that
-/// works again cause a log line. This class also knows which actors are blocked.
+/// works again tell the [StoreHealth]. This class also knows which actors are blocked.
 ///
 /// *Threading*: any thread.
 final class StoreOutage {
@@ -27,7 +26,7 @@ final class StoreOutage {
   /// A shorter block is not logged: the commit of another node can cause it.
   private static final long LOGGED_BLOCK = Duration.ofSeconds(1).toNanos();
 
-  private final Store store;
+  private final StoreHealth health;
   private final DurableLog log;
 
   /// Whether the system has closed. A call is not repeated then.
@@ -38,9 +37,6 @@ final class StoreOutage {
   /// The number of lanes whose calls fail.
   private int failing;
 
-  /// When the outage began.
-  private long since;
-
   /// How many outages have begun.
   private long count;
 
@@ -50,8 +46,8 @@ final class StoreOutage {
   /// The blocked actors that the log has named.
   private final Set<ActorId> logged = new HashSet<>();
 
-  StoreOutage(Store store, DurableLog log) {
-    this.store = store;
+  StoreOutage(StoreHealth health, DurableLog log) {
+    this.health = health;
     this.log = log;
   }
 
@@ -143,25 +139,16 @@ final class StoreOutage {
     }
   }
 
-  private void laneFails(StoreException failure) {
-    synchronized (this) {
-      if (failing++ > 0) {
-        return;
-      }
+  private synchronized void laneFails(StoreException failure) {
+    if (failing++ == 0) {
       count++;
-      since = System.nanoTime();
+      health.fails(failure);
     }
-    log.storeFails(store, failure);
   }
 
-  private void laneWorksAgain() {
-    long begin;
-    synchronized (this) {
-      if (--failing > 0) {
-        return;
-      }
-      begin = since;
+  private synchronized void laneWorksAgain() {
+    if (--failing == 0) {
+      health.worksAgain();
     }
-    log.storeIsBack(store, Duration.ofNanos(System.nanoTime() - begin));
   }
 }

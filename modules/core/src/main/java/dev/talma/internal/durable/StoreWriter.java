@@ -40,6 +40,7 @@ final class StoreWriter {
   /// A call that takes longer is logged, unless it was logged as an outage.
   private static final long VERY_SLOW = Duration.ofSeconds(10).toNanos();
 
+  final StoreHealth storeHealth;
   private final Store store;
   private final SystemHost host;
   private final DurableLog log;
@@ -61,7 +62,8 @@ final class StoreWriter {
     this.store = store;
     this.host = host;
     this.log = log;
-    this.outage = new StoreOutage(store, log);
+    this.storeHealth = new StoreHealth(store, host);
+    this.outage = new StoreOutage(storeHealth, log);
     this.calls = new StoreCalls(store, host, log, outage);
     for (int i = 0; i < store.lanes(); i++) {
       lanes.add(new Lane());

@@ -3,7 +3,9 @@ package dev.talma.internal.durable;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
+import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,11 @@ public interface SystemHost {
 
   /// Lets an actor call [Durability#retry], and waits. {@return the result of that call}
   boolean retry(ActorId owner, String id);
+
+  /// Carries out the intervention of an operator, and waits. Logs a failure, and does not throw it.
+  void carryOut(Intervention intervention);
+
+  Problems problems();
 
   /// Whether the system has begun to stop its actors.
   boolean isClosing();

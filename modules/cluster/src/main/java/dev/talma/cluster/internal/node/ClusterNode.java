@@ -30,6 +30,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.ParkedWork;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
+import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.Extension;
 import dev.talma.remote.Gateway;
@@ -361,6 +362,11 @@ public final class ClusterNode implements Cluster, Extension {
   @Override
   public ParkedWork parkedWork() {
     return local.parkedWork();
+  }
+
+  @Override
+  public Problems problems() {
+    return local.problems();
   }
 
   @Override

@@ -264,6 +264,8 @@ final class NodeParts {
         engine.store().isPresent() ? FORMATION.plus(settings.timing().lease()) : FORMATION;
     var _ =
         checks.schedule(() -> logNotJoined(formation), formation.toNanos(), TimeUnit.NANOSECONDS);
+    Runnable quorum = Worker.guarded(new QuorumCheck(this, formation)::run);
+    var _ = checks.scheduleWithFixedDelay(quorum, 1, 1, TimeUnit.SECONDS);
   }
 
   private String engineInWords() {
@@ -369,7 +371,7 @@ final class NodeParts {
   // --- the state of the node
 
   /// Returns whether this node is neither closed nor about to leave.
-  private boolean isOpen() {
+  boolean isOpen() {
     return mover.closed().isEmpty() && mover.leaving().isEmpty();
   }
 

@@ -88,6 +88,10 @@ final class ViewChanges implements AgreedViews.Listener {
     allClose = true;
   }
 
+  boolean isAllClosing() {
+    return allClose;
+  }
+
   @Override
   public void follow(Optional<View> before, View view) {
     LOG.debug(

@@ -1,0 +1,126 @@
+package dev.talma.internal.durable;
+
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoreException;
+import dev.talma.observation.Gauge;
+import dev.talma.observation.Problem.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/// Asks the store regularly for the work that needs attention, and reports it as problems and
+/// gauges. The numbers come from the store, so they are right after a restart, and on each node.
+/// Also carries out the interventions that operators have left in the store.
+///
+/// *Threading*: [#add] on any thread; [#run] on one background thread at a time.
+final class Checkup {
+  private static final Duration OVERDUE = Duration.ofSeconds(30);
+
+  private final DurableSystem system;
+  private final Set<String> types = ConcurrentHashMap.newKeySet();
+
+  private final Count parked =
+      new Count(
+          Kind.PARKED_WORK,
+          new Gauge("talma.work.parked.now", "type", "Messages and reminders that are parked"),
+          "Messages or reminders for the type %s are parked: %d",
+          Duration.ZERO);
+
+  /// After a downtime, reminders are overdue for a moment. That is no problem.
+  private final Count overdue =
+      new Count(
+          Kind.OVERDUE_REMINDERS,
+          new Gauge("talma.reminders.overdue", "type", "Reminders that are more than 30 s late"),
+          "Reminders of the type %s are more than 30 s late: %d",
+          StoreHealth.BETWEEN_LOOKS);
+
+  private final Count stuck =
+      new Count(
+          Kind.STUCK_WORKFLOWS,
+          new Gauge("talma.workflows.stuck", "type", "Workflows that are stuck"),
+          "Workflows of the type %s are stuck: %d",
+          Duration.ZERO);
+
+  private record Findings(StoreAdmin.Backlog backlog, List<Intervention> requested) {}
+
+  /// One kind of work. It is a problem if some of it is there for the time `patience`.
+  private final class Count {
+    private final Kind kind;
+    private final Gauge gauge;
+    private final String sentence;
+    private final Duration patience;
+    private final Map<String, Instant> firstSeen = new HashMap<>();
+
+    Count(Kind kind, Gauge gauge, String sentence, Duration patience) {
+      this.kind = kind;
+      this.gauge = gauge;
+      this.sentence = sentence;
+      this.patience = patience;
+    }
+
+    void update(Map<String, Long> counts, Instant now) {
+      Set<String> all = new HashSet<>(types);
+      all.addAll(counts.keySet());
+      all.addAll(firstSeen.keySet());
+      for (String type : all) {
+        long count = counts.getOrDefault(type, 0L);
+        system.host.problems().publish(gauge, type, (double) count);
+        if (count == 0) {
+          firstSeen.remove(type);
+          system.host.problems().clear(kind, type);
+        } else if (!firstSeen.computeIfAbsent(type, _ -> now).plus(patience).isAfter(now)) {
+          system.host.problems().report(kind, type, sentence.formatted(type, count));
+        }
+      }
+    }
+  }
+
+  Checkup(DurableSystem system) {
+    this.system = system;
+  }
+
+  void add(String type) {
+    types.add(type);
+  }
+
+  void run() {
+    Instant now = system.host.time().now();
+    Set<String> own = Set.copyOf(types);
+    try {
+      Optional<Findings> found =
+          call(admin -> new Findings(admin.backlog(own, now.minus(OVERDUE)), admin.requested()));
+      system.writer.storeHealth.answered();
+      if (found.isPresent() && !system.host.isClosing()) {
+        parked.update(found.get().backlog.parked(), now);
+        overdue.update(found.get().backlog.overdue(), now);
+        stuck.update(found.get().backlog.stuck(), now);
+        found.get().requested.stream().filter(it -> own.contains(it.type())).forEach(this::take);
+      }
+    } catch (CompletionException failure) {
+      // The search for due actors reports an outage. The numbers stay until the store is back.
+      if (!(failure.getCause() instanceof StoreException)) {
+        throw failure;
+      }
+    }
+  }
+
+  /// All nodes see an intervention, and the node that removes it carries it out.
+  private void take(Intervention wanted) {
+    if (call(admin -> admin.remove(wanted)).orElse(false)) {
+      system.host.carryOut(wanted);
+    }
+  }
+
+  private <T> Optional<T> call(Function<StoreAdmin, T> call) {
+    return system.writer.attempt(store -> store.admin().map(call)).join();
+  }
+}

@@ -1,0 +1,111 @@
+package dev.talma.observation;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/// Something that is wrong now, and needs an operator. See [Problems].
+///
+/// @param kind what is wrong
+/// @param subject what is affected, such as a type of actors; empty if it is the whole system
+/// @param detail the facts, as one line of text
+/// @param since when the problem was first reported
+public record Problem(Kind kind, String subject, String detail, Instant since) {
+
+  /// How much of a system a problem affects.
+  public enum Severity {
+    /// The system cannot serve requests. Its health check fails.
+    OUTAGE,
+    /// The system serves requests, but some work is late or waits for an operator.
+    DEGRADED
+  }
+
+  /// A kind of problems. A program or a library can make further kinds.
+  ///
+  /// @param name the name in the log, in the health check and in the metrics: lower-case letters,
+  ///   digits and `_`
+  /// @param severity how much of the system is affected
+  /// @param title what is wrong, as a short sentence
+  /// @param advice what an operator can do
+  public record Kind(String name, Severity severity, String title, String advice) {
+    /// Calls of the store fail, or do not return.
+    public static final Kind STORE_DOWN =
+        new Kind(
+            "store_down",
+            Severity.OUTAGE,
+            "The store is down",
+            "Repair the database, or the way to it. Nothing that was confirmed is lost.");
+
+    /// This node of a cluster cannot run or reach named actors.
+    public static final Kind NO_QUORUM =
+        new Kind(
+            "no_quorum",
+            Severity.OUTAGE,
+            "The node has no quorum",
+            "Repair the database of the cluster, or start the missing nodes, or repair the network.");
+
+    /// Calls of the store take more than a second, or wait for locks.
+    public static final Kind STORE_SLOW =
+        new Kind(
+            "store_slow",
+            Severity.DEGRADED,
+            "The store is slow",
+            "Look for load on the database, and for open transactions that lock Talma's rows.");
+
+    /// The store has [parked work][dev.talma.durable.ParkedWork]. The subject is the type of the
+    /// receivers.
+    public static final Kind PARKED_WORK =
+        new Kind(
+            "parked_work",
+            Severity.DEGRADED,
+            "Work is parked",
+            "Read its error, mend the cause, and then retry or discard the work.");
+
+    /// Reminders were due more than 30 s ago. The subject is the type of their actors.
+    public static final Kind OVERDUE_REMINDERS =
+        new Kind(
+            "overdue_reminders",
+            Severity.DEGRADED,
+            "Reminders are overdue",
+            "Their actors are busy, cannot start, or have no node. Look for their errors in the log.");
+
+    /// Workflows are stuck. The subject is their type.
+    public static final Kind STUCK_WORKFLOWS =
+        new Kind(
+            "stuck_workflows",
+            Severity.DEGRADED,
+            "Workflows are stuck",
+            "Read the cause, and deploy mended code. Or abandon the workflows.");
+
+    /// A projection is far behind its events. The subject is the name of the projection.
+    public static final Kind LAGGING_PROJECTION =
+        new Kind(
+            "lagging_projection",
+            Severity.DEGRADED,
+            "A projection lags",
+            "Its handler is slow, or fails. Look for its errors in the log.");
+
+    /// Refuses a name that cannot be the value of a tag.
+    public Kind {
+      if (!name.matches("[a-z][a-z0-9_]*")) {
+        throw new IllegalArgumentException(
+            "The name of a kind of problems has only lower-case letters, digits and _, as in store_down");
+      }
+      Objects.requireNonNull(severity, "severity");
+      Objects.requireNonNull(title, "title");
+      Objects.requireNonNull(advice, "advice");
+    }
+
+    /// {@return the kinds that Talma itself reports}
+    public static List<Kind> builtIn() {
+      return List.of(
+          STORE_DOWN,
+          NO_QUORUM,
+          STORE_SLOW,
+          PARKED_WORK,
+          OVERDUE_REMINDERS,
+          STUCK_WORKFLOWS,
+          LAGGING_PROJECTION);
+    }
+  }
+}
