@@ -2,10 +2,10 @@ package dev.talma;
 
 import dev.talma.durable.Retries;
 import java.util.stream.Stream;
-import dev.talma.internal.Names;
-import dev.talma.internal.Nanos;
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.Nanos;
 import java.lang.reflect.Type;
-import dev.talma.internal.GenericType;
+import dev.talma.internal.support.GenericType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

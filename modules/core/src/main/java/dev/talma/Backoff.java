@@ -1,6 +1,6 @@
 package dev.talma;
 
-import dev.talma.internal.Texts;
+import dev.talma.internal.support.Texts;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 

@@ -1,7 +1,7 @@
 package dev.talma;
 
 import dev.talma.durable.Store;
-import dev.talma.internal.Texts;
+import dev.talma.internal.support.Texts;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.TimeSource;
 import dev.talma.spi.Tracing;

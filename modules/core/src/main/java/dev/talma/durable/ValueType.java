@@ -1,6 +1,6 @@
 package dev.talma.durable;
 
-import dev.talma.internal.GenericType;
+import dev.talma.internal.support.GenericType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;

@@ -5,7 +5,12 @@ import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.Durability;
+import dev.talma.internal.mailbox.BoundedInbox;
+import dev.talma.internal.mailbox.Inbox;
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.observation.ActorSnapshot;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -37,7 +42,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     }
   }
 
-  final Inbox inbox;
+  final Inbox<Envelope> inbox;
 
   /// The first envelope of the receiver's own list; null if this list is empty. The list contains
   /// the waiting messages that the receiver has taken out of the inbox.
@@ -46,7 +51,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   private volatile @Nullable ActorResources resources;
 
   /// True if the actor was woken but is in no queue, because the waking thread had no room on its
-  /// stack. The [LaneMonitor] then puts the actor into a queue.
+  /// stack. The dispatcher's monitor then puts the actor into a queue.
   volatile boolean isStranded;
 
   /// Whether the type of the actor is durable. For a durable actor, [#durability()] manages the
@@ -70,14 +75,18 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
       @Nullable String givenName,
       Blueprint<?> blueprint) {
     super(system, owner, givenName, blueprint);
-    Inbox made =
+    Inbox<Envelope> made =
         blueprint.bound().isPresent()
-            ? new BoundedInbox(blueprint.bound().get(), this::evicted)
-            : new LinkedInbox(blueprint.body() instanceof Blueprint.Loop);
+            ? bounded(blueprint.bound().get())
+            : Inbox.unbounded(blueprint.body() instanceof Blueprint.Loop);
     this.inbox =
         system.instruments == null ? made : system.instruments.counted(made, givenName, blueprint);
     this.isNamed = givenName != null && givenName.indexOf(':') >= 0; // other names escape a colon
     this.lease = owner == null ? null : owner.lease;
+  }
+
+  private Inbox<Envelope> bounded(Blueprint.Bound bound) {
+    return new BoundedInbox<>(bound.capacity(), bound.overflow(), this::evicted);
   }
 
   /// For a named actor, this is the same reference as that of `system.actor(type, name)`. So it
@@ -125,7 +134,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
 
   /// As [#wake()], but never throws an exception. If a wake-up failed, no other thread would wake
   /// the receiver. So if the stack has no room, this method only writes two fields, and the
-  /// [LaneMonitor] wakes the receiver later. A method call could overflow the stack again.
+  /// dispatcher's monitor wakes the receiver later. A method call could overflow the stack again.
   final void wakeOrStrand() {
     try {
       wake();

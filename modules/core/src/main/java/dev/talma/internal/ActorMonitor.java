@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.Down;
 import dev.talma.ExitReason;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.spi.Tracing.Trace;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -64,7 +64,7 @@ public final class ActorResources {
 
   /// Present if the type of the actor has an idle timeout. The field is set before the actor
   /// starts.
-  @Nullable Idleness idleness;
+  @Nullable Passivation passivation;
 
   /// The state that the former actor with this name has saved; used in the first run.
   @Nullable Object received;

@@ -8,6 +8,8 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Supervision;
 import dev.talma.internal.durable.Work;
+import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.support.Texts;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
@@ -36,7 +38,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   /// Why the actor must take no more messages; null while it may take messages. The field is set by
   /// a stop signal, by [ActorContext#stopNow], by the exit of a linked actor, by a move and by
-  /// [Idleness].
+  /// [Passivation].
   @Nullable ExitReason runEndReason;
 
   /// The escalated crash of a child. This crash ends the run, even if this actor's code catches the
@@ -273,7 +275,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// Adds the number of handled messages to the system's counters. Called before the receiver
   /// sleeps, at the end of a run, and after every [#FLUSH_AT] messages.
   final void flushHandled() {
-    Idleness.pauses(this, handled > 0);
+    Passivation.pauses(this, handled > 0);
     if (handled > 0) {
       system.systemCounters().handled(handled);
       served = true;

@@ -194,7 +194,7 @@ final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    boolean isCounted() {
+    public boolean isCounted() {
       return origin.isCounted();
     }
 
@@ -204,7 +204,7 @@ final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    final boolean isExempt() {
+    public final boolean isExempt() {
       return origin.isExempt();
     }
 
@@ -249,7 +249,7 @@ final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    boolean isCounted() {
+    public boolean isCounted() {
       return !refused && super.isCounted();
     }
   }
@@ -289,7 +289,7 @@ final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    boolean isCounted() {
+    public boolean isCounted() {
       return !refused;
     }
   }

@@ -2,6 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.Threads;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Tracing.Trace;
@@ -79,12 +80,12 @@ class AskEnvelope extends Envelope {
     }
 
     @Override
-    boolean isCounted() {
+    public boolean isCounted() {
       return false;
     }
 
     @Override
-    boolean isExempt() {
+    public boolean isExempt() {
       return true;
     }
   }

@@ -8,6 +8,8 @@ import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.Work;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
@@ -185,7 +187,7 @@ final class Asks {
     }
     try {
       target.deliverFrom(asker, kind.envelope(request, asker, ask));
-      Idleness.asked(asker, ask);
+      Passivation.asked(asker, ask);
     } catch (SendInterruptedException e) {
       ask.complete(new AskFailure.Interrupted());
       return CompletableFuture.failedFuture(

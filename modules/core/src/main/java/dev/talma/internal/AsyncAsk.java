@@ -1,6 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.Cancellable;
+import dev.talma.internal.dispatch.RetryQueue;
+import dev.talma.internal.support.Threads;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The future completes on a new virtual thread. The user's code that depends on the future may
 /// block, so it must not run on the thread of the replying actor.
-final class AsyncAsk<R> extends PendingAsk implements PostponedWork.Work {
+final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
   private final CompletableFuture<R> future = new CompletableFuture<>();
 
   /// Contains the stack trace of the code that asked. If the ask fails, its exception gets this
@@ -22,7 +24,7 @@ final class AsyncAsk<R> extends PendingAsk implements PostponedWork.Work {
   private final Trace askerTrace;
 
   private final Cancellable timer;
-  private PostponedWork.@Nullable Work nextPostponed;
+  private RetryQueue.@Nullable Retry nextRetry;
 
   AsyncAsk(
       LocalSystem system,
@@ -65,18 +67,18 @@ final class AsyncAsk<R> extends PendingAsk implements PostponedWork.Work {
     try {
       Threads.virtual("talma-ask", system.loader, this::finishInTrace).start();
     } catch (OutOfMemoryError noThread) {
-      PostponedWork.add(this);
+      RetryQueue.add(this);
     }
   }
 
   @Override
-  public PostponedWork.@Nullable Work nextPostponed() {
-    return nextPostponed;
+  public RetryQueue.@Nullable Retry nextRetry() {
+    return nextRetry;
   }
 
   @Override
-  public void nextPostponed(PostponedWork.@Nullable Work following) {
-    nextPostponed = following;
+  public void nextRetry(RetryQueue.@Nullable Retry following) {
+    nextRetry = following;
   }
 
   private void finishInTrace() {

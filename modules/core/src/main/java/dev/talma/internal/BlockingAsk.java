@@ -2,6 +2,10 @@ package dev.talma.internal;
 
 import dev.talma.AskTimeoutException;
 import dev.talma.Cancellable;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.mailbox.BoundedInbox;
+import dev.talma.internal.support.Deadline;
+import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -32,7 +36,7 @@ final class BlockingAsk extends PendingAsk {
 
   /// The full mailbox that has no room for the request yet; null if the request has not had to
   /// wait.
-  private volatile @Nullable BoundedInbox full;
+  private volatile @Nullable BoundedInbox<Envelope> full;
 
   /// The actor that waits for the outcome; null if the waiting thread runs no actor.
   final @Nullable ActorCell<?> asker;
@@ -74,14 +78,14 @@ final class BlockingAsk extends PendingAsk {
   private void endWait(String why) {
     whyEnded = why;
     boolean _ = finish(new AskFailure.TimedOut());
-    BoundedInbox inbox = full;
+    BoundedInbox<Envelope> inbox = full;
     if (inbox != null) {
       inbox.recheckWaiters();
     }
   }
 
   /// Called when the request begins to wait for room in a mailbox.
-  void waitsForRoom(BoundedInbox inbox) {
+  void waitsForRoom(BoundedInbox<Envelope> inbox) {
     full = inbox;
   }
 
@@ -152,7 +156,7 @@ final class BlockingAsk extends PendingAsk {
 
   /// Parks until there is an outcome. Returns false if there is no outcome in time.
   private boolean parkUntil(long end) {
-    Wait wait = Wait.until(system.time(), end);
+    Deadline wait = Deadline.until(system.time(), end);
     try {
       while (outcome() == null) {
         if (asker != null && Deadlock.fails(this, asker)) {

@@ -6,6 +6,7 @@ import dev.talma.Handler;
 import dev.talma.Mailbox;
 import dev.talma.Overflow;
 import dev.talma.Supervision;
+import dev.talma.internal.support.Nanos;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

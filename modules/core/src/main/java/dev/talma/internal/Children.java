@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.NameTakenException;
 import dev.talma.SystemClosedException;
+import dev.talma.internal.support.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,9 +20,16 @@ final class Children {
     CLOSED_AND_EMPTY.close();
   }
 
+  @GuardedBy("this")
   private final Map<String, ActorCell<?>> named = new HashMap<>(4);
+
+  @GuardedBy("this")
   private @Nullable ActorCell<?> first;
+
+  @GuardedBy("this")
   private @Nullable ActorCell<?> last;
+
+  @GuardedBy("this")
   private boolean closed;
 
   /// Removes the name of an actor that ends, and adds its successor: the next actor with the same
@@ -73,6 +81,7 @@ final class Children {
   }
 
   /// @param predecessor the child before the new one; null if the new child is the first
+  @GuardedBy("this")
   private void insertAfter(@Nullable ActorCell<?> predecessor, ActorCell<?> child) {
     ActorCell<?> successor = predecessor == null ? first : predecessor.after;
     child.before = predecessor;

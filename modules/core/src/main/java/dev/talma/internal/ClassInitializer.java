@@ -33,46 +33,37 @@ final class ClassInitializer implements Runnable {
       internal.BlockingAsk
       internal.Blueprint
       internal.Children
-      internal.Dispatcher
       internal.Ending
       internal.Ending$Step
       internal.ExitCallers
       internal.HandlerCell
       internal.HandlerCell$Phase
-      internal.Idleness
-      internal.Inbox$Push
       internal.Instruments
       internal.Interventions
       internal.Interventions$1
       internal.KillEnforcer
-      internal.LaneMonitor
       internal.Life
       internal.Life$Order$Kill
       internal.Life$Stage
-      internal.LinkedInbox
       internal.LinksAndMonitors
       internal.Log
       internal.LogContext
-      internal.LogQueue
-      internal.Nanos
       internal.OpenSystems
+      internal.Passivation
       internal.PendingAsk
-      internal.PostponedWork
       internal.ProblemBoard
       internal.RepeatingAsk
       internal.RequestShape
-      internal.RuntimeTimers
-      internal.StackReserve
       internal.StopChildren
       internal.SystemShutdown
       internal.SystemSignal$1
-      internal.SystemTime
-      internal.Texts
       internal.Timer$Repeat
       internal.TreeNode
       internal.Undeliverable$1
-      internal.Wait
-      internal.Worker
+      internal.dispatch.Dispatcher
+      internal.dispatch.LaneMonitor
+      internal.dispatch.RetryQueue
+      internal.dispatch.Worker
       internal.durable.Checkup
       internal.durable.CleanUp
       internal.durable.Commits
@@ -90,6 +81,16 @@ final class ClassInitializer implements Runnable {
       internal.durable.StoreOutage
       internal.durable.StoreQueue
       internal.durable.StoreWriter
+      internal.mailbox.Inbox$Push
+      internal.mailbox.UnboundedInbox
+      internal.support.Deadline
+      internal.support.LogQueue
+      internal.support.Nanos
+      internal.support.RuntimeTimers
+      internal.support.SafeLog
+      internal.support.StackReserve
+      internal.support.SystemTime
+      internal.support.Texts
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
       observation.DeadLetter$Reason

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Restart;
+import dev.talma.internal.support.Nanos;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;

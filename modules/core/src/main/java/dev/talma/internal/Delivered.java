@@ -48,7 +48,7 @@ final class Delivered extends Envelope {
   }
 
   @Override
-  boolean isExempt() {
+  public boolean isExempt() {
     return isExempt;
   }
 

@@ -20,7 +20,7 @@ public record DeliveryProbe(MessageId id)
     }
 
     @Override
-    boolean isExempt() {
+    public boolean isExempt() {
       return true;
     }
 

@@ -3,11 +3,13 @@ package dev.talma.internal;
 import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.ActorHost;
 import dev.talma.internal.durable.Courier;
 import dev.talma.internal.durable.Durability;
 import dev.talma.internal.durable.Need;
 import dev.talma.internal.durable.Work;
+import dev.talma.internal.support.Deadline;
 import dev.talma.spi.Tracing.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +32,7 @@ record DurableCell(ActorRuntime<?> cell) implements ActorHost {
       return true;
     }
     AtomicBoolean isOver = unparkWhen(durability, Need.SETTLED);
-    Wait wait = Wait.until(cell.system.time(), deadline);
+    Deadline wait = Deadline.until(cell.system.time(), deadline);
     try {
       while (!isOver.get()) {
         if (Thread.currentThread().isInterrupted() || !wait.park(durability)) {

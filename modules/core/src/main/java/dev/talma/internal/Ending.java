@@ -1,15 +1,16 @@
 package dev.talma.internal;
 
 import dev.talma.ExitReason;
+import dev.talma.internal.mailbox.Entry;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
 import dev.talma.remote.Parcel;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /// Performs the last steps of an actor: decides what becomes of its unhandled messages, and tells
 /// monitors, linked actors and event subscribers.
@@ -160,10 +161,10 @@ final class Ending {
           Log.abandoned(cell, had, reason);
           had.endRun(new AskFailure.Stopped(cell, reason));
           if (had.durability != null) {
-            had.durability.end(Idleness.hasEnded(cell));
+            had.durability.end(Passivation.hasEnded(cell));
           }
-          if (had.idleness != null) {
-            had.idleness.cancel();
+          if (had.passivation != null) {
+            had.passivation.cancel();
           }
         }
       }
@@ -238,7 +239,7 @@ final class Ending {
       return;
     }
     Envelope waiting = cell.inbox.close();
-    Envelope last = Envelope.endOf(cell.front);
+    Envelope last = Entry.endOf(cell.front);
     if (last == null) {
       cell.front = waiting;
     } else {
@@ -249,21 +250,20 @@ final class Ending {
   private static void leaveToCluster(ActorRuntime<?> cell, ExitReason reason, Extension cluster) {
     putBackHeld(cell);
     List<Parcel> left = new ArrayList<>();
+    Consumer<Envelope> sort =
+        each -> {
+          if (each instanceof Adapter.Adapted) { // the next actor has other adapters
+            Undeliverable.noProcess(cell, each, reason);
+          } else if (each.isCounted()) { // signals were meant for the ended actor
+            each.taken();
+            left.add(each);
+          }
+        };
     Envelope front = cell.front;
     cell.front = null;
-    for (Envelope list : Arrays.asList(front, cell.inbox.close())) {
-      for (Envelope each = list; each != null; ) {
-        Envelope following = each.next;
-        each.next = null;
-        if (each instanceof Adapter.Adapted) { // the next actor has other adapters
-          Undeliverable.noProcess(cell, each, reason);
-        } else if (each.isCounted()) { // signals were meant for the ended actor
-          each.taken();
-          left.add(each);
-        }
-        each = following;
-      }
-    }
+    Envelope later = cell.inbox.close();
+    Entry.drain(front, sort);
+    Entry.drain(later, sort);
     if (!left.isEmpty()) {
       cluster.left(cell, left);
     }

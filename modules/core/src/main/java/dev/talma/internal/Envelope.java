@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.internal.durable.Work;
+import dev.talma.internal.mailbox.Entry;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Parcel;
@@ -13,26 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A message with its sender. An envelope is also an element of the linked list in which it waits,
-/// so a message costs only one small object. An envelope is in one list at a time: first the inbox,
-/// then the receiver's own list.
-class Envelope implements Parcel {
-  /// The next envelope of the list. The sender writes this field before the push; the receiver
-  /// writes it after the take. The push and the take publish these writes, see [LinkedInbox].
-  @Nullable Envelope next;
-
+/// A message with its sender. An envelope is also an [Entry] of the list in which it waits, so a
+/// message costs only one small object.
+class Envelope extends Entry<Envelope> implements Parcel {
   final Object message;
   final @Nullable ActorRef<?> sender;
 
   Envelope(Object message, @Nullable ActorRef<?> sender) {
     this.message = message;
     this.sender = sender;
-  }
-
-  /// Whether the system counts this message when it is handled or becomes a dead letter. False for
-  /// signals and timer messages.
-  boolean isCounted() {
-    return true;
   }
 
   /// Whether this message is a [SystemMessage] for the behaviour that the actor is built on.
@@ -178,11 +168,6 @@ class Envelope implements Parcel {
     return true;
   }
 
-  /// Whether even a full mailbox accepts this envelope.
-  boolean isExempt() {
-    return false;
-  }
-
   /// Called when the message does not wait in the mailbox any more: the receiver has taken it, or
   /// no actor will take it. May be called more than once.
   @Override
@@ -264,14 +249,5 @@ class Envelope implements Parcel {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     undelivered(to, ExitReason.noConnection());
     Undeliverable.report(to, this, reason);
-  }
-
-  /// {@return the last envelope of a list; null if the list is empty}
-  static @Nullable Envelope endOf(@Nullable Envelope list) {
-    Envelope last = list;
-    while (last != null && last.next != null) {
-      last = last.next;
-    }
-    return last;
   }
 }

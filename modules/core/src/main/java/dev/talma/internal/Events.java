@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.observation.SystemEvent;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

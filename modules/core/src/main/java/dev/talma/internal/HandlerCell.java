@@ -3,7 +3,12 @@ package dev.talma.internal;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.dispatch.RetryQueue;
+import dev.talma.internal.dispatch.Task;
+import dev.talma.internal.dispatch.Worker;
 import dev.talma.internal.durable.Need;
+import dev.talma.internal.support.Threads;
 import dev.talma.spi.Tracing;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -19,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// The actor may also wait for its children to end or for a restart delay. During a wait for
 /// children or for a restart, the actor is awake but in no queue, and needs no thread. The thread
 /// that ends the wait puts the actor into a queue.
-sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Work permits Adapter {
+sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adapter {
   /// The number of messages that a worker handles for this actor before it runs another actor.
   private static final int BATCH = 64;
 
@@ -81,7 +86,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
   @SuppressWarnings("unused") // used through RUNNER
   private @Nullable Worker runner;
 
-  private PostponedWork.@Nullable Work nextPostponed;
+  private RetryQueue.@Nullable Retry nextRetry;
 
   HandlerCell(
       LocalSystem system,
@@ -115,18 +120,13 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
   }
 
   @Override
-  public final PostponedWork.@Nullable Work nextPostponed() {
-    return nextPostponed;
+  public final RetryQueue.@Nullable Retry nextRetry() {
+    return nextRetry;
   }
 
   @Override
-  public final void nextPostponed(PostponedWork.@Nullable Work following) {
-    nextPostponed = following;
-  }
-
-  @Override
-  public final void beginAgain() {
-    Dispatcher.SHARED.submit(this);
+  public final void nextRetry(RetryQueue.@Nullable Retry following) {
+    nextRetry = following;
   }
 
   @Override
@@ -155,12 +155,9 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements PostponedWork.Wor
     }
   }
 
-  /// Called by a worker: runs the actor for up to 64 messages.
-  ///
-  /// @return whether the worker has to put the actor into a queue again. If the result is false,
-  ///   the worker must not touch the actor any more, because another worker may already run the
-  ///   actor
-  final boolean activate(Worker worker) {
+  @Override
+  public final boolean activate(Worker worker) {
+    Threads.useLoader(worker.thread(), system.loader);
     RUNNER.setOpaque(this, worker);
     boolean asleep;
     try {

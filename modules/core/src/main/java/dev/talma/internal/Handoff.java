@@ -2,6 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.TalmaException;
+import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.support.GuardedBy;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import java.util.ArrayDeque;
@@ -21,7 +23,11 @@ final class Handoff {
   private final AbstractActorRef<?> successor;
   private final AbstractActorRef<?> monitorTarget;
   private final Consumer<? super Optional<Object>> onState;
+
+  @GuardedBy("this")
   private final Queue<Envelope> late = new ArrayDeque<>();
+
+  @GuardedBy("this")
   private boolean done;
 
   /// @param reason the exit reason of the actor
@@ -58,8 +64,8 @@ final class Handoff {
     } catch (RuntimeException e) { // the messages still go to the successor
       Log.stateLost(successor, e);
     }
-    passOn(first);
-    passOn(second);
+    Entry.drain(first, this::passOn);
+    Entry.drain(second, this::passOn);
     for (Envelope next = nextLate(); next != null; next = nextLate()) {
       passOn(next);
     }
@@ -81,19 +87,10 @@ final class Handoff {
         return;
       }
     }
-    passOnOne(envelope);
+    passOn(envelope);
   }
 
-  private void passOn(@Nullable Envelope list) {
-    while (list != null) {
-      Envelope following = list.next;
-      list.next = null;
-      passOnOne(list);
-      list = following;
-    }
-  }
-
-  private void passOnOne(Envelope envelope) {
+  private void passOn(Envelope envelope) {
     try {
       give(envelope);
     } catch (TalmaException refused) {

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.StackReserve;
 import dev.talma.spi.Held;
 
 /// A message that an actor has put on hold.

@@ -1,6 +1,10 @@
 package dev.talma.internal;
 
 import dev.talma.SystemSettings;
+import dev.talma.internal.mailbox.Inbox;
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.SharedThread;
+import dev.talma.internal.support.Threads;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.SystemMessage;
@@ -123,12 +127,12 @@ final class Instruments {
 
   /// {@return an inbox that also counts its messages for the metrics} Actors of the runtime itself
   /// are not counted.
-  Inbox counted(Inbox inbox, @Nullable String step, Blueprint<?> blueprint) {
+  Inbox<Envelope> counted(Inbox<Envelope> inbox, @Nullable String step, Blueprint<?> blueprint) {
     if (metrics == null) {
       return inbox;
     }
     String type = typeOf(step, blueprint);
-    return type.startsWith(OWN_PACKAGE) ? inbox : new CountedInbox(inbox, waiting(type));
+    return type.startsWith(OWN_PACKAGE) ? inbox : inbox.metered(waiting(type));
   }
 
   private LongAdder waiting(String type) {

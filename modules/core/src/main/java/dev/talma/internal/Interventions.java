@@ -8,6 +8,7 @@ import dev.talma.durable.Intervention;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.support.Texts;
 import dev.talma.spi.PlainText;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +41,8 @@ public final class Interventions {
       LOG.info("An operator ({}) has asked to {}: {}", by, what, isDone ? "done" : "there is none");
       return isDone;
     } catch (RuntimeException failure) {
-      LOG.warn("An operator ({}) has asked to {}, which has failed: {}", by, what, Texts.of(failure));
+      LOG.warn(
+          "An operator ({}) has asked to {}, which has failed: {}", by, what, Texts.of(failure));
       throw failure;
     }
   }

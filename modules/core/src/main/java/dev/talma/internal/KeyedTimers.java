@@ -1,6 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.Context;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.StackReserve;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

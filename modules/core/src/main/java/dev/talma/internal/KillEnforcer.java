@@ -1,5 +1,8 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.SharedThread;
+import dev.talma.internal.support.SystemTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +29,11 @@ final class KillEnforcer implements Runnable {
   private static final int LONGEST_PAUSE = 16;
 
   private static final Object LOCK = new Object();
+
+  @GuardedBy("LOCK")
   private static List<Kill> started = new ArrayList<>();
+
+  @GuardedBy("LOCK")
   private static boolean runs;
 
   private final List<Kill> kills = new ArrayList<>();

@@ -1,6 +1,10 @@
 package dev.talma.internal;
 
 import dev.talma.ActorType;
+import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.mailbox.Inbox;
+import dev.talma.internal.support.GuardedBy;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The messages that a named actor leaves when it ends. The next actor with the same name, the
@@ -29,11 +33,17 @@ final class LeftMessages {
   /// both would wait for ever.
   private final Children lock;
 
-  // guarded by the lock
+  /// Created early, because an `OutOfMemoryError` in [#leaveAll] would lose messages.
+  private final Consumer<Envelope> keep = this::keep;
+
+  @GuardedBy("lock")
   private @Nullable Envelope first;
+
+  @GuardedBy("lock")
   private @Nullable Envelope last;
 
   /// Whether the successor has got the name and the messages.
+  @GuardedBy("lock")
   private boolean passed;
 
   /// @param siblings the children among which the actor has its name
@@ -51,25 +61,23 @@ final class LeftMessages {
   /// [#forwardLate].
   ///
   /// @param front the messages that are older than the messages in the inbox
-  void leaveAll(@Nullable Envelope front, Inbox inbox) {
+  void leaveAll(@Nullable Envelope front, Inbox<Envelope> inbox) {
     synchronized (lock) {
-      leave(front);
-      leave(inbox.close());
+      Entry.drain(front, keep);
+      Entry.drain(inbox.close(), keep);
     }
   }
 
-  /// Adds messages at the end of the list. Drops signals, which were meant for the former actor.
-  private void leave(@Nullable Envelope list) {
-    for (Envelope each = list; each != null; ) {
-      Envelope following = each.next;
-      each.next = null;
-      if (each.isCounted()) {
-        append(each);
+  /// Adds a message at the end of the list. Drops a signal, which was meant for the former actor.
+  private void keep(Envelope envelope) {
+    if (envelope.isCounted()) {
+      synchronized (lock) {
+        append(envelope);
       }
-      each = following;
     }
   }
 
+  @GuardedBy("lock")
   private void append(Envelope envelope) {
     if (last == null) {
       first = envelope;

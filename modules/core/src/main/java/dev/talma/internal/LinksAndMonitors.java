@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ExitReason;
+import dev.talma.internal.support.GuardedBy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,15 +26,22 @@ final class LinksAndMonitors {
 
   /// The linked actors. The value of an entry is the reference to this actor that the linked actor
   /// has used. The value is empty if this reference is the actor object itself.
+  @GuardedBy("this")
   private final Map<AbstractActorRef<?>, Optional<AbstractActorRef<?>>> links =
       new LinkedHashMap<>(4);
 
+  @GuardedBy("this")
   private final Set<ActorMonitor> watchers = new LinkedHashSet<>(4);
+
+  @GuardedBy("this")
   private final List<Consumer<? super ExitReason>> callbacks = new ArrayList<>(1);
+
+  @GuardedBy("this")
   private boolean closed;
 
   /// True if all linked actors and monitors have been told of the end. When all of them have been
   /// told, no new callback is accepted.
+  @GuardedBy("this")
   private boolean finished;
 
   /// The links and monitors that existed at the end of the actor.

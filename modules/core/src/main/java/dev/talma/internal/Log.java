@@ -6,58 +6,27 @@ import dev.talma.EscalatedException;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.support.SafeLog;
+import dev.talma.internal.support.Texts;
 import dev.talma.observation.DeadLetter;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// All log lines of the runtime.
+/// The log lines about actors and systems.
 final class Log {
   private static final int MOST_CAUSES = 10;
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
   private Log() {}
 
-  /// Writes a log line. The thread of an actor or a sender writes the line at once, with its own
-  /// logging context. A [SharedThread] must not wait for the log, so it passes the line to the
-  /// [LogQueue].
-  static void say(Runnable line) {
-    if (SharedThread.isCurrent()) {
-      LogQueue.add(() -> sayNow(line));
-    } else {
-      sayNow(line);
-    }
-  }
-
-  /// Writes a log line and catches every exception. The logging library and the `toString` of a
-  /// user's object may throw any exception, and an actor has to end even if the log fails.
-  private static void sayNow(Runnable line) {
-    try {
-      line.run();
-    } catch (Throwable failure) {
-      say(failure);
-    }
-  }
-
   private static void say(ActorCell<?> cell, Runnable line) {
-    say(() -> LogContext.during(cell, line));
-  }
-
-  private static void say(Throwable failure) {
-    try {
-      LOG.error("A line of the log was lost: {}", failure.getClass().getName());
-    } catch (Throwable again) { // the log does not work at all
-      Thread.onSpinWait();
-    }
-  }
-
-  static void dropped(long lines) {
-    sayNow(() -> LOG.warn("{} lines of the log were dropped, because the log was too slow", lines));
+    SafeLog.say(() -> LogContext.during(cell, line));
   }
 
   static void instrumentFailed(Throwable failure) {
-    say(
+    SafeLog.say(
         () ->
             LOG.warn(
                 "The metrics or the tracing of a system threw an exception. Their further exceptions"
@@ -136,17 +105,17 @@ final class Log {
   }
 
   static void listenerFailed(Object event, Throwable cause) {
-    say(() -> LOG.error("A listener failed to handle {}", Texts.of(event), cause));
+    SafeLog.say(() -> LOG.error("A listener failed to handle {}", Texts.of(event), cause));
   }
 
   static void stateLost(AbstractActorRef<?> successor, Throwable cause) {
-    say(
+    SafeLog.say(
         () ->
             LOG.error("The saved state could not be given to the successor {}", successor, cause));
   }
 
   static void notKeptRunning(ActorType<?> type, String name, Throwable cause) {
-    say(
+    SafeLog.say(
         () ->
             LOG.warn(
                 "{}:{} should always run, but cannot be started. The system tries again within 10 s",
@@ -156,11 +125,12 @@ final class Log {
   }
 
   static void notWoken(ActorId actor, Throwable cause) {
-    say(() -> LOG.warn("{} has a reminder that is due, and could not be started", actor, cause));
+    SafeLog.say(
+        () -> LOG.warn("{} has a reminder that is due, and could not be started", actor, cause));
   }
 
   static void notStarted(ActorRef<?> actor, Throwable cause) {
-    say(() -> LOG.error("{} could not be started", actor, cause));
+    SafeLog.say(() -> LOG.error("{} could not be started", actor, cause));
   }
 
   /// Called at the end of a run. The next actor of the name knows nothing of the work that this run
@@ -181,7 +151,7 @@ final class Log {
   }
 
   static void signalNotSent(AbstractActorRef<?> other, Throwable cause) {
-    say(() -> LOG.warn("An exit or unlink signal could not be sent to {}", other, cause));
+    SafeLog.say(() -> LOG.warn("An exit or unlink signal could not be sent to {}", other, cause));
   }
 
   /// @param at where the actor's code was before the kill, in words
@@ -230,7 +200,7 @@ final class Log {
   }
 
   static void escalatedToTop(LocalSystem system, ActorCell<?> child, Throwable cause) {
-    say(
+    SafeLog.say(
         () ->
             LOG.error(
                 "{} escalated its crash to the system {}, which closes now: {}",
@@ -271,7 +241,7 @@ final class Log {
   }
 
   static void notClosed(ActorCell<?> cell, Duration standstill) {
-    say(
+    SafeLog.say(
         () ->
             LOG.error(
                 "{} was killed and does not end: no actor of its system has ended for {}. The JVM"
@@ -282,20 +252,13 @@ final class Log {
   }
 
   static void killsHeldUp(Throwable failure) {
-    say(() -> LOG.error("The check of killed actors has failed and is tried again", failure));
-  }
-
-  static void survived(Thread thread, Throwable failure) {
-    say(() -> LOG.error("Thread {} goes on after an error", thread, failure));
-  }
-
-  static void fatal(Thread thread, Throwable failure) {
-    say(() -> LOG.error("An error was not caught on thread {}", thread, failure));
+    SafeLog.say(
+        () -> LOG.error("The check of killed actors has failed and is tried again", failure));
   }
 
   /// @param last whether this is the last dead letter of the system that gets a line of its own
   static void deadLetter(DeadLetter letter, boolean last) {
-    say(
+    SafeLog.say(
         () ->
             LOG.info(
                 "Dead letter ({}): {} to {}{}",
@@ -306,7 +269,7 @@ final class Log {
   }
 
   static void deadLetters(long count, DeadLetter last) {
-    say(
+    SafeLog.say(
         () ->
             LOG.info(
                 "{} dead letters so far, the last one ({}) to {}",
@@ -316,6 +279,6 @@ final class Log {
   }
 
   static void deadLettersAtClose(LocalSystem system, long count) {
-    say(() -> LOG.info("{} has closed; it had {} dead letters", system, count));
+    SafeLog.say(() -> LOG.info("{} has closed; it had {} dead letters", system, count));
   }
 }

@@ -3,6 +3,9 @@ package dev.talma.internal;
 import dev.talma.Actor;
 import dev.talma.ExitReason;
 import dev.talma.internal.durable.Need;
+import dev.talma.internal.support.Deadline;
+import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.support.Threads;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -10,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An actor of the loop style. The actor has its own virtual thread. This thread runs the user's
 /// function and waits for messages. It also restarts the actor after a crash, and ends the actor.
-final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
+final class LoopCell<M> extends ActorRuntime<M>
+    implements Runnable, Thread.UncaughtExceptionHandler {
   private final Actor<M> function;
   private final Thread thread;
 
@@ -100,8 +104,8 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
   }
 
   @Override
-  public ActorCell<?> current() {
-    return this;
+  public void uncaughtException(Thread ended, Throwable failure) {
+    Threads.uncaught(ended, failure);
   }
 
   @Override
@@ -236,7 +240,7 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
   /// Waits until the inbox has a message. May yield once before it parks: see [#yieldScore].
   ///
   /// @return false if the wait is over and the inbox is empty
-  boolean awaitMessage(Wait wait) {
+  boolean awaitMessage(Deadline wait) {
     StackReserve.require();
     EventTrail.forget(this);
     boolean yields = yieldScore >= 0;
@@ -257,12 +261,12 @@ final class LoopCell<M> extends ActorRuntime<M> implements Runnable, Runner {
       yieldScore = yieldScore > 0 ? (byte) (yieldScore - 1) : SCORE_WITHOUT_CREDIT;
     }
     isOutsideUserCode = true;
-    boolean woken = wait == Wait.forever() ? sleep() : sleepUntil(wait);
+    boolean woken = wait == Deadline.forever() ? sleep() : sleepUntil(wait);
     isOutsideUserCode = false;
     return woken;
   }
 
-  private boolean sleepUntil(Wait wait) {
+  private boolean sleepUntil(Deadline wait) {
     boolean interrupted = false;
     boolean inTime = true;
     while (inTime && inbox.isAsleep()) {

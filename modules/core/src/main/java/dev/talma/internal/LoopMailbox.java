@@ -4,6 +4,9 @@ import dev.talma.ActorStoppingException;
 import dev.talma.Mailbox;
 import dev.talma.Selection;
 import dev.talma.internal.durable.Need;
+import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.support.Deadline;
+import dev.talma.internal.support.Nanos;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
 import java.util.Iterator;
@@ -91,7 +94,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         endOfRun();
         return false;
       } else {
-        cell.awaitMessage(Wait.forever());
+        cell.awaitMessage(Deadline.forever());
       }
     }
   }
@@ -154,7 +157,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
 
   @Override
   public <T> T receive(Function<? super M, Selection<T>> selector) {
-    return Objects.requireNonNull(select(null, selector, Wait.forever()));
+    return Objects.requireNonNull(select(null, selector, Deadline.forever()));
   }
 
   @Override
@@ -164,7 +167,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
 
   @Override
   public <T> T receive(Mark from, Function<? super M, Selection<T>> selector) {
-    return Objects.requireNonNull(select(nodeOf(from), selector, Wait.forever()));
+    return Objects.requireNonNull(select(nodeOf(from), selector, Deadline.forever()));
   }
 
   @Override
@@ -183,7 +186,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   private <T> Optional<T> timed(
       @Nullable MarkNode from, Function<? super M, Selection<T>> selector, Duration timeout) {
     long nanos = Nanos.notNegative(timeout, "The timeout");
-    Wait wait = Wait.until(cell.system.time(), cell.system.time().nanoTime() + nanos);
+    Deadline wait = Deadline.until(cell.system.time(), cell.system.time().nanoTime() + nanos);
     try {
       return Optional.ofNullable(select(from, selector, wait));
     } finally {
@@ -197,10 +200,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   public Mark mark() {
     requireUsable("Mailbox.mark");
     MarkNode former = mark == null || mark.passed ? null : mark;
-    Envelope last = Envelope.endOf(former == null ? cell.front : former);
+    Envelope last = Entry.endOf(former == null ? cell.front : former);
     for (Envelope batch = cell.inbox.take(); batch != null; batch = cell.inbox.take()) {
       append(last, batch);
-      last = Envelope.endOf(batch);
+      last = Entry.endOf(batch);
     }
     if (former != null) {
       Envelope before = beforeMark(former);
@@ -261,7 +264,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
 
   /// Searches the list from its beginning or from the mark, and then waits for more messages.
   private <T> @Nullable T select(
-      @Nullable MarkNode from, Function<? super M, Selection<T>> selector, Wait wait) {
+      @Nullable MarkNode from, Function<? super M, Selection<T>> selector, Deadline wait) {
     requireUsable("Mailbox.receive");
     Objects.requireNonNull(selector, "selector");
     LoopSpans.endReceived(cell);
@@ -281,7 +284,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   /// messages back to the front of the list. The search then begins again at the front, unless it
   /// began at a mark.
   private <T> @Nullable T selectAfter(
-      @Nullable Envelope start, Function<? super M, Selection<T>> selector, Wait wait) {
+      @Nullable Envelope start, Function<? super M, Selection<T>> selector, Deadline wait) {
     Envelope before = start;
     while (true) {
       requireRunning();
@@ -380,7 +383,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   }
 
   /// Waits for more messages and appends them to the list. Returns false at the end of the timeout.
-  private boolean arrives(@Nullable Envelope last, Wait wait) {
+  private boolean arrives(@Nullable Envelope last, Deadline wait) {
     while (true) {
       requireRunning();
       boolean over = wait.isOver();

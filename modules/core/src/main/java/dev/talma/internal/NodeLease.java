@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.SendInterruptedException;
+import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
 import java.util.concurrent.locks.LockSupport;

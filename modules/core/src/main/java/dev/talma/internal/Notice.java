@@ -20,12 +20,12 @@ class Notice extends Envelope {
   }
 
   @Override
-  final boolean isCounted() {
+  public final boolean isCounted() {
     return false;
   }
 
   @Override
-  boolean isExempt() {
+  public boolean isExempt() {
     return true;
   }
 
@@ -72,7 +72,7 @@ class Notice extends Envelope {
     }
 
     @Override
-    boolean isExempt() {
+    public boolean isExempt() {
       return false;
     }
   }

@@ -1,5 +1,8 @@
 package dev.talma.internal;
 
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.RuntimeTimers;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -9,6 +12,7 @@ import java.util.Set;
 /// The open systems of this class loader. These systems share threads, which end soon after the
 /// last system has ended. So an application that is undeployed leaves no thread behind.
 final class OpenSystems {
+  @GuardedBy("OpenSystems.class")
   private static final Set<LocalSystem> OPEN = new HashSet<>();
 
   private OpenSystems() {}
@@ -16,7 +20,7 @@ final class OpenSystems {
   /// Called when a system begins: starts the shared threads if no other system is open.
   static synchronized void add(LocalSystem system) {
     if (OPEN.isEmpty()) {
-      Dispatcher.SHARED.open();
+      Dispatcher.SHARED.open(OpenSystems::wakeStranded);
       RuntimeTimers.SHARED.open();
     }
     OPEN.add(system);
@@ -32,7 +36,7 @@ final class OpenSystems {
   }
 
   /// Wakes the actors that no other thread would wake: see [ActorCell#wakeOrStrand()].
-  static void wakeStranded() {
+  private static void wakeStranded() {
     List<LocalSystem> open;
     synchronized (OpenSystems.class) {
       open = List.copyOf(OPEN);

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.AskException;
 import dev.talma.internal.durable.Work;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Tracing.Trace;

@@ -1,5 +1,7 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.SafeLog;
+import dev.talma.internal.support.Texts;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import dev.talma.observation.Problems;
@@ -91,7 +93,7 @@ final class ProblemBoard implements Problems {
   public void report(Problem.Kind kind, String subject, String detail) {
     String line = PlainText.of(detail);
     if (put(kind, subject, line, false)) {
-      Log.say(() -> LOG.warn("{} [problem {}]", line, kind.name()));
+      SafeLog.say(() -> LOG.warn("{} [problem {}]", line, kind.name()));
     }
   }
 
@@ -100,7 +102,7 @@ final class ProblemBoard implements Problems {
     Objects.requireNonNull(cause, "cause");
     String line = PlainText.of(detail);
     if (put(kind, subject, line, true)) {
-      Log.say(() -> LOG.error("{} [problem {}]", line, kind.name(), cause));
+      SafeLog.say(() -> LOG.error("{} [problem {}]", line, kind.name(), cause));
     }
   }
 
@@ -130,7 +132,7 @@ final class ProblemBoard implements Problems {
     }
     String of = subject.isEmpty() ? "" : " of " + PlainText.of(subject);
     String took = Texts.of(Duration.between(ended.problem.since(), time.now()));
-    Log.say(() -> LOG.info("The problem {}{} is over, after {}", kind.name(), of, took));
+    SafeLog.say(() -> LOG.info("The problem {}{} is over, after {}", kind.name(), of, took));
   }
 
   private double count(Problem.Kind kind) {

@@ -5,6 +5,8 @@ import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Names;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
@@ -30,12 +32,13 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   /// The exit reason, if the actor has ended and will not run again; otherwise null.
   private volatile @Nullable ExitReason ended;
 
-  /// Whether the route knows that there is a monitor or a callback; guarded by the lock of this
-  /// object.
+  /// Whether the route knows that there is a monitor or a callback.
+  @GuardedBy("this")
   private boolean watched;
 
   /// Whether there is a monitor. A monitor starts a named actor that does not run; a callback does
-  /// not. Guarded by the lock of this object.
+  /// not.
+  @GuardedBy("this")
   private boolean monitored;
 
   RemoteRef(LocalSystem system, String path, Route route) {
@@ -188,6 +191,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
     endWatch();
   }
 
+  @GuardedBy("this")
   private void beginWatch(boolean monitors) {
     if (!watched || (monitors && !monitored)) {
       watched = true;
@@ -196,6 +200,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
     }
   }
 
+  @GuardedBy("this")
   private void endWatch() {
     if (watched && !relations().isWatched()) {
       watched = false;

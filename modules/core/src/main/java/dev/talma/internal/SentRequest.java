@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.Request;
+import dev.talma.internal.support.StackReserve;
 import dev.talma.remote.AskFailure;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -32,7 +32,7 @@ final class Signals {
         yield null;
       }
       case SystemSignal.IdleQuestion question -> {
-        Idleness.look(cell);
+        Passivation.look(cell);
         yield null;
       }
       case SystemSignal.Call call -> throw new AssertionError(call.kind());

@@ -2,6 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,14 +23,20 @@ final class StopChildren {
   private final boolean together;
   private final Runnable done;
 
-  // the lock of this object guards the following fields
-
   /// The last child that was asked to stop, if the children stop one after the other.
+  @GuardedBy("this")
   private @Nullable ActorCell<?> told;
 
+  @GuardedBy("this")
   private long toldAt;
+
+  @GuardedBy("this")
   private @Nullable Cancellable timer;
+
+  @GuardedBy("this")
   private long timerAt;
+
+  @GuardedBy("this")
   private boolean over;
 
   /// @param children the children; the actor can start no new child any more

@@ -7,7 +7,11 @@ import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
+import dev.talma.internal.dispatch.RetryQueue;
 import dev.talma.internal.durable.SystemHost;
+import dev.talma.internal.support.SafeLog;
+import dev.talma.internal.support.SharedThread;
+import dev.talma.internal.support.Threads;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import org.jspecify.annotations.Nullable;
@@ -110,7 +114,7 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
 
   @Override
   public void log(Runnable line) {
-    Log.say(line);
+    SafeLog.say(line);
   }
 
   @Override
@@ -128,11 +132,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   /// A task that gets its thread as soon as there is memory for it.
-  private static final class Background implements PostponedWork.Work {
+  private static final class Background implements RetryQueue.Retry {
     private final String name;
     private final LocalSystem system;
     private final Runnable task;
-    private PostponedWork.@Nullable Work nextPostponed;
+    private RetryQueue.@Nullable Retry nextRetry;
 
     Background(String name, LocalSystem system, Runnable task) {
       this.name = name;
@@ -145,18 +149,18 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
       try {
         Threads.virtual(name, system.loader, task).start();
       } catch (OutOfMemoryError noThread) {
-        PostponedWork.add(this);
+        RetryQueue.add(this);
       }
     }
 
     @Override
-    public PostponedWork.@Nullable Work nextPostponed() {
-      return nextPostponed;
+    public RetryQueue.@Nullable Retry nextRetry() {
+      return nextRetry;
     }
 
     @Override
-    public void nextPostponed(PostponedWork.@Nullable Work following) {
-      nextPostponed = following;
+    public void nextRetry(RetryQueue.@Nullable Retry following) {
+      nextRetry = following;
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.Arrivals;
+import dev.talma.internal.support.Texts;
 import dev.talma.remote.AskFailure;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

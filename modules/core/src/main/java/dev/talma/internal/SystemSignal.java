@@ -15,12 +15,12 @@ abstract sealed class SystemSignal extends Envelope {
   }
 
   @Override
-  final boolean isCounted() {
+  public final boolean isCounted() {
     return false;
   }
 
   @Override
-  final boolean isExempt() {
+  public final boolean isExempt() {
     return true;
   }
 
@@ -231,7 +231,7 @@ abstract sealed class SystemSignal extends Envelope {
   /// [Handoff], never in a mailbox.
   static final class KillCall extends SystemSignal {}
 
-  /// Makes the actor check whether it has been idle for its idle timeout: see [Idleness].
+  /// Makes the actor check whether it has been idle for its idle timeout: see [Passivation].
   static final class IdleQuestion extends SystemSignal {}
 
   /// A deferred reply of a durable actor. The runtime uses this signal if another thread has called

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Supervision;
+import dev.talma.internal.support.Names;
 import dev.talma.observation.SystemEvent;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;

@@ -9,6 +9,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.Durability;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.durable.UnnamedActorException;
+import dev.talma.internal.support.Names;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
@@ -169,7 +170,7 @@ final class TypedActors {
       }
       type.idleTimeout()
           .filter(_ -> !type.alwaysRunning().contains(name))
-          .ifPresent(limit -> Idleness.begin(child, limit));
+          .ifPresent(limit -> Passivation.begin(child, limit));
     };
   }
 
@@ -190,7 +191,7 @@ final class TypedActors {
     return inOrder
         && cell.owner == owner
         && !owner.children().isClosed()
-        && (cell.hasServed() || cell.life.order() != null || Idleness.hasEnded(cell));
+        && (cell.hasServed() || cell.life.order() != null || Passivation.hasEnded(cell));
   }
 
   /// {@return keeps messages for the next actor with the name of an actor that ends; null if there

@@ -5,6 +5,10 @@ import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.Overflow;
 import dev.talma.SendInterruptedException;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.mailbox.BoundedInbox;
+import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.mailbox.Inbox;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
@@ -60,7 +64,7 @@ final class Undeliverable {
       overflow(target, envelope);
       return;
     }
-    BoundedInbox inbox = target.inbox.bounded();
+    BoundedInbox<Envelope> inbox = target.inbox.bounded();
     if (inbox.overflow() == Overflow.BLOCK) {
       waitForRoom(target, inbox, envelope);
       return;
@@ -74,7 +78,8 @@ final class Undeliverable {
             + " was not sent");
   }
 
-  private static void waitForRoom(ActorCell<?> target, BoundedInbox inbox, Envelope envelope) {
+  private static void waitForRoom(
+      ActorCell<?> target, BoundedInbox<Envelope> inbox, Envelope envelope) {
     if (Runner.currentCell() == target) {
       target.system.systemCounters().rejected();
       throw new MailboxFullException(
@@ -126,12 +131,7 @@ final class Undeliverable {
   /// Makes dead letters of a linked list of messages, and fails their asks.
   static void discard(
       ActorCell<?> target, @Nullable Envelope list, DeadLetter.Reason fate, AskFailure failure) {
-    while (list != null) {
-      Envelope following = list.next;
-      list.next = null;
-      discardOne(target, list, fate, failure);
-      list = following;
-    }
+    Entry.drain(list, envelope -> discardOne(target, envelope, fate, failure));
   }
 
   static void discardOne(

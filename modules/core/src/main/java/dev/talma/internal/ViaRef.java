@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.internal.support.Names;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -30,7 +30,7 @@ public record WaitProbe(ActorRef<?> origin, long ask, ActorRef<?> asker, List<St
     }
 
     @Override
-    boolean isCounted() {
+    public boolean isCounted() {
       return false;
     }
 

@@ -1,5 +1,9 @@
 /// The runtime of actors; not exported.
 ///
+/// This package has the life cycle, the references and the asks. It uses four packages, none of
+/// which refers to it: [dev.talma.internal.durable], [dev.talma.internal.dispatch],
+/// [dev.talma.internal.mailbox] and [dev.talma.internal.support].
+///
 /// ## The life of an actor
 ///
 /// Each actor has one [Life] value, which any thread may replace by a compare-and-set:

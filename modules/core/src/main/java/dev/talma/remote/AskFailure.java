@@ -13,7 +13,7 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
-import dev.talma.internal.Texts;
+import dev.talma.internal.support.Texts;
 import java.time.Duration;
 import java.util.List;
 

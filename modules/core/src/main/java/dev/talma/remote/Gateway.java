@@ -189,7 +189,7 @@ public interface Gateway {
   /// @param name the name
   /// @throws IllegalArgumentException if the name is not valid
   static String checkedName(String type, String name) {
-    return dev.talma.internal.Names.checkNamed(type, name);
+    return dev.talma.internal.support.Names.checkNamed(type, name);
   }
 
   /// {@return the path of a named actor}
@@ -197,7 +197,7 @@ public interface Gateway {
   /// @param type the name of the actor's type
   /// @param name the name of the actor
   static String path(String type, String name) {
-    return "/" + dev.talma.internal.Names.step(type, name);
+    return "/" + dev.talma.internal.support.Names.step(type, name);
   }
 
   /// {@return the type and name of an actor of this system; empty if it is no named actor}

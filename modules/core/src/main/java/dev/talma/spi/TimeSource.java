@@ -3,7 +3,7 @@ package dev.talma.spi;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
-import dev.talma.internal.SystemTime;
+import dev.talma.internal.support.SystemTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -44,7 +44,7 @@ final class JvmResources {
   /// {@return the number of pending timers that use real time} The timers for killed actors always
   /// use real time, even if their system has another time source.
   static int machineTimers() throws ReflectiveOperationException {
-    Class<?> alarms = Class.forName("dev.talma.internal.RuntimeTimers");
+    Class<?> alarms = Class.forName("dev.talma.internal.support.RuntimeTimers");
     Field shared = alarms.getDeclaredField("SHARED");
     Field timers = alarms.getDeclaredField("timers");
     shared.setAccessible(true);

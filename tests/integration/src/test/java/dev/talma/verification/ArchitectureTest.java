@@ -2,6 +2,7 @@ package dev.talma.verification;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -25,6 +26,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /// Checks the project's rules for packages and calls, which the compiler cannot check.
@@ -71,15 +74,29 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
-  @Test
-  void durabilityKnowsTheRuntimeOnlyByItsOwnInterfaces() {
+  /// The runtime may use the four packages. They may use only `support`, not each other.
+  @ParameterizedTest
+  @ValueSource(strings = {"durable", "dispatch", "mailbox", "support"})
+  void packageOfRuntimeHasNoReferenceUpward(String name) {
+    String own = "dev.talma.internal." + name;
     noClasses()
         .that()
-        .resideInAPackage("dev.talma.internal.durable")
+        .resideInAPackage(own)
         .should()
-        .dependOnClassesThat()
-        .resideInAPackage("dev.talma.internal")
+        .dependOnClassesThat(
+            resideInAPackage("dev.talma.internal..")
+                .and(resideOutsideOfPackages(own, "dev.talma.internal.support")))
         .check(MAIN);
+  }
+
+  /// A new public type widens the interface of its package, so it needs a decision.
+  @Test
+  void dispatchAndMailboxShowOnlyTheirInterfaces() {
+    assertEquals(
+        Set.of("Dispatcher", "RetryQueue", "Task", "Worker"),
+        publicTypes("dev.talma.internal.dispatch"));
+    assertEquals(
+        Set.of("BoundedInbox", "Entry", "Inbox"), publicTypes("dev.talma.internal.mailbox"));
   }
 
   @Test

@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Regularly runs a [DueSearch] for each durable type, the [CleanUp] and the [Checkup]. The
-/// search starts the actors that have to run even if they get no message: those with a due reminder, and those whose
-/// messages are not confirmed.
+/// Regularly runs a [DueSearch] for each durable type, the [CleanUp] and the [Checkup]. The search
+/// starts the actors that have to run even if they get no message: those with a due reminder, and
+/// those whose messages are not confirmed.
 ///
 /// *Threading*: any thread.
 final class DueActors {

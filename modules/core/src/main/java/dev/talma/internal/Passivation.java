@@ -1,0 +1,179 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.ExitReason;
+import dev.talma.Mailbox;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
+import dev.talma.remote.Extension;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Ends a named actor after its idle timeout. An alarm in the system's time source puts a
+/// [SystemSignal.IdleQuestion] into the mailbox. The actor then checks whether it is idle.
+///
+/// *Threading*: only the actor uses this object, except for [#cancel()].
+final class Passivation {
+  /// The shortest time between two checks, if the actor is not idle. Without this limit, a very
+  /// short idle timeout would keep the actor busy.
+  private static final long SHORTEST_WAIT = Duration.ofMillis(10).toNanos();
+
+  private static final ExitReason REASON = ExitReason.shutdown("it was idle");
+
+  private final ActorCell<?> cell;
+
+  /// The idle timeout in nanoseconds.
+  private final long limit;
+
+  /// The asks that the actor has made by `askAsync`. [ActorResources] contains its asks by
+  /// [dev.talma.Context#ask].
+  private final OpenAsks asked = new OpenAsks();
+
+  /// The time since which the actor has had no work.
+  private long since;
+
+  /// Whether the actor has woken only for a [SystemSignal.IdleQuestion]. This signal does not count
+  /// as work.
+  private boolean questioned;
+
+  /// Whether the actor ends because it was idle.
+  private boolean ended;
+
+  @GuardedBy("this")
+  private boolean cancelled;
+
+  @GuardedBy("this")
+  private @Nullable Cancellable alarm;
+
+  private Passivation(ActorCell<?> cell, long limit) {
+    this.cell = cell;
+    this.limit = limit;
+    this.since = cell.system.time().nanoTime();
+  }
+
+  /// Called before the actor starts: sets the first alarm.
+  static void begin(ActorCell<?> cell, Duration limit) {
+    Passivation made = new Passivation(cell, Nanos.of(limit));
+    cell.resources().passivation = made;
+    made.lookAfter(made.limit);
+  }
+
+  /// {@return the [Passivation] of an actor; null if the type of the actor has no idle timeout}
+  private static @Nullable Passivation of(ActorCell<?> cell) {
+    ActorResources has = cell.resourcesIfAny();
+    return has == null ? null : has.passivation;
+  }
+
+  private synchronized void lookAfter(long nanos) {
+    if (!cancelled) {
+      alarm = cell.system.time().schedule(Duration.ofNanos(nanos), this::ask);
+    }
+  }
+
+  /// Sets the next check of an actor whose idle timeout is over already.
+  private synchronized void poll(long nanos) {
+    if (!cancelled) {
+      Duration period = Duration.ofNanos(nanos);
+      TimeSource time = cell.system.time();
+      // a durable actor can come to rest by the work of its store alone, which no counter shows
+      alarm =
+          cell.isDurable && !cell.durability().isAtRest()
+              ? time.schedule(period, this::ask)
+              : time.schedulePoll(period, this::ask);
+    }
+  }
+
+  private void ask() {
+    cell.deliver(new SystemSignal.IdleQuestion());
+  }
+
+  /// Any thread may call this when the actor has ended.
+  synchronized void cancel() {
+    cancelled = true;
+    if (alarm != null) {
+      alarm.cancel();
+    }
+  }
+
+  /// Remembers an ask by `askAsync`. The asker is not idle while the ask has no outcome.
+  static void asked(@Nullable ActorCell<?> asker, PendingAsk ask) {
+    Passivation kept = asker == null ? null : of(asker);
+    if (kept != null) {
+      kept.asked.add(ask);
+    }
+  }
+
+  /// Called when the actor is about to wait for messages.
+  ///
+  /// @param handled whether the actor has handled a message since its last wait
+  static void pauses(ActorCell<?> cell, boolean handled) {
+    Passivation kept = of(cell);
+    if (kept != null) {
+      if (handled || !kept.questioned) {
+        kept.since = cell.system.time().nanoTime();
+      }
+      kept.questioned = false;
+    }
+  }
+
+  /// Called when the actor has taken the [SystemSignal.IdleQuestion] out of its mailbox. Ends the
+  /// actor if it is idle, or checks again later.
+  static void look(ActorRuntime<?> cell) {
+    Passivation kept = of(cell);
+    if (kept != null) {
+      kept.questioned = true;
+      kept.lookNow(cell);
+    }
+  }
+
+  private void lookNow(ActorRuntime<?> self) {
+    long rest = limit - (self.system.time().nanoTime() - since);
+    if (rest > 0) {
+      lookAfter(rest);
+      return;
+    }
+    poll(Math.max(limit, SHORTEST_WAIT));
+    if (!isIdle(self)) {
+      return;
+    }
+    Extension node = self.system.extension().orElse(null);
+    if (node != null) {
+      node.idle(self); // the cluster node decides whether the actor ends
+    } else if (self.runEndReason == null) {
+      ended = true;
+      self.runEndReason = REASON;
+    }
+  }
+
+  /// Whether an actor ends because it was idle.
+  static boolean hasEnded(ActorCell<?> cell) {
+    Passivation kept = of(cell);
+    return kept != null && kept.ended;
+  }
+
+  /// Whether the actor is idle. An idle actor has no messages, no messages on hold, no pending
+  /// replies, no asks, no timers and no children.
+  private boolean isIdle(ActorRuntime<?> self) {
+    return !self.hasHandled()
+        && self.latest() == null
+        && !self.hasChildren() // before the mailbox: a child escalates its crash, and then goes
+        && !self.awaitsEndOfChild()
+        && !hasMessage(self.front)
+        && self.inbox.count(1) == 0
+        && self.resources().isAtRest()
+        && (!self.isDurable || self.durability().isAtRest())
+        && !asked.isOpen();
+  }
+
+  /// Whether the list contains a message. Marks and idle questions do not count as messages. A
+  /// selective receive handles the idle question while the question is still in the list.
+  private static boolean hasMessage(@Nullable Envelope list) {
+    for (Envelope e = list; e != null; e = e.next) {
+      if (!(e instanceof SystemSignal.IdleQuestion || e instanceof Mailbox.Mark)) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

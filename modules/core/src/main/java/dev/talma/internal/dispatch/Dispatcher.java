@@ -1,0 +1,443 @@
+package dev.talma.internal.dispatch;
+
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.StackReserve;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/// Runs event-driven actors on virtual threads that may block. A [Worker] needs a [Lane] to run
+/// actors. There are as many lanes as carrier threads. If an actor blocks its worker, another
+/// worker gets the lane:
+///
+/// - If the runtime itself has to block the thread, it first gives the lane to another worker: it
+///   calls [#passLane()] before it waits for a reply, and [#aboutToBlock()] before other waits.
+/// - Otherwise, a standby (see [#beforeActor()]) or the [LaneMonitor] finds the blocked worker
+///   within about a millisecond.
+public class Dispatcher {
+  /// The dispatcher of all systems of this class loader.
+  public static final Dispatcher SHARED = new Dispatcher(parallelism());
+
+  private static final int MAX_SPARES = 64;
+
+  /// Set if a thread had no room on its stack to wake an actor or a worker. The monitor then wakes
+  /// this actor or worker. The thread only writes this field, because a method call could overflow
+  /// its stack again.
+  public static volatile boolean isDisturbed;
+
+  final Lane[] lanes;
+  final ConcurrentLinkedQueue<Task> globalQueue = new ConcurrentLinkedQueue<>();
+
+  /// 1 while a worker searches for an actor to run, otherwise 0. One searching worker is enough: if
+  /// it finds an actor, and more actors are ready, it wakes the next worker.
+  private final AtomicInteger searching = new AtomicInteger();
+
+  final LaneMonitor monitor;
+
+  /// The class uses this lock instead of `synchronized`: if memory is short, the JVM may lose
+  /// virtual threads that wait for a `synchronized` block.
+  private final ReentrantLock lock = new ReentrantLock();
+
+  @GuardedBy("lock")
+  private final ArrayDeque<Lane> idleLanes;
+
+  @GuardedBy("lock")
+  private final ArrayDeque<Worker> spares = new ArrayDeque<>(MAX_SPARES);
+
+  private volatile int idleCount;
+
+  /// Whether an actor has blocked a worker lately. Workers then use standbys, see [#beforeActor()].
+  private volatile boolean blocking;
+
+  /// 1 while a standby waits for a carrier thread, otherwise 0.
+  private final AtomicInteger standbys = new AtomicInteger();
+
+  /// @param parallelism the number of lanes
+  Dispatcher(int parallelism) {
+    lanes = new Lane[parallelism];
+    idleLanes =
+        new ArrayDeque<>(parallelism); // large enough: growth could throw an OutOfMemoryError
+    for (int i = 0; i < parallelism; i++) {
+      lanes[i] = new Lane();
+      idleLanes.add(lanes[i]);
+    }
+    idleCount = parallelism;
+    monitor = new LaneMonitor(this);
+  }
+
+  private static int parallelism() {
+    return Math.max(
+        1,
+        Integer.getInteger(
+            "jdk.virtualThreadScheduler.parallelism", Runtime.getRuntime().availableProcessors()));
+  }
+
+  /// Starts the monitor. Called before the first system begins.
+  ///
+  /// @param wakeStranded wakes the actors that a thread could not wake, see [#isDisturbed]
+  public void open(Runnable wakeStranded) {
+    monitor.open(wakeStranded);
+  }
+
+  /// Called after the end of the last system. The monitor and the spare workers end soon.
+  public void close() {
+    monitor.close();
+  }
+
+  /// Wakes the monitor: see [LaneMonitor#awake()].
+  void awakeMonitor() {
+    monitor.awake();
+  }
+
+  /// Call this before the current thread blocks. This method checks that the stack has enough room
+  /// for a park. If the thread is a worker, this method also gives up its lane. If the stack
+  /// overflows while a thread parks, the JDK loses a virtual thread or a lock.
+  public static void aboutToBlock() {
+    StackReserve.require();
+    passLane();
+  }
+
+  /// As [#aboutToBlock()], but for a caller that has checked the stack already.
+  public static void passLane() {
+    if (Thread.currentThread().getUncaughtExceptionHandler() instanceof Worker worker) {
+      worker.passLane();
+    }
+  }
+
+  /// Puts an actor that has become ready into a queue. Only the thread that woke the actor may call
+  /// this, so the actor is in one queue at most. If this method throws a `StackOverflowError`, the
+  /// actor is in no queue.
+  public void schedule(Task task) {
+    if (Thread.currentThread().getUncaughtExceptionHandler() instanceof Worker worker) {
+      worker.schedule(task);
+    } else {
+      submit(task);
+    }
+  }
+
+  /// Puts an actor into the queue that all workers read. If this method throws a
+  /// `StackOverflowError`, the actor is in no queue.
+  void submit(Task task) {
+    put(globalQueue, task);
+    try {
+      signal();
+    } catch (StackOverflowError overflow) {
+      isDisturbed = true;
+    }
+  }
+
+  /// Puts an actor into a queue. This method must not fail: the actor counts as awake, so no other
+  /// thread would queue it.
+  static void put(Queue<Task> queue, Task task) {
+    try {
+      queue.add(task);
+    } catch (OutOfMemoryError noMemory) {
+      RetryQueue.add(task);
+    }
+  }
+
+  /// Wakes a worker if a lane is idle and no worker is searching for an actor. Called after an
+  /// actor was put into a queue.
+  ///
+  /// No wake-up is lost. The caller first adds the actor to a queue, then reads `idleCount` and
+  /// `searching`. A worker that finds no actor first writes `searching` and `idleCount`, then reads
+  /// the queues in [#retire]. All these accesses are volatile or atomic, so at least one of the two
+  /// threads sees the other's write.
+  void signal() {
+    if (idleCount == 0 || searching.get() != 0) {
+      return;
+    }
+    StackReserve.require(); // the stack needs room to unpark a worker
+    if (!searching.compareAndSet(0, 1)) {
+      return;
+    }
+    Worker worker;
+    lock.lock();
+    try {
+      worker = idleLanes.isEmpty() ? null : spareOrNew();
+      if (worker == null) {
+        searching.set(0);
+      } else {
+        takeIdle(worker, true);
+      }
+    } finally {
+      lock.unlock();
+    }
+    if (worker == null) {
+      monitor.awake(); // the monitor tries again
+    } else {
+      wake(worker);
+    }
+  }
+
+  void signalIfWork() {
+    if (idleCount != 0 && hasQueuedWork()) {
+      signal();
+    }
+  }
+
+  /// Gives an idle lane to a worker.
+  @GuardedBy("lock")
+  private void takeIdle(Worker worker, boolean search) {
+    Lane lane = idleLanes.remove();
+    idleCount = idleLanes.size();
+    lane.owner.set(worker);
+    worker.assign(lane, search);
+  }
+
+  /// {@return a spare worker; if there is no spare worker, a new worker; null if there is no memory
+  /// for a new worker}
+  private @Nullable Worker spareOrNew() {
+    lock.lock();
+    try {
+      Worker spare = spares.poll();
+      return spare == null ? new Worker(this) : spare;
+    } catch (OutOfMemoryError noMemory) {
+      return null;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Wakes a worker that has got a lane or has become a standby.
+  void wake(Worker worker) {
+    Thread thread = worker.thread();
+    if (thread.getState() != Thread.State.NEW) {
+      LockSupport.unpark(thread);
+      return;
+    }
+    try {
+      thread.start();
+    } catch (OutOfMemoryError notStarted) {
+      // the monitor finds that the worker does not run, and gives its lane to another worker
+      worker.stopSearching();
+      standbys.set(0);
+      monitor.awake();
+    }
+  }
+
+  boolean startSearching() {
+    return searching.compareAndSet(0, 1);
+  }
+
+  void stopSearching() {
+    searching.set(0);
+  }
+
+  boolean hasQueuedWork() {
+    if (!globalQueue.isEmpty()) {
+      return true;
+    }
+    for (Lane lane : lanes) {
+      if (!lane.runQueue.isEmpty()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether an actor waits in this lane or in the shared queue. The lane then needs an owner that
+  /// is not blocked, because the owners of all other lanes may be blocked, too.
+  boolean hasWorkFor(Lane lane) {
+    return lane.hasWork() || !globalQueue.isEmpty();
+  }
+
+  /// Finds an actor that the calling worker can run.
+  ///
+  /// @param mine the lane of the worker
+  /// @param sharedFirst whether to search the shared queue before the other queues
+  /// @return null if no actor is ready
+  @Nullable Task find(Lane mine, boolean sharedFirst) {
+    Task task = sharedFirst ? globalQueue.poll() : null;
+    if (task == null) {
+      task = mine.runQueue.poll();
+    }
+    if (task == null) {
+      task = mine.takeNext();
+    }
+    if (task == null) {
+      task = globalQueue.poll();
+    }
+    for (int i = 0; task == null && i < lanes.length; i++) {
+      task = lanes[i].runQueue.poll();
+    }
+    return task;
+  }
+
+  /// Called by a worker: gives its lane back, because no actor is ready or the worker has failed.
+  /// Then the worker looks at the queues once more: see [#signal()].
+  void retire(Lane lane, Worker worker) {
+    release(lane, worker);
+    if (hasQueuedWork()) {
+      signal();
+    }
+  }
+
+  /// Makes the lane idle, if the worker still has it. The actor in [Lane#runNext] goes to the
+  /// shared queue, so that all workers can find it.
+  boolean release(Lane lane, Worker worker) {
+    if (!lane.owner.compareAndSet(worker, null)) {
+      return false;
+    }
+    Task stranded = lane.runNext.getAndSet(null);
+    if (stranded != null) {
+      put(globalQueue, stranded);
+    }
+    lock.lock();
+    try {
+      idleLanes.push(lane);
+      idleCount = idleLanes.size();
+    } finally {
+      lock.unlock();
+    }
+    return true;
+  }
+
+  /// Called by a worker that is about to block. If an actor waits for the lane, gives the lane to
+  /// another worker.
+  void handOver(Lane lane, Worker worker) {
+    if (!hasWorkFor(lane)) {
+      retire(lane, worker);
+      return;
+    }
+    Worker successor = spareOrNew();
+    if (successor == null) {
+      return; // the monitor takes the lane when it finds the worker blocked
+    }
+    if (lane.owner.compareAndSet(worker, successor)) {
+      successor.assign(lane, false);
+      wake(successor);
+    } else {
+      park(successor);
+    }
+  }
+
+  private void park(Worker unused) {
+    if (unused.thread().getState() != Thread.State.NEW) {
+      lock.lock();
+      try {
+        if (spares.size() < MAX_SPARES) {
+          spares.push(unused);
+        } else {
+          unused.dismiss();
+        }
+      } finally {
+        lock.unlock();
+      }
+    }
+  }
+
+  /// Called by a worker without a lane: gets an idle lane or waits for a lane. Returns false if the
+  /// worker must end.
+  boolean awaitLane(Worker worker) {
+    lock.lock();
+    try {
+      if (!idleLanes.isEmpty() && hasQueuedWork()) {
+        takeIdle(worker, false);
+        return true;
+      }
+      if (!monitor.isOpen() || spares.size() >= MAX_SPARES) {
+        return false;
+      }
+      spares.push(worker);
+    } finally {
+      lock.unlock();
+    }
+    return worker.parkUntilNeeded();
+  }
+
+  /// Wakes all spare workers, so that they park again. If memory is short, the JDK parks a virtual
+  /// thread without unmounting it. Such a thread occupies its carrier thread until it is woken.
+  void wakeSpares() {
+    lock.lock();
+    try {
+      for (Worker spare : spares) {
+        LockSupport.unpark(spare.thread());
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Ends all spare workers.
+  void dismissSpares() {
+    lock.lock();
+    try {
+      for (Worker spare = spares.poll(); spare != null; spare = spares.poll()) {
+        spare.dismiss();
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  // --- blocking
+
+  /// Called by a worker that is about to run an actor. If actors have blocked lately, starts a
+  /// *standby*: a worker that waits for the carrier thread of the calling worker. If the actor
+  /// blocks, that carrier thread becomes free and runs the standby. The standby then takes the
+  /// lane.
+  void beforeActor() {
+    if (blocking && standbys.get() == 0 && standbys.compareAndSet(0, 1)) {
+      Worker standby = spareOrNew();
+      if (standby == null) {
+        standbys.set(0);
+        return;
+      }
+      standby.standBy();
+      wake(standby);
+    }
+  }
+
+  /// Called by a standby that has got a carrier thread, most likely because another worker has
+  /// blocked. The standby takes the lane of the blocked worker. If no worker is blocked, the
+  /// workers stop using standbys until an actor blocks a worker again.
+  void standBy(Worker standby) {
+    standbys.set(0);
+    for (Lane lane : lanes) {
+      Worker owner = lane.owner.get();
+      if (owner != null && isBlocked(owner) && lane.owner.compareAndSet(owner, standby)) {
+        standby.assign(lane, false);
+        return;
+      }
+    }
+    blocking = false;
+  }
+
+  /// Takes the lane from a stuck worker. If an actor waits for the lane, gives the lane to another
+  /// worker.
+  ///
+  /// @return whether the stuck worker has lost its lane
+  boolean takeOver(Lane lane, Worker stuck) {
+    if (!hasWorkFor(lane)) {
+      boolean released = release(lane, stuck);
+      signalIfWork();
+      return released;
+    }
+    blocking = true;
+    Worker successor = spareOrNew();
+    if (successor == null) {
+      return false;
+    }
+    if (!lane.owner.compareAndSet(stuck, successor)) {
+      park(successor);
+      return false;
+    }
+    successor.assign(lane, false);
+    wake(successor);
+    return true;
+  }
+
+  /// Whether the worker is blocked while it runs an actor.
+  static boolean isBlocked(Worker worker) {
+    return worker.current() != null && !isRunning(worker);
+  }
+
+  static boolean isRunning(Worker worker) {
+    return worker.thread().getState() == Thread.State.RUNNABLE;
+  }
+}

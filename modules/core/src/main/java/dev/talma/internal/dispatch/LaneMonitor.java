@@ -1,0 +1,202 @@
+package dev.talma.internal.dispatch;
+
+import dev.talma.internal.support.SafeLog;
+import dev.talma.internal.support.SharedThread;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// Takes a [Lane] from a worker that is stuck in an actor, so that other actors can run. The
+/// monitor checks the lanes in use about once per millisecond.
+///
+/// - If the worker's thread is blocked, the worker loses the lane at once.
+/// - If the thread is not blocked, but the actor needs more than 10 ms for a message, the worker
+///   loses the lane if other actors wait for the lane. Such an actor computes, or blocks the
+///   carrier thread, for example to read a file.
+///
+/// The monitor also does work that other threads could not do because of an error, see [#look()].
+/// The monitor has a platform thread, so it runs even if all carrier threads are busy.
+final class LaneMonitor implements Runnable {
+  private static final long TICK_NANOS = 1_000_000;
+  private static final long PATIENCE_NANOS = 10_000_000;
+  private static final int QUIET_TICKS = 20;
+  private static final long LONGEST_SLEEP_NANOS = 1_000_000_000;
+
+  /// The time after which the monitor wakes the spare workers, if a worker is ready to run but
+  /// takes no actor. The monitor then assumes that the worker gets no carrier thread.
+  private static final long STARVED_NANOS = 100_000_000;
+
+  /// The greatest number of workers that may compute without a lane at the same time. The JDK has
+  /// at most this many carrier threads. The JDK adds a carrier thread while another carrier thread
+  /// waits in the operating system.
+  private static final int MAX_RUNAWAYS =
+      Integer.getInteger("jdk.virtualThreadScheduler.maxPoolSize", 256);
+
+  private final Dispatcher dispatcher;
+
+  /// The workers that lost their lane while they computed.
+  private final List<Worker> runaways = new ArrayList<>();
+
+  private volatile Runnable wakeStranded = () -> {};
+  private volatile boolean open;
+  private volatile @Nullable Thread thread;
+  private volatile boolean sleeping;
+
+  LaneMonitor(Dispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+  }
+
+  /// Starts the thread of the monitor. Called before the first system begins.
+  synchronized void open(Runnable wakeStranded) {
+    this.wakeStranded = wakeStranded;
+    if (thread == null) {
+      Thread started = new SharedThread("talma-monitor", this);
+      started.start();
+      thread = started;
+    }
+    open = true;
+  }
+
+  /// Called after the end of the last system. The thread ends when no lane is in use.
+  void close() {
+    open = false;
+    awake();
+  }
+
+  boolean isOpen() {
+    return open;
+  }
+
+  /// Wakes the monitor. Any thread may call this. Called when a worker gets an idle lane, and when
+  /// an error has left work for the monitor.
+  void awake() {
+    if (sleeping) {
+      sleeping = false;
+      LockSupport.unpark(thread);
+    }
+  }
+
+  @Override
+  public void run() {
+    int quiet = 0;
+    Throwable failure = null;
+    while (quiet < QUIET_TICKS || !hasEnded()) {
+      try {
+        if (quiet < QUIET_TICKS) {
+          LockSupport.parkNanos(this, TICK_NANOS);
+        } else {
+          if (fallAsleep() && open) {
+            LockSupport.parkNanos(
+                this,
+                LONGEST_SLEEP_NANOS); // Dispatcher.isDisturbed is set without a call of awake()
+          }
+          sleeping = false;
+          quiet = 0;
+        }
+        quiet = look() ? 0 : quiet + 1;
+        if (failure != null) { // log only the last failure, as soon as there is memory for it
+          SafeLog.survived(Thread.currentThread(), failure);
+          failure = null;
+        }
+      } catch (Throwable again) {
+        failure = again;
+      }
+    }
+    dispatcher.dismissSpares();
+  }
+
+  /// Returns whether the thread of the monitor must end, because it has nothing to do. Because of
+  /// the lock, the next system either uses the running monitor thread or starts a new thread, see
+  /// [#open].
+  private synchronized boolean hasEnded() {
+    boolean over = !open && !hasWork();
+    if (over) {
+      thread = null;
+    }
+    return over;
+  }
+
+  /// The monitor first announces that it sleeps, and then looks for work. So no call of [#awake()]
+  /// is lost.
+  ///
+  /// @return false if there is something to do
+  boolean fallAsleep() {
+    sleeping = true;
+    return !hasWork();
+  }
+
+  boolean isAsleep() {
+    return sleeping;
+  }
+
+  private boolean hasWork() {
+    for (Lane lane : dispatcher.lanes) {
+      if (lane.owner.get() != null) {
+        return true;
+      }
+    }
+    return Dispatcher.isDisturbed || dispatcher.hasQueuedWork() || !RetryQueue.isEmpty();
+  }
+
+  /// Checks all lanes once. Also does work that other threads could not do because of an error:
+  ///
+  /// - wakes actors that a thread could not wake because its stack had no room;
+  /// - tries the work in [RetryQueue] again;
+  /// - wakes a worker if an actor waits in a queue while a lane is idle.
+  ///
+  /// @return whether the monitor has to look again soon
+  private boolean look() {
+    long now = System.nanoTime();
+    if (Dispatcher.isDisturbed) {
+      Dispatcher.isDisturbed = false;
+      wakeStranded.run();
+    }
+    RetryQueue.begin();
+    for (Lane lane : dispatcher.lanes) {
+      Worker owner = lane.owner.get();
+      if (owner == null) {
+        continue;
+      }
+      // the worker is ready to run, but has no actor
+      boolean between = owner.current() == null && Dispatcher.isRunning(owner);
+      boolean moved = owner != lane.seenOwner || owner.ticks() != lane.seenTicks;
+      if (moved || !between) {
+        lane.betweenSince = now;
+      } else if (now - lane.betweenSince > STARVED_NANOS) {
+        lane.betweenSince = now;
+        dispatcher.wakeSpares();
+      }
+      if (moved || between) {
+        lane.seenOwner = owner;
+        lane.seenTicks = owner.ticks();
+        lane.seenSince = now;
+      } else {
+        stuck(lane, owner, now - lane.seenSince);
+      }
+    }
+    dispatcher.signalIfWork();
+    return hasWork();
+  }
+
+  private void stuck(Lane lane, Worker owner, long nanos) {
+    if (Dispatcher.isBlocked(owner)) {
+      dispatcher.takeOver(lane, owner);
+    } else if (owner.current() == null) {
+      if (nanos > PATIENCE_NANOS) { // before that, the worker may still be waking up
+        dispatcher.takeOver(lane, owner);
+      }
+    } else if (nanos > PATIENCE_NANOS && dispatcher.hasWorkFor(lane)) {
+      runaways.removeIf(worker -> worker.current() == null || worker.hasLane());
+      if (runaways.size() < MAX_RUNAWAYS && dispatcher.takeOver(lane, owner)) {
+        runaways.add(owner);
+      }
+    } else if (lane.runNext.get() != null) {
+      // the stuck actor has made the actor in `runNext` ready to run: let any worker run that actor
+      Task waiting = lane.runNext.getAndSet(null);
+      if (waiting != null) {
+        dispatcher.submit(waiting);
+      }
+    }
+  }
+}

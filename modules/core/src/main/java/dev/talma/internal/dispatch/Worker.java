@@ -1,0 +1,327 @@
+package dev.talma.internal.dispatch;
+
+import dev.talma.internal.support.SafeLog;
+import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.support.Threads;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// A virtual thread that runs event-driven actors while it has a [Lane]. If an actor blocks this
+/// thread, another worker gets the lane. The blocked worker has no lane any more, but still runs
+/// its actor until the call of the actor's code returns.
+public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
+  /// How often in a row the worker takes the actor in [Lane#runNext] first. After this number of
+  /// actors, the worker takes an actor from a queue.
+  private static final int MAX_NEXT = 32;
+
+  /// The number of actors after which the worker yields to other virtual threads.
+  private static final int YIELD_EVERY = 64;
+
+  /// The number of actors after which the worker looks once at the shared queue before its own
+  /// queue. Threads that are not workers put actors into the shared queue.
+  private static final int LOOK_AT_SHARED_EVERY = 16;
+
+  /// How often the worker yields and looks for an actor again, before it gives its lane back.
+  private static final int LOOKS = 4;
+
+  private static final String NAME = "talma-worker";
+  private static final VarHandle CURRENT;
+  private static final VarHandle TICKS;
+
+  static {
+    try {
+      var lookup = MethodHandles.lookup();
+      CURRENT = lookup.findVarHandle(Worker.class, "current", Task.class);
+      TICKS = lookup.findVarHandle(Worker.class, "ticks", long.class);
+    } catch (ReflectiveOperationException e) {
+      throw new ExceptionInInitializerError(e);
+    }
+  }
+
+  private final Dispatcher dispatcher;
+  private final Thread thread;
+  private volatile @Nullable Lane lane;
+  private volatile boolean standby;
+  private volatile boolean dismissed;
+  private boolean searching;
+  private int nextRuns;
+  private int turns;
+
+  /// The actor that the worker runs now; null between two actors. Only the worker writes this
+  /// field, in opaque mode. Other threads may see an older value.
+  @SuppressWarnings("unused") // used through CURRENT
+  private @Nullable Task current;
+
+  /// The number of messages that the worker has handled. Only the worker writes this field, in
+  /// opaque mode. The [LaneMonitor] reads the field and needs no exact value.
+  @SuppressWarnings("unused") // used through TICKS
+  private long ticks;
+
+  Worker(Dispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+    this.thread =
+        Thread.ofVirtual()
+            .name(NAME)
+            .inheritInheritableThreadLocals(false)
+            .uncaughtExceptionHandler(this)
+            .unstarted(this);
+  }
+
+  /// {@return the virtual thread of this worker}
+  public Thread thread() {
+    return thread;
+  }
+
+  long ticks() {
+    return (long) TICKS.getOpaque(this);
+  }
+
+  /// {@return the actor that the worker runs now; null if there is none}
+  public @Nullable Task current() {
+    return (Task) CURRENT.getOpaque(this);
+  }
+
+  /// Gives this worker a lane. Any thread may call this while the worker has no lane. The caller
+  /// has already made this worker the owner of the lane.
+  void assign(Lane assigned, boolean search) {
+    searching = search;
+    lane = assigned;
+    dispatcher.awakeMonitor(); // the monitor watches every lane that has an owner
+  }
+
+  /// Counts a handled message. Returns whether the worker still has its lane.
+  public boolean tick() {
+    TICKS.setOpaque(this, ticks + 1);
+    return hasLane();
+  }
+
+  boolean hasLane() {
+    Lane held = lane;
+    return held != null && held.owner.get() == this;
+  }
+
+  @Override
+  public void run() {
+    boolean needed = true;
+    while (needed) {
+      try {
+        if (standby) {
+          standby = false;
+          dispatcher.standBy(this);
+        }
+        if (lane != null) {
+          work();
+        }
+        needed = dispatcher.awaitLane(this);
+      } catch (Throwable failure) {
+        survive(failure);
+      }
+    }
+    keepNoApplication(); // a lane still refers to its last worker
+  }
+
+  /// Handles an error that reaches this worker, such as an `OutOfMemoryError` that has ended an
+  /// actor. Calls the handler for uncaught exceptions, and then the worker continues. The exception
+  /// handler may block, so the worker gives up its lane first.
+  private void survive(Throwable failure) {
+    stopSearching();
+    Lane held = lane;
+    if (held != null) {
+      leave(held);
+    }
+    try {
+      uncaughtException(thread, failure);
+    } catch (Throwable again) {
+      SafeLog.survived(thread, again);
+    }
+  }
+
+  @Override
+  public void uncaughtException(Thread ended, Throwable failure) {
+    Threads.uncaught(ended, failure);
+  }
+
+  /// Runs actors until the worker loses its lane or finds no actor.
+  private void work() {
+    int looks = 0;
+    while (true) {
+      Lane held = lane;
+      if (held == null || held.owner.get() != this) {
+        lane = null;
+        stopSearching();
+        return;
+      }
+      giveOthersATurn(); // before the worker takes an actor: a yield may throw an error
+      Task task = find(held);
+      if (task != null) {
+        looks = 0;
+        if (stopSearching()) {
+          dispatcher.signalIfWork(); // more actors may be ready: wake another worker
+        }
+        execute(task);
+      } else if (looks < LOOKS && startSearching()) {
+        looks++;
+        Thread.yield();
+      } else {
+        looks = 0;
+        stopSearching();
+        leave(held);
+        return;
+      }
+    }
+  }
+
+  private void giveOthersATurn() {
+    if (turns >= YIELD_EVERY) {
+      turns = 0;
+      Thread.yield();
+    }
+  }
+
+  private @Nullable Task find(Lane held) {
+    if (nextRuns < MAX_NEXT) {
+      Task task = held.takeNext();
+      if (task != null) {
+        nextRuns++;
+        return task;
+      }
+    }
+    nextRuns = 0;
+    return dispatcher.find(held, turns % LOOK_AT_SHARED_EVERY == 0);
+  }
+
+  private void execute(Task task) {
+    turns++;
+    dispatcher.beforeActor();
+    CURRENT.setOpaque(this, task);
+    boolean again;
+    try {
+      again = task.activate(this);
+    } finally {
+      CURRENT.setOpaque(this, (Task) null);
+      restore();
+    }
+    if (again) {
+      Lane held = lane;
+      if (held != null && held.owner.get() == this) {
+        Dispatcher.put(held.runQueue, task);
+        dispatcher.signal();
+      } else {
+        dispatcher.submit(task);
+      }
+    }
+  }
+
+  /// Undoes the changes that an actor made to the thread, before the next actor runs on it.
+  @SuppressWarnings("ReferenceEquality") // faster than equals; this runs for each actor
+  private void restore() {
+    boolean _ = Thread.interrupted();
+    reclaim();
+    if (thread.getName() != NAME) {
+      thread.setName(NAME);
+    }
+  }
+
+  /// Sets the runtime's exception handler again. The runtime uses this handler to find out which
+  /// actor a thread runs.
+  public void reclaim() {
+    if (thread.getUncaughtExceptionHandler() != this) {
+      thread.setUncaughtExceptionHandler(this);
+    }
+  }
+
+  /// Queues an actor that the running actor has made ready. If this method throws a
+  /// `StackOverflowError`, the given actor is in no queue. After this method has queued the actor,
+  /// its remaining calls need no more stack, or they first take the actor out again.
+  void schedule(Task task) {
+    Lane held = lane;
+    if (held == null || held.owner.get() != this) {
+      dispatcher.submit(task);
+      return;
+    }
+    if (held.runNext.get() != null || !held.runNext.compareAndSet(null, task)) {
+      displace(held, task);
+    }
+    // if the worker has lost the lane meanwhile, the new owner may not have seen the actor
+    if (held.owner.get() != this && held.runNext.compareAndSet(task, null)) {
+      dispatcher.submit(task);
+    }
+  }
+
+  /// Puts an actor into [Lane#runNext], and moves the former actor from there to the lane's queue.
+  private void displace(Lane held, Task task) {
+    StackReserve.require(2); // after an overflow below, no thread would know the former actor
+    Task former = held.runNext.getAndSet(task);
+    if (former != null) {
+      Dispatcher.put(held.runQueue, former);
+      dispatcher.signal();
+    }
+  }
+
+  /// Gives the lane to another worker before the runtime blocks this thread.
+  void passLane() {
+    Lane held = lane;
+    if (held != null) {
+      lane = null;
+      dispatcher.handOver(held, this);
+    }
+  }
+
+  private void leave(Lane held) {
+    lane = null;
+    dispatcher.retire(held, this);
+  }
+
+  private boolean startSearching() {
+    if (!searching) {
+      searching = dispatcher.startSearching();
+    }
+    return searching;
+  }
+
+  /// Ends the search of the worker for an actor. If the worker could not be started, another thread
+  /// calls this method.
+  ///
+  /// @return whether the worker was searching
+  boolean stopSearching() {
+    if (!searching) {
+      return false;
+    }
+    searching = false;
+    dispatcher.stopSearching();
+    return true;
+  }
+
+  /// Makes this worker a standby. Any thread may call this while the worker has no lane. See
+  /// [Dispatcher#beforeActor()].
+  void standBy() {
+    standby = true;
+  }
+
+  /// Ends the worker. Any thread may call this while the worker waits for a lane.
+  void dismiss() {
+    dismissed = true;
+    LockSupport.unpark(thread);
+  }
+
+  /// Replaces the class loader of the last actor. So a worker that runs no actor keeps no
+  /// application in memory.
+  private void keepNoApplication() {
+    Threads.useLoader(thread, ClassLoader.getSystemClassLoader());
+  }
+
+  /// Waits until the worker gets a lane or becomes a standby. Returns false if the worker must end.
+  boolean parkUntilNeeded() {
+    keepNoApplication();
+    while (lane == null && !standby) {
+      if (dismissed) {
+        return false;
+      }
+      LockSupport.park(dispatcher);
+      boolean _ = Thread.interrupted(); // while the flag is set, each park returns at once
+    }
+    return true;
+  }
+}

@@ -1,0 +1,31 @@
+/// Runs event-driven actors on shared virtual threads; not exported. The runtime calls [Dispatcher]
+/// to queue an actor and before it blocks a thread, and [RetryQueue] if memory is short. This
+/// package knows an actor only as a [Task], and gives it the [Worker] that runs it.
+///
+/// ## Design
+///
+/// A [Lane] is the right to run actors on one core. A [Worker] is a virtual thread that runs actors
+/// while it has a lane. An actor may block its worker; another worker then gets the lane.
+///
+/// A ready actor waits in one of three places:
+///
+/// | place | for an actor that | taken by |
+/// |---|---|---|
+/// | [Lane#runNext] | the lane's worker has woken last | that worker, while the message is in its cache |
+/// | [Lane#runQueue] | that worker has woken before | that worker; other workers steal from it |
+/// | [Dispatcher#globalQueue] | a thread without a lane has woken | any worker |
+///
+/// ## Rules
+///
+/// - A ready actor is in one place only, so only one worker at a time runs it.
+/// - If an actor waits in a queue and a lane is idle, a worker is searching: see
+///   [Dispatcher#signal()].
+/// - The [LaneMonitor] watches each lane that has a worker. It also repairs what a stack overflow
+///   or a full heap has left undone.
+///
+/// Source: lane, worker and monitor correspond to P, M and sysmon of the Go scheduler (D. Vyukov,
+/// Scalable Go Scheduler Design, 2012).
+@NullMarked
+package dev.talma.internal.dispatch;
+
+import org.jspecify.annotations.NullMarked;

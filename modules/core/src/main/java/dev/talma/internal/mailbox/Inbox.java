@@ -1,0 +1,129 @@
+package dev.talma.internal.mailbox;
+
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The queue between the senders of messages and the *receiver*, the thread that runs the actor.
+/// The inbox also knows two facts:
+///
+/// - whether the receiver sleeps, so that exactly one sender wakes it;
+/// - whether the inbox is closed, so that it accepts no message after the receiver has looked for
+///   the last time.
+///
+/// The receiver moves messages from the inbox to its own list.
+///
+/// @param <E> the class of the entries
+public abstract sealed class Inbox<E extends Entry<E>>
+    permits UnboundedInbox, BoundedInbox, MeteredInbox {
+
+  /// The result of a push.
+  public enum Push {
+    /// The message is in the inbox, and the receiver is awake.
+    ACCEPTED,
+    /// The message is in the inbox, and the calling thread must wake the receiver.
+    WAKE,
+    /// The inbox is closed. The message is not in the inbox.
+    CLOSED,
+    /// The inbox is full. The sender has to wait or gets an exception.
+    REJECTED,
+    /// The inbox is full. The message becomes a dead letter.
+    DROPPED
+  }
+
+  /// {@return an inbox without a limit}
+  ///
+  /// @param parks whether a sleeping receiver is a parked thread, which the sender has to unpark
+  public static <E extends Entry<E>> Inbox<E> unbounded(boolean parks) {
+    return new UnboundedInbox<>(parks);
+  }
+
+  /// {@return an inbox that uses this inbox, and adds the number of waiting messages to a counter}
+  public final Inbox<E> metered(LongAdder waiting) {
+    return new MeteredInbox<>(this, waiting);
+  }
+
+  /// Adds a message. Any thread may call this.
+  public abstract Push push(E entry);
+
+  /// Removes one or more messages. Only the receiver calls this.
+  ///
+  /// @return the messages as a linked list, oldest first; null if the inbox is empty
+  public abstract @Nullable E take();
+
+  /// Removes all messages. Only the receiver calls this.
+  ///
+  /// @return the messages as a linked list, oldest first; null if the inbox is empty
+  public abstract @Nullable E takeAll();
+
+  /// Returns whether the inbox is empty. Only the receiver calls this, while it is awake. If the
+  /// inbox is closed, the result may be false although there is no message.
+  public boolean isEmpty() {
+    return count(1) == 0;
+  }
+
+  /// Marks the receiver as asleep, if the inbox is empty. The next push then returns [Push#WAKE],
+  /// and the thread that gets this result must wake the receiver. Only the receiver calls this.
+  ///
+  /// @return false if the inbox has a message; then the receiver stays awake
+  public abstract boolean sleep();
+
+  /// Whether the receiver sleeps and no sender has woken it.
+  public abstract boolean isAsleep();
+
+  /// Marks the receiver as awake, for example at the end of a timeout. Returns false if a sender
+  /// has woken the receiver before. Only the receiver calls this.
+  public abstract boolean wakeBySelf();
+
+  /// Closes the inbox, so that it accepts no more messages.
+  ///
+  /// @return the messages in the inbox as a linked list, oldest first; null if there are none
+  public abstract @Nullable E close();
+
+  /// Called when the receiver has removed a message from its own list. This frees room in a bounded
+  /// mailbox.
+  public void leave(E entry) {}
+
+  /// Called when the receiver has removed the first message of its own list. Returns false if a
+  /// newer message has already taken the room of this message. The removed message then becomes a
+  /// dead letter.
+  public boolean leaveFirst(E entry) {
+    leave(entry);
+    return true;
+  }
+
+  /// Newer messages may have taken the room of the oldest messages in the receiver's own list.
+  /// Returns how many of these old messages the receiver must drop now. Only the receiver calls
+  /// this.
+  public int leaveOverdue() {
+    return 0;
+  }
+
+  /// Whether the messages in the receiver's own list fill the mailbox, so that no new message is
+  /// accepted. Only the receiver may call this.
+  public boolean isClogged() {
+    return false;
+  }
+
+  /// Called when this message was dropped to make room for a newer message. Any thread may call
+  /// this.
+  public void evicted(E entry) {}
+
+  /// {@return the inbox with the limit of this mailbox} Call this only if a push was refused for
+  /// lack of room.
+  public BoundedInbox<E> bounded() {
+    throw new IllegalStateException("This mailbox has no limit");
+  }
+
+  /// Called when the receiver has put a message back into its own list. This takes room in a
+  /// bounded mailbox.
+  public void comeBack(E entry) {}
+
+  /// Returns whether the inbox contains such a message. Any thread may call this. If the receiver
+  /// takes messages at the same time, the result may be wrong.
+  public abstract boolean has(Predicate<? super E> condition);
+
+  /// Returns the approximate number of messages in the inbox, but no more than the limit. Any
+  /// thread may call this.
+  public abstract int count(int limit);
+}

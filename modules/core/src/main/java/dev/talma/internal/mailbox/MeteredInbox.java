@@ -1,0 +1,142 @@
+package dev.talma.internal.mailbox;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// An inbox that counts its waiting messages for the metrics of the system. Signals and messages of
+/// timers do not count.
+///
+/// The sender counts a message after the push, so the receiver may have taken the message before.
+/// Then the count is negative for a moment.
+final class MeteredInbox<E extends Entry<E>> extends Inbox<E> {
+  /// The value of [#own] after the inbox has been closed.
+  private static final int CLOSED = Integer.MIN_VALUE;
+
+  private final Inbox<E> inbox;
+
+  /// The number of messages that wait in all mailboxes of this type of actors.
+  private final LongAdder ofType;
+
+  /// The part of [#ofType] that belongs to this inbox, or [#CLOSED].
+  private final AtomicInteger own = new AtomicInteger();
+
+  MeteredInbox(Inbox<E> inbox, LongAdder ofType) {
+    this.inbox = inbox;
+    this.ofType = ofType;
+  }
+
+  private void add(int messages) {
+    int before = own.getAndUpdate(count -> count == CLOSED ? CLOSED : count + messages);
+    if (before != CLOSED) {
+      ofType.add(messages);
+    }
+  }
+
+  private void add(int messages, E entry) {
+    if (entry.isCounted()) {
+      add(messages);
+    }
+  }
+
+  @Override
+  public Push push(E entry) {
+    boolean isCounted = entry.isCounted(); // the receiver may change the entry after the push
+    Push push = inbox.push(entry);
+    if (isCounted && (push == Push.ACCEPTED || push == Push.WAKE)) {
+      add(1);
+    }
+    return push;
+  }
+
+  @Override
+  public void evicted(E entry) {
+    add(-1, entry);
+  }
+
+  @Override
+  public @Nullable E close() {
+    E left = inbox.close();
+    int count = own.getAndSet(CLOSED);
+    if (count != CLOSED) {
+      ofType.add(-count);
+    }
+    return left;
+  }
+
+  @Override
+  public void leave(E entry) {
+    inbox.leave(entry);
+    add(-1, entry);
+  }
+
+  @Override
+  public boolean leaveFirst(E entry) {
+    add(-1, entry);
+    return inbox.leaveFirst(entry);
+  }
+
+  @Override
+  public void comeBack(E entry) {
+    inbox.comeBack(entry);
+    add(1, entry);
+  }
+
+  // --- without counting
+
+  @Override
+  public @Nullable E take() {
+    return inbox.take();
+  }
+
+  @Override
+  public @Nullable E takeAll() {
+    return inbox.takeAll();
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return inbox.isEmpty();
+  }
+
+  @Override
+  public boolean sleep() {
+    return inbox.sleep();
+  }
+
+  @Override
+  public boolean isAsleep() {
+    return inbox.isAsleep();
+  }
+
+  @Override
+  public boolean wakeBySelf() {
+    return inbox.wakeBySelf();
+  }
+
+  @Override
+  public int leaveOverdue() {
+    return inbox.leaveOverdue();
+  }
+
+  @Override
+  public boolean isClogged() {
+    return inbox.isClogged();
+  }
+
+  @Override
+  public boolean has(Predicate<? super E> condition) {
+    return inbox.has(condition);
+  }
+
+  @Override
+  public int count(int limit) {
+    return inbox.count(limit);
+  }
+
+  @Override
+  public BoundedInbox<E> bounded() {
+    return inbox.bounded();
+  }
+}
