@@ -6,6 +6,8 @@ import static dev.talma.benchmarks.Side.LOOP;
 import static dev.talma.benchmarks.Side.PEKKO;
 
 import dev.talma.benchmarks.workload.Ask;
+import dev.talma.benchmarks.workload.AskingActors;
+import dev.talma.benchmarks.workload.AskingThreads;
 import dev.talma.benchmarks.workload.Big;
 import dev.talma.benchmarks.workload.BlockedProbe;
 import dev.talma.benchmarks.workload.FanIn;
@@ -78,6 +80,21 @@ final class Catalogue {
                 .target(EVENTS, ofPekko(0.1))
                 .target(LOOP, ofPekko(0.25))),
         ask(),
+        standard(
+            "ask-partners",
+            "25 actors each ask a partner 25,000 times (Pekko: plain messages); ns per ask",
+            jmh("25 actors ask partners", AskingActors.class, Map.of("shape", "PARTNERS"))
+                .target(EVENTS, ofPekko(1.5))),
+        standard(
+            "ask-random",
+            "1,000 actors ask 1,000 others at random (Pekko: plain messages); ns per ask",
+            jmh("1,000 actors ask at random", AskingActors.class, Map.of("shape", "RANDOM"))
+                .target(EVENTS, ofPekko(1))),
+        standard(
+            "ask-named",
+            "200 virtual threads ask named actors, as in a web server; ns per ask",
+            jmh("200 virtual threads ask named actors", AskingThreads.class, Map.of())
+                .target(EVENTS, ofPekko(0.5))),
         genServer(),
         heap(),
         blocked(
@@ -115,7 +132,8 @@ final class Catalogue {
         Line.of("ask-thread", "ask, from a thread", "ns")
             .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
             .with(EVENTS, benchmark(Ask.class, "eventsFromThread"))
-            .with(LOOP, benchmark(Ask.class, "loopFromThread"));
+            .with(LOOP, benchmark(Ask.class, "loopFromThread"))
+            .target(EVENTS, ofPekko(0.4));
     // Pekko's ask returns a future, and an actor must not wait for a future. So Pekko's actors use
     // context.ask, which is slower than an ask from a thread. The target compares Talma's ask with
     // Pekko's faster ask.

@@ -59,12 +59,7 @@ public class Ask {
 
   public static class Events extends Askers {
     public Events() {
-      super(
-          Actor.handler(
-              () -> {
-                var answers = new Answers();
-                return (get, ctx) -> ctx.reply(get, answers.next());
-              }));
+      super(eventsTarget());
     }
 
     @Override
@@ -75,13 +70,7 @@ public class Ask {
 
   public static class Loop extends Askers {
     public Loop() {
-      super(
-          (mailbox, ctx) -> {
-            var answers = new Answers();
-            for (var get : mailbox) {
-              ctx.reply(get, answers.next());
-            }
-          });
+      super(loopTarget());
     }
 
     @Override
@@ -92,6 +81,25 @@ public class Ask {
         }
       };
     }
+  }
+
+  /// {@return an event-driven actor that replies}
+  static Actor<Get> eventsTarget() {
+    return Actor.handler(
+        () -> {
+          var answers = new Answers();
+          return (get, ctx) -> ctx.reply(get, answers.next());
+        });
+  }
+
+  /// {@return a loop actor that replies}
+  static Actor<Get> loopTarget() {
+    return (mailbox, ctx) -> {
+      var answers = new Answers();
+      for (var get : mailbox) {
+        ctx.reply(get, answers.next());
+      }
+    };
   }
 
   /// The state of the actor that replies. The replies are small numbers, so no new object is

@@ -32,6 +32,10 @@ public class AskOnPekko extends PekkoState {
   private final Scheduler scheduler = system().scheduler();
 
   int askFromThread() {
+    return askAndWait(target, scheduler);
+  }
+
+  static int askAndWait(ActorRef<Get> target, Scheduler scheduler) {
     return AskPattern.<Get, Integer>ask(target, Get::new, TIMEOUT, scheduler)
         .toCompletableFuture()
         .join();
@@ -43,7 +47,7 @@ public class AskOnPekko extends PekkoState {
     Latches.await(done);
   }
 
-  private static Behavior<Get> target() {
+  static Behavior<Get> target() {
     return Behaviors.setup(
         ctx -> {
           var answers = new Answers();
