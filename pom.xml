@@ -26,6 +26,7 @@
     <module>modules/testkit-junit</module>
     <module>modules/otp</module>
     <module>modules/workflow</module>
+    <module>modules/cron</module>
     <module>modules/codec</module>
     <module>modules/store</module>
     <module>modules/cluster</module>
@@ -94,6 +95,7 @@
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <jackson.version>3.3.0</jackson.version>
     <microraft.version>0.9</microraft.version>
+    <cron-utils.version>9.2.1</cron-utils.version>
     <netty.version>4.2.16.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>
     <reactor.version>3.9.0</reactor.version>

@@ -53,6 +53,10 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-cron</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-micrometer</artifactId>
     </dependency>
     <dependency>

@@ -76,6 +76,11 @@
       </dependency>
       <dependency>
         <groupId>dev.talma</groupId>
+        <artifactId>talma-cron</artifactId>
+        <version>${talma.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.talma</groupId>
         <artifactId>talma-cluster</artifactId>
         <version>${talma.version}</version>
       </dependency>

@@ -40,6 +40,10 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-cron</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-cluster</artifactId>
     </dependency>
     <dependency>

@@ -11,6 +11,7 @@ module dev.talma.examples {
   requires jdk.httpserver;
   requires org.java_websocket;
   requires org.postgresql.jdbc;
+  requires org.xerial.sqlitejdbc;
   requires static org.jspecify;
 
   // gives Talma access to the records that it stores, or sends to other nodes

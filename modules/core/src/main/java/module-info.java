@@ -3,6 +3,7 @@
 module dev.talma {
   requires org.slf4j;
   requires static org.jspecify;
+  requires static transitive java.sql; // only for programs with a store
 
   exports dev.talma;
   exports dev.talma.durable;
@@ -16,6 +17,8 @@ module dev.talma {
 
   exports dev.talma.remote to
       dev.talma.cluster;
+
+  uses dev.talma.spi.Schedule.Reader;
 
   provides dev.talma.spi.SystemProtocol with
       dev.talma.internal.RuntimeProtocol;

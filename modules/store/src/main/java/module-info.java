@@ -8,4 +8,7 @@ module dev.talma.store {
   requires static org.jspecify;
 
   exports dev.talma.store;
+
+  opens dev.talma.store to
+      dev.talma.codec; // which writes the messages of projections
 }

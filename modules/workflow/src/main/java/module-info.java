@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // the compiler does not know the codec module
 module dev.talma.workflow {
   requires transitive dev.talma;
+  requires transitive java.sql;
   requires org.slf4j;
   requires static org.jspecify;
 

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /// The rows of the benchmark table that measure durable actors.
 final class DurableRows {
   /// The JVM option that permits native libraries. The SQLite driver loads a native library.
-  private static final List<String> NATIVE = List.of("--enable-native-access=ALL-UNNAMED");
+  static final List<String> NATIVE = List.of("--enable-native-access=ALL-UNNAMED");
 
   private static final Target HALF_OF_GROUPS = new Target.AtLeastRatio(GROUPS, 0.5);
 

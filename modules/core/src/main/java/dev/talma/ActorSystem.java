@@ -1,7 +1,12 @@
 package dev.talma;
 
+import dev.talma.durable.Event;
+import dev.talma.durable.Index;
+import java.util.List;
+
 import dev.talma.durable.ParkedWork;
 import dev.talma.internal.LocalSystem;
+import dev.talma.internal.Queries;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.Problems;
@@ -177,6 +182,48 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// {@return what is wrong with this system now, such as a store that is down}
   default Problems problems() {
     throw new UnsupportedOperationException(getClass().getName() + " has no list of problems");
+  }
+
+  /// {@return a page of the names of the durable actors that have a stored state, sorted} No actor
+  /// starts. The pages are no common snapshot.
+  ///
+  /// @param type the type of the actors
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names; positive
+  /// @throws IllegalArgumentException if the type is not durable, or the limit is not positive
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached
+  default List<String> names(ActorType<?> type, String after, int limit) {
+    return Queries.of(this).names(type, after, limit);
+  }
+
+  /// {@return as [#names], only the actors whose states have a key} After the reply of an actor, the
+  /// result shows its change.
+  ///
+  /// @param type the type of the actors
+  /// @param index an index of [the type][ActorType#withIndex]
+  /// @param key the key
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names; positive
+  /// @throws IllegalArgumentException if the type does not have the index
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached, or if a new index is
+  ///   not filled within the [timeout of asks][SystemSettings#askTimeout()]
+  default List<String> find(ActorType<?> type, Index<?> index, String key, String after, int limit) {
+    return Queries.of(this).find(type, index, key, after, limit);
+  }
+
+  /// {@return a page of the events that an actor has [emitted][Context#emit], in their order} The
+  /// actor does not start.
+  ///
+  /// @param type the type of the actor
+  /// @param events the class that the type names in [ActorType#withEvents]
+  /// @param name the name of the actor
+  /// @param after the page begins after the event with this number; 0 for the first page
+  /// @param limit the greatest number of events; positive
+  /// @param <E> the type of the events
+  /// @throws IllegalArgumentException if the type has no events of this class
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached
+  default <E> List<Event<E>> events(ActorType<?> type, Class<E> events, String name, long after, int limit) {
+    return Queries.of(this).events(type, events, name, after, limit);
   }
 
   /// {@return the tree of the living actors} While actors run, the parts of the tree may be from

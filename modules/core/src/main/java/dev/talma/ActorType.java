@@ -1,5 +1,7 @@
 package dev.talma;
 
+import dev.talma.durable.Index;
+
 import dev.talma.durable.Retries;
 import java.util.stream.Stream;
 import dev.talma.internal.support.Names;
@@ -213,11 +215,73 @@ public final class ActorType<M> {
   ///
   /// @throws IllegalStateException if the type is not [durable][#durable()]
   public ActorType<M> withJournal() {
+    requireDurable("a journal", "withJournal()");
+    return with(copy -> copy.hasJournal = true);
+  }
+
+  private void requireDurable(String what, String call) {
     if (!options.durable) {
       throw new IllegalStateException(
-          "The type " + name + " has no store for a journal; call durable() before withJournal()");
+          "The type " + name + " has no store for " + what + "; call durable() before " + call);
     }
-    return with(copy -> copy.hasJournal = true);
+  }
+
+  /// {@return the indexes of the type; none by default}
+  public List<Index<?>> indexes() {
+    return options.indexes;
+  }
+
+  /// {@return a copy of this type with one more index} Talma fills a new index in the background.
+  ///
+  /// @param index the index
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  /// @throws IllegalArgumentException if the index is for another class of states, or if the type
+  ///   has an index with its name
+  public ActorType<M> withIndex(Index<?> index) {
+    requireDurable("an index", "withIndex");
+    if (!index.state().isAssignableFrom(options.state.orElseThrow())) {
+      throw new IllegalArgumentException(
+          "The %s is for states of %s, but the type %s has states of %s"
+              .formatted(index, index.state().getName(), name, options.state.get().getName()));
+    }
+    if (options.indexes.stream().anyMatch(each -> each.name().equals(index.name()))) {
+      throw new IllegalArgumentException("The type " + name + " has the " + index + " already");
+    }
+    return with(copy -> copy.indexes = Stream.<Index<?>>concat(copy.indexes.stream(), Stream.of(index)).toList());
+  }
+
+  /// {@return the class of the events that the actors emit; empty by default}
+  public Optional<Class<?>> events() {
+    return options.events;
+  }
+
+  /// {@return a copy of this type whose actors can [emit][Context#emit] events} The class may change
+  /// as the class of a state may.
+  ///
+  /// @param value the class of the events, usually a sealed interface of records
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  public ActorType<M> withEvents(Class<?> value) {
+    requireDurable("events", "withEvents");
+    return with(copy -> copy.events = Optional.of(value));
+  }
+
+  /// {@return how long the store keeps events; empty by default: no limit}
+  public Optional<Duration> eventRetention() {
+    return options.eventRetention;
+  }
+
+  /// {@return a copy of this type whose events are deleted after a time} An event stays until each
+  /// projection that has ever run has read it.
+  ///
+  /// @param value a positive duration
+  /// @throws IllegalStateException if the type has no [events][#withEvents]
+  /// @throws IllegalArgumentException if the duration is not positive
+  public ActorType<M> withEventRetention(Duration value) {
+    if (options.events.isEmpty()) {
+      throw new IllegalStateException("The type " + name + " has no events; call withEvents before withEventRetention");
+    }
+    Duration limited = Duration.ofNanos(Nanos.positive(value, "The event retention of " + name));
+    return with(copy -> copy.eventRetention = Optional.of(limited));
   }
 
   /// {@return the result of [#withRetries(Retries)]; empty by default: [Retries#standard()]}
@@ -317,6 +381,9 @@ public final class ActorType<M> {
     private Optional<Duration> idleTimeout = Optional.empty();
     private boolean durable;
     private boolean hasJournal;
+    private List<Index<?>> indexes = List.of();
+    private Optional<Class<?>> events = Optional.empty();
+    private Optional<Duration> eventRetention = Optional.empty();
     private Optional<Type> stateType = Optional.empty();
     private Optional<Retries> retries = Optional.empty();
     private boolean isInitialStateConstant;
@@ -332,6 +399,9 @@ public final class ActorType<M> {
       idleTimeout = from.idleTimeout;
       durable = from.durable;
       hasJournal = from.hasJournal;
+      indexes = from.indexes;
+      events = from.events;
+      eventRetention = from.eventRetention;
       stateType = from.stateType;
       retries = from.retries;
       isInitialStateConstant = from.isInitialStateConstant;

@@ -30,6 +30,13 @@ interface Database extends AutoCloseable {
   /// {@return a new connection}
   Connection connect() throws SQLException;
 
+  default void execute(String sql) throws SQLException {
+    try (var connection = connect();
+        var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
   /// {@return the usual number of connections in a pool for this database}
   int pool();
 

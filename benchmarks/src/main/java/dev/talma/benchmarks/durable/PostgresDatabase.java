@@ -1,5 +1,7 @@
 package dev.talma.benchmarks.durable;
 
+import com.zaxxer.hikari.HikariDataSource;
+
 import dev.talma.durable.Store;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.store.Stores;
@@ -54,10 +56,14 @@ final class PostgresDatabase implements Database {
   }
 
   void analyze() throws SQLException {
-    try (var connection = connect();
-        var statement = connection.createStatement()) {
-      statement.execute("analyze");
-    }
+    execute("analyze");
+  }
+
+  HikariDataSource newPool(int size) {
+    var pool = new HikariDataSource();
+    pool.setDataSource(source);
+    pool.setMaximumPoolSize(size);
+    return pool;
   }
 
   @Override

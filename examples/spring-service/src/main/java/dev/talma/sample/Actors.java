@@ -1,5 +1,7 @@
 package dev.talma.sample;
 
+import dev.talma.streams.TopicType;
+
 import dev.talma.ActorType;
 import dev.talma.spring.ActorRefs;
 import java.time.Duration;
@@ -16,12 +18,17 @@ class Actors {
       @Value("${sample.patience:1m}") Duration patience, ActorRefs<Alerts> alerts) {
     return ActorType.of("device", Device.class, name -> Device.actor(name, patience, alerts))
         .withState(Device.Status.class)
-        .durable();
+        .durable().withIndex(Device.STATE);
   }
 
   @Bean
-  ActorType<Alerts> alerts() {
-    return ActorType.of("alerts", Alerts.class, () -> Alerts.actor())
+  TopicType<Alerts.Raise> news() {
+    return TopicType.of("news", Alerts.Raise.class);
+  }
+
+  @Bean
+  ActorType<Alerts> alerts(TopicType<Alerts.Raise> news) {
+    return ActorType.of("alerts", Alerts.class, () -> Alerts.actor(news))
         .withState(Alerts.Log.class)
         .durable();
   }

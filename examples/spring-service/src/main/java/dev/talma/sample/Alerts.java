@@ -1,5 +1,10 @@
 package dev.talma.sample;
 
+import dev.talma.cron.Cron;
+import org.slf4j.LoggerFactory;
+import dev.talma.streams.TopicType;
+import java.time.ZoneId;
+
 import dev.talma.Actor;
 import dev.talma.Request;
 import java.time.Instant;
@@ -8,6 +13,12 @@ import java.util.stream.Stream;
 
 /// The messages and the code of the list of alerts.
 sealed interface Alerts {
+  /// When the log gets a summary.
+  Cron NIGHTLY = Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin"));
+
+  /// The reminder for the summary.
+  record Summarize() implements Alerts {}
+
   /// A device has sent no reading since this time.
   record Raise(String device, Instant silentSince) implements Alerts {}
 
@@ -27,12 +38,25 @@ sealed interface Alerts {
   }
 
   /// {@return the code of the list}
-  static Actor<Alerts> actor() {
+  ///
+  /// @param news gets each alert, when it is stored
+  static Actor<Alerts> actor(TopicType<Raise> news) {
     return Actor.stateful(
-        () -> Log.EMPTY,
+        Alerts.class,
+        ctx -> {
+          ctx.remindOn("summary", NIGHTLY, new Summarize());
+          return Log.EMPTY;
+        },
         (log, message, ctx) ->
             switch (message) {
-              case Raise alert -> log.with(alert);
+              case Raise alert -> {
+                news.on(ctx.system(), "all").publish(alert);
+                yield log.with(alert);
+              }
+              case Summarize _ -> {
+                LoggerFactory.getLogger("sample").info("{} alerts so far", log.total());
+                yield log;
+              }
               case Show show -> {
                 ctx.reply(show, log);
                 yield log;

@@ -1,5 +1,8 @@
 package dev.talma.sample;
 
+import dev.talma.durable.Index;
+import java.util.Set;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Request;
@@ -13,6 +16,12 @@ import java.util.Optional;
 /// The messages and the code of a device. A device that sends no readings for some time is silent,
 /// and causes an alert.
 sealed interface Device {
+  /// Finds the devices that are `silent`, or `reporting`.
+  Index<Status> STATE = Index.of("state", Status.class, status -> Set.of(status.silent() ? "silent" : "reporting"));
+
+  /// The device is in its room now, and is expected to report.
+  record Installed() implements Device {}
+
   /// Adds a reading. The reply is the new status.
   record Report(Reading reading) implements Device, Request<Device, Status> {}
 
@@ -58,6 +67,10 @@ sealed interface Device {
               viewers.send(next);
               ctx.reply(report, next);
               yield next;
+            }
+            case Installed _ -> {
+              ctx.remind("silence", patience, new NoReading());
+              yield status;
             }
             case NoReading _ -> {
               Status next = status.whenSilent();

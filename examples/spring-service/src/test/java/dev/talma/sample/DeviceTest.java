@@ -34,6 +34,7 @@ class DeviceTest {
     system.advance(Duration.ofHours(1));
     assertThat(alerts().latest()).containsExactly(new Alerts.Raise("door", NOON));
     assertThat(show("door").silent()).isTrue();
+    assertThat(devices.find(Device.STATE, "silent", "", 10)).containsExactly("door");
   }
 
   @Test

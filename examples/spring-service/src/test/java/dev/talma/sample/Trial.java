@@ -1,5 +1,7 @@
 package dev.talma.sample;
 
+import java.util.function.Consumer;
+
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.net.httpserver.HttpServer;
@@ -62,6 +64,9 @@ final class Trial {
 
   /// The number of readings in the last event of each live stream.
   private final Map<String, Integer> shown = new ConcurrentHashMap<>();
+
+  /// The instances whose live stream has shown an alert.
+  private final Set<Instance> alerted = ConcurrentHashMap.newKeySet();
 
   private boolean failed;
 
@@ -130,6 +135,10 @@ final class Trial {
     say(SILENT.size() + " devices fall silent");
     Instance third = replace(first, database);
     Instance fourth = replace(second, database);
+    Thread.startVirtualThread(() -> watchAlerts(third));
+    Thread.startVirtualThread(() -> watchAlerts(fourth));
+    var install = HttpRequest.newBuilder(third.uri("/rooms/hall/lamp")).PUT(HttpRequest.BodyPublishers.noBody());
+    int installed = http.send(install.build(), BodyHandlers.discarding()).statusCode();
     end.await(3, TimeUnit.SECONDS); // some load after the replacement
     end.countDown();
     for (Thread sender : senders) {
@@ -143,6 +152,13 @@ final class Trial {
         "all %d confirmed readings are there, and each counts once".formatted(readings),
         DEVICES.stream().allMatch(device -> readingsOf(fourth, device) == confirmed.get(device)));
     check("each live stream went on, up to the last reading", shown.equals(confirmed));
+    await("alerts in both live streams", () -> alerted.size() == 2);
+    await(
+        "a list of all silent devices",
+        () -> JSON.readTree(fourth.get("/silent-devices")).size() == DEVICES.size() + 1);
+    check(
+        "the device that a transaction has installed is listed, and is silent",
+        installed == 200 && fourth.get("/devices?after=k").equals("[\"lamp\"]"));
     for (Instance instance : running) {
       check(
           instance.name + " has metrics of its actors",
@@ -221,14 +237,22 @@ final class Trial {
   }
 
   private void watch(Instance instance, String device) {
-    var request = HttpRequest.newBuilder(instance.uri(path(device) + "/live")).build();
+    readLive(instance, path(device), status -> shown.put(device, status.get("readings").asInt()));
+  }
+
+  private void watchAlerts(Instance instance) {
+    readLive(instance, "/alerts", _ -> alerted.add(instance));
+  }
+
+  private void readLive(Instance instance, String path, Consumer<JsonNode> reader) {
+    var request = HttpRequest.newBuilder(instance.uri(path + "/live")).build();
     try (Stream<String> lines = http.send(request, BodyHandlers.ofLines()).body()) {
       lines
           .filter(line -> line.startsWith("data:"))
           .map(line -> JSON.readTree(line.substring("data:".length())))
-          .forEach(status -> shown.put(device, status.get("readings").asInt()));
+          .forEach(reader);
     } catch (IOException | InterruptedException | RuntimeException e) {
-      // the check of the streams notices that readings are missing
+      // the checks of the streams notice that events are missing
     }
   }
 

@@ -53,6 +53,18 @@ public interface Storage {
   /// @throws StoreException if the store cannot be reached
   List<String> labelled(ActorType<?> type, String label, String after, int limit);
 
+  /// {@return the codec for the events of a type} The exceptions are those of [#codec].
+  ///
+  /// @param type the type of the actors
+  /// @param events the class that the type names in [ActorType#withEvents]
+  /// @param <E> the type of the events
+  <E> ValueCodec<E> events(ActorType<?> type, Class<E> events);
+
+  /// {@return the result of [Transactions#of]}
+  ///
+  /// @throws IllegalStateException if the store has a [format][Store#format()] below 4
+  Transactions transactions();
+
   /// {@return whether the system has begun to stop its actors} From then on, an exception may be
   /// caused by the shutdown, and should not count as a failure of stored work.
   boolean isClosing();

@@ -26,7 +26,8 @@ import java.util.Optional;
 /// *Formats*: the abstract methods are format 1. A store of [format][#format()] 2 also implements
 /// the methods that say so. It can keep [parked work][ParkedWork], reads messages in pages, and
 /// deletes the rows of actors without data. A store of format 3 also keeps [journals][Journal],
-/// which workflows need.
+/// which workflows need. A store of format 4 also keeps indexes, events, and the messages of
+/// transactions.
 ///
 /// *Time*: a store keeps instants in microseconds, and cuts off nanoseconds.
 public interface Store extends AutoCloseable {
@@ -139,7 +140,7 @@ public interface Store extends AutoCloseable {
     return Optional.empty();
   }
 
-  /// {@return which data the store can keep: 1, 2 or 3} The default is 1. The runtime calls the
+  /// {@return which data the store can keep: 1 to 4} The default is 1. The runtime calls the
   /// methods of a format only if the result is at least its number.
   default int format() {
     return 1;
@@ -291,6 +292,22 @@ public interface Store extends AutoCloseable {
   default <T> ValueCodec<T> codec(
       ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
     throw needsFormat(3);
+  }
+
+  /// {@return the lists and indexes of this store} Format 4. Such a store also stores
+  /// [Remarks#keys()].
+  default IndexStore indexes() {
+    throw needsFormat(4);
+  }
+
+  /// {@return the events of this store} Format 4. Such a store also stores [Remarks#events()].
+  default EventStore events() {
+    throw needsFormat(4);
+  }
+
+  /// {@return the inbox of this store} Format 4. Such a store also deletes [Remarks#taken()].
+  default InboxStore inbox() {
+    throw needsFormat(4);
   }
 
   private UnsupportedOperationException needsFormat(int format) {

@@ -1,5 +1,7 @@
 package dev.talma.internal;
 
+import dev.talma.spi.Schedule;
+
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
@@ -247,6 +249,16 @@ final class ActorContext<M> implements BehaviourContext<M> {
   }
 
   @Override
+  public void emit(Object event) {
+    durability("Context.emit").emit(Objects.requireNonNull(event, "event"));
+  }
+
+  @Override
+  public void deleteEvents() {
+    durability("Context.deleteEvents").deleteEvents();
+  }
+
+  @Override
   public void record(Consumer<? super Metrics.Recorder> event) {
     Objects.requireNonNull(event, "event");
     if (cell.system.instruments != null) {
@@ -404,6 +416,14 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public void remindEvery(String key, Duration period, M message) {
     remind("Context.remindEvery", key, Nanos.positive(period, "The period"), period, message);
+  }
+
+  @Override
+  public void remindOn(String key, Schedule schedule, M message) {
+    Objects.requireNonNull(key, "key");
+    Objects.requireNonNull(schedule, "schedule");
+    Objects.requireNonNull(message, "message");
+    durability("Context.remindOn").remindOn(key, schedule, message);
   }
 
   private void remind(String what, String key, long nanos, @Nullable Duration period, M message) {

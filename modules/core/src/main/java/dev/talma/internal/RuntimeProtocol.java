@@ -14,6 +14,10 @@ public final class RuntimeProtocol implements SystemProtocol {
   public List<Class<? extends SystemMessage>> messages() {
     return List.of(
         WakeUp.class,
+        InboxFilled.class,
+        TopicMessages.Published.class,
+        TopicMessages.Join.class,
+        TopicMessages.Flush.class,
         Delivery.class,
         CastDelivery.class,
         DeliveryProbe.class,

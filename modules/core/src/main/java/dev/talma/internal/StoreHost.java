@@ -56,9 +56,18 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
 
   @Override
   public void wake(ActorId actor) {
+    start(actor, () -> system.typedActors().wake(actor, true));
+  }
+
+  @Override
+  public void tellOfInbox(ActorId actor) {
+    start(actor, () -> SystemCalls.send(refer(actor), new InboxFilled()));
+  }
+
+  private void start(ActorId actor, Runnable starting) {
     try {
       if (!isClosing()) {
-        system.typedActors().wake(actor, true);
+        starting.run();
       }
     } catch (RuntimeException notStarted) { // the system closes, or the factory of the type fails
       if (!isClosing()) {

@@ -77,6 +77,12 @@ final class StoredWork {
       }
       return true;
     }
+    if (message instanceof InboxFilled) {
+      if (cell.isDurable) {
+        cell.durability().takeInbox();
+      }
+      return true;
+    }
     if (message instanceof RetryParked retry && cell.isDurable) {
       Object outcome;
       try {

@@ -1,5 +1,7 @@
 package dev.talma.internal;
 
+import dev.talma.durable.Transactions;
+
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
@@ -31,6 +33,8 @@ public final class SystemStorage implements Storage {
   private final Store store;
   private final DurableSystem durable;
   private final References references;
+  private final Transactions transactions;
+  final Queries queries;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
   private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
@@ -42,6 +46,8 @@ public final class SystemStorage implements Storage {
     this.store = store;
     this.durable = durable;
     this.references = new StoreHost(system);
+    this.transactions = new SystemTransactions(system, store, durable, references);
+    this.queries = new Queries(system, store, this);
   }
 
   /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
@@ -59,12 +65,33 @@ public final class SystemStorage implements Storage {
   }
 
   @Override
-  @SuppressWarnings("unchecked") // the key has the type
   public <T> ValueCodec<T> codec(ActorType<?> owner, String storedAs, ValueType<T> type) {
+    requireJournal(owner);
+    return compared(owner, storedAs, type);
+  }
+
+  @Override
+  public <E> ValueCodec<E> events(ActorType<?> type, Class<E> events) {
+    if (!type.events().equals(Optional.of(events))) {
+      throw new IllegalArgumentException(
+          "The type \"%s\" does not emit events of %s; name this class in withEvents"
+              .formatted(type.name(), events.getName()));
+    }
+    return compared(type, DurableSystem.EVENTS, ValueType.of(events));
+  }
+
+  @Override
+  public Transactions transactions() {
+    durable.requireFormat(4, "A message in a transaction");
+    return transactions;
+  }
+
+  @SuppressWarnings("unchecked") // the key has the type
+  private <T> ValueCodec<T> compared(ActorType<?> owner, String storedAs, ValueType<T> type) {
     var key = new Values(owner.name(), storedAs, type);
     CompletableFuture<ValueCodec<?>> codec = codecs.get(key);
     if (codec == null || codec.isCompletedExceptionally()) {
-      requireJournal(owner);
+      durable.learn(owner);
       codec =
           codecs.compute(
               key,
@@ -94,6 +121,7 @@ public final class SystemStorage implements Storage {
       throw new IllegalArgumentException("The limit of a list is at least 1, not " + limit);
     }
     requireJournal(type);
+    durable.learn(type);
     Dispatcher.aboutToBlock();
     return store.labelled(type.name(), label, after, limit);
   }
@@ -103,12 +131,11 @@ public final class SystemStorage implements Storage {
     return system.isClosing();
   }
 
-  private void requireJournal(ActorType<?> type) {
+  private static void requireJournal(ActorType<?> type) {
     if (!type.hasJournal()) {
       throw new IllegalArgumentException(
           "The type \"" + type.name() + "\" has no journal; call withJournal() on its ActorType");
     }
-    durable.learn(type);
   }
 
   private <T> T resultOf(CompletableFuture<T> call) {

@@ -84,6 +84,18 @@ final class TypedActors {
     }
   }
 
+  /// Learns a type for a call that starts no actor. A cluster knows its types from its start.
+  void require(ActorType<?> type) {
+    if (types.get(type.name()) == type) {
+      return;
+    }
+    if (system.extension().isPresent() && !types.containsKey(type.name())) {
+      throw new IllegalArgumentException(
+          "This node does not know the type \"" + type.name() + "\"; add it to withTypes(…)");
+    }
+    learn(type);
+  }
+
   /// Starts the actors of a type that have to run even if they get no messages. The system then
   /// checks regularly whether there are more such actors to start.
   private void startThoseWithWork(ActorType<?> type) {

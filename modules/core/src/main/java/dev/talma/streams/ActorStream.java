@@ -1,5 +1,7 @@
 package dev.talma.streams;
 
+import java.util.function.Supplier;
+
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -78,11 +80,16 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(message, "message");
+    return following(system, () -> system.actor(type, name), message);
+  }
+
+  /// {@return the events of a source that is replaced when it ends}
+  static <M, E> ActorStream<E> following(
+      ActorSystem system,
+      Supplier<? extends ActorRef<M>> source,
+      Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message) {
     return new ActorStream<>(
-        system,
-        delivery -> new Follower<>(() -> system.actor(type, name), true, message, delivery),
-        BUFFER,
-        Optional.empty());
+        system, delivery -> new Follower<>(source, true, message, delivery), BUFFER, Optional.empty());
   }
 
   /// {@return the events of an actor that is not named} The stream goes on when the actor restarts.

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 /// @param <M> the protocol of the source
 /// @param <E> the type of the events
 final class Follower<M, E> implements Handler<Object> {
-  private static final Duration WITHOUT_DEADLINE = ChronoUnit.FOREVER.getDuration();
+  static final Duration WITHOUT_DEADLINE = ChronoUnit.FOREVER.getDuration();
 
   /// The pauses before the next subscriptions. The subscriber misses the events during a pause, so
   /// the pauses are short.
@@ -134,9 +134,12 @@ final class Follower<M, E> implements Handler<Object> {
 
   private void subscribeLater(Context<Object> ctx) {
     ctx.timers().cancel(Cue.LASTS);
-    Duration pause = PAUSES.delay(failures, ThreadLocalRandom.current());
-    failures++;
-    Cancellable _ = ctx.schedule(Cue.SUBSCRIBE, pause);
+    Cancellable _ = ctx.schedule(Cue.SUBSCRIBE, pauseAfter(failures++));
+  }
+
+  /// {@return the pause before the next subscription}
+  static Duration pauseAfter(int failures) {
+    return PAUSES.delay(failures, ThreadLocalRandom.current());
   }
 
   private void complete(Context<Object> ctx) {

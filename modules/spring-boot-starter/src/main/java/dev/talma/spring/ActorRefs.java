@@ -1,5 +1,8 @@
 package dev.talma.spring;
 
+import dev.talma.durable.Index;
+import java.util.List;
+
 import dev.talma.ActorRef;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
@@ -56,4 +59,33 @@ public interface ActorRefs<M> {
   /// @param <E> the type of the events
   <E> ActorStream<E> stream(
       String name, Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message);
+
+  /// Sends a message to a durable actor within the present `@Transactional` method. After the commit,
+  /// the actor handles it once. After a rollback, it never does. See
+  /// [dev.talma.durable.Transactions].
+  ///
+  /// @param name the name of the actor
+  /// @param message the message
+  /// @throws IllegalStateException if no transaction is active on the data source of the store
+  default void sendInTransaction(String name, M message) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no transactions");
+  }
+
+  /// {@return a page of the names of the stored actors} See [dev.talma.ActorSystem#names].
+  ///
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names
+  default List<String> names(String after, int limit) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no store");
+  }
+
+  /// {@return as [#names], only the actors whose states have a key}
+  ///
+  /// @param index an index of the type
+  /// @param key the key
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names
+  default List<String> find(Index<?> index, String key, String after, int limit) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no store");
+  }
 }

@@ -1,5 +1,8 @@
 package dev.talma.spring;
 
+import dev.talma.durable.Index;
+import dev.talma.durable.Transactions;
+
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -11,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -68,11 +72,33 @@ final class ActorRefsRegistrar implements BeanDefinitionRegistryPostProcessor {
   static final class LazyRefs<M> implements ActorRefs<M> {
     private final Supplier<ActorType<M>> type;
     private final Supplier<ActorSystem> system;
+    private final ObjectProvider<CurrentTransaction> transaction;
 
     @SuppressWarnings("unchecked") // the registrar has read M from the declaration of the type
     LazyRefs(String type, BeanFactory beans) {
       this.type = SingletonSupplier.of(() -> (ActorType<M>) beans.getBean(type, ActorType.class));
       this.system = SingletonSupplier.of(() -> beans.getBean(ActorSystem.class));
+      this.transaction = beans.getBeanProvider(CurrentTransaction.class);
+    }
+
+    @Override
+    public void sendInTransaction(String name, M message) {
+      CurrentTransaction current = transaction.getIfAvailable();
+      if (current == null) {
+        throw new IllegalStateException(
+            "A message in a transaction needs the artifacts talma-store and spring-jdbc");
+      }
+      Transactions.of(system.get()).send(current.connection(), type.get(), name, message);
+    }
+
+    @Override
+    public List<String> names(String after, int limit) {
+      return system.get().names(type.get(), after, limit);
+    }
+
+    @Override
+    public List<String> find(Index<?> index, String key, String after, int limit) {
+      return system.get().find(type.get(), index, key, after, limit);
     }
 
     @Override

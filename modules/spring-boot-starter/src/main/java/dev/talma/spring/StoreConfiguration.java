@@ -50,8 +50,11 @@ class StoreConfiguration {
     if (properties.file() != null) {
       return Optional.of(sqlite(properties.file(), shared));
     }
-    return DataSources.find(properties.dataSource(), DATA_SOURCE, "durable actors use", beans)
-        .map(source -> open(source, shared));
+    return dataSource(properties, beans).map(source -> open(source, shared));
+  }
+
+  static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {
+    return DataSources.find(properties.dataSource(), DATA_SOURCE, "durable actors use", beans);
   }
 
   private static Store open(DataSource source, boolean shared) {

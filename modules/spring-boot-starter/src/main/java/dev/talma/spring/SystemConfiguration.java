@@ -37,7 +37,7 @@ class SystemConfiguration {
               properties
                   .applyTo(SystemSettings.defaults(), new PropertyChecks(environment))
                   .withTypes(
-                      Stream.concat(types.orderedStream(), WorkflowTypes.actors(beans))
+                      Stream.concat(types.orderedStream(), TypeBeans.actors(beans))
                           .toArray(ActorType[]::new));
           Metrics collector = metrics.getIfAvailable();
           if (collector != null) {

@@ -141,6 +141,8 @@ final class ChangeRows {
     return !(entry.remarks.failures().isEmpty()
         && entry.remarks.endedFailures().isEmpty()
         && entry.remarks.journal().filter(JournalChange::clears).isEmpty()
+        && entry.remarks.keys().isEmpty()
+        && entry.remarks.events().isEmpty()
         && change.endedTimers().isEmpty()
         && change.sent().isEmpty()
         && change.confirmed().isEmpty()
@@ -232,7 +234,7 @@ final class ChangeRows {
     return timers;
   }
 
-  /// Writes the timers, messages, replies, failures and journals of the changed actors.
+  /// Writes all data of the changed actors, except their states.
   private static void writeParts(Session session, List<Entry> entries) throws SQLException {
     Rows endedTimers = new Rows("type text", "name text", "key text");
     Rows messages =
@@ -278,6 +280,9 @@ final class ChangeRows {
     session.write(REPLACE_REPLIES, lateReplies);
     FailureRows.write(session, entries.stream().map(Entry::remarks).toList());
     JournalRows.write(session, entries);
+    IndexRows.write(session, entries);
+    EventRows.write(session, entries);
+    InboxRows.write(session, entries);
   }
 
   private static Rows replies() {

@@ -135,7 +135,7 @@ final class Cleaning {
   }
 
   /// {@return the parameter of `$own`} The name of a type has no comma.
-  private static String listed(Set<String> types) {
+  static String listed(Set<String> types) {
     return "," + String.join(",", types) + ",";
   }
 
@@ -178,6 +178,7 @@ final class Cleaning {
         session.finds(HAS_FIRST_FORMAT_IDS.formatted("asc"), now.minus(REMEMBERED))
             || session.finds(HAS_FIRST_FORMAT_IDS.formatted("desc"), now.minus(REMEMBERED));
     session.write(DELETE_EMPTY, rows, now.minus(Store.LEASE), revisionsMatter ? 0 : Long.MAX_VALUE);
+    IndexRows.forget(session, rows);
     session.write(LOOK_AGAIN, rows);
     return rows.values.size() == CLEANED;
   }

@@ -79,6 +79,9 @@ interface Database extends AutoCloseable {
 
   Trouble trouble(SQLException failure);
 
+  /// {@return whether a statement has failed because its table or schema does not exist}
+  boolean lacksTable(SQLException failure);
+
   /// {@return a sentence for the user that says what to do about a failure}
   String advice(SQLException failure);
 

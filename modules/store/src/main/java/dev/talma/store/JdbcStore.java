@@ -1,5 +1,9 @@
 package dev.talma.store;
 
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
+
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
@@ -45,6 +49,9 @@ final class JdbcStore implements Store {
   private final Sessions sessions;
   private final OwnTables tables;
   private final Cleaning cleaning;
+  private final IndexRows indexes;
+  private final EventRows events;
+  private final InboxRows inbox;
 
   /// The types with a journal. Most of their actors are new, and load in one round trip.
   private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
@@ -54,12 +61,16 @@ final class JdbcStore implements Store {
     this.sessions = new Sessions(database);
     this.tables = new OwnTables(sessions, database);
     this.cleaning = new Cleaning(sessions);
+    this.indexes = new IndexRows(sessions, tables);
+    this.events = new EventRows(sessions, tables);
+    this.inbox = new InboxRows(sessions, tables, database);
   }
 
   /// Connects once, to check that the database can be reached.
   void open() {
     sessions.read("be opened", _ -> true);
     tables.require();
+    inbox.locate();
   }
 
   @Override
@@ -321,7 +332,22 @@ final class JdbcStore implements Store {
 
   @Override
   public int format() {
-    return 3;
+    return 4;
+  }
+
+  @Override
+  public IndexStore indexes() {
+    return indexes;
+  }
+
+  @Override
+  public EventStore events() {
+    return events;
+  }
+
+  @Override
+  public InboxStore inbox() {
+    return inbox;
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.talma.store;
 
+import dev.talma.durable.Event;
+import dev.talma.durable.EventChange;
+
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange.Replaced;
@@ -40,6 +43,9 @@ final class Limits {
     for (JournalEntry entry : entries(remarks)) {
       checkText(() -> "The entry " + entry.number() + " in the journal of " + actor, entry.json());
     }
+    for (Event<String> event : events(remarks)) {
+      checkText(() -> "The event " + event.number() + " of " + actor, event.value());
+    }
     checkKeys(actor, "timer", change.timers(), StoredTimer::key);
     for (StoredTimer timer : change.timers()) {
       if (timer.key().length() > Texts.LONGEST_KEY) {
@@ -75,7 +81,14 @@ final class Limits {
     for (JournalEntry entry : entries(remarks)) {
       size += entry.json().length();
     }
+    for (Event<String> event : events(remarks)) {
+      size += event.value().length();
+    }
     return size;
+  }
+
+  private static List<Event<String>> events(Remarks remarks) {
+    return remarks.events().map(EventChange::events).orElse(List.of());
   }
 
   private static List<JournalEntry> entries(Remarks remarks) {
@@ -103,7 +116,7 @@ final class Limits {
     }
   }
 
-  private static void checkText(Supplier<String> what, String text) {
+  static void checkText(Supplier<String> what, String text) {
     if (text.length() > TEXT) {
       throw new IllegalArgumentException(
           "%s has %,d characters; a store takes up to %,d. Keep less in one actor, or keep large data elsewhere"

@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import java.util.OptionalLong;
+
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.JournalChange;
@@ -39,6 +41,15 @@ final class MemoryRows {
   final List<JournalEntry> journal = new ArrayList<>();
   Optional<String> label = Optional.empty();
   private boolean hasWork;
+  final Map<String, MemoryIndexes.Keys> keys = new HashMap<>();
+
+  Optional<MemoryIndexes.Keys> keys(String index) {
+    return Optional.ofNullable(keys.get(index));
+  }
+
+  boolean hasState(Instant now) {
+    return state != null && (expires == null || expires.isAfter(now));
+  }
 
   JournalHead head() {
     return new JournalHead(journal.size(), label, hasWork);
@@ -137,6 +148,7 @@ final class MemoryRows {
     }
     notes.putAll(remarks.notes());
     remarks.journal().ifPresent(this::apply);
+    remarks.keys().forEach((index, all) -> keys.put(index, new MemoryIndexes.Keys(all, epoch, OptionalLong.empty())));
   }
 
   private void apply(JournalChange change) {

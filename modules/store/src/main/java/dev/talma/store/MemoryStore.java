@@ -1,5 +1,9 @@
 package dev.talma.store;
 
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
+
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
@@ -57,12 +61,24 @@ public final class MemoryStore implements Store {
   private final Set<ActorId> rejected = new HashSet<>();
   private final Map<String, StoredFailure> failures = new HashMap<>();
   private final StoreAdmin admin = new MemoryAdmin(this, entries);
+  private final MemoryIndexes indexes = new MemoryIndexes(this::call, entries, new HashSet<>());
+  private final MemoryEvents events = new MemoryEvents(this::call);
+  private final MemoryInbox inbox = new MemoryInbox(this::call);
   private long epoch;
   private int commits;
   private int waiting;
   private boolean held;
   private boolean disconnected;
   private boolean losesAnswer;
+
+  /// Lets a store in memory take part in a [transaction][dev.talma.durable.Transactions] of any
+  /// database. The connection of the transaction implements this interface.
+  public interface Transaction {
+    /// Runs code after the commit, and never after a rollback.
+    ///
+    /// @param code the code
+    void afterCommit(Runnable code);
+  }
 
   /// Creates an empty store.
   public MemoryStore() {}
@@ -164,7 +180,9 @@ public final class MemoryStore implements Store {
   }
 
   private boolean hasValues(String type) {
-    return failures.values().stream().anyMatch(each -> each.receiver().type().equals(type))
+    return events.hasAny(type)
+        || inbox.messages.values().stream().anyMatch(each -> each.target().type().equals(type))
+        || failures.values().stream().anyMatch(each -> each.receiver().type().equals(type))
         || entries.entrySet().stream()
             .anyMatch(
                 each -> {
@@ -305,6 +323,8 @@ public final class MemoryStore implements Store {
       return new Outcome.NotOwner();
     }
     entry.apply(change, remarks);
+    remarks.events().ifPresent(it -> events.apply(change.actor(), it));
+    remarks.taken().forEach(inbox.messages::remove);
     remarks.endedFailures().forEach(failures::remove);
     remarks.failures().forEach(each -> failures.put(each.id(), each));
     return new Outcome.Stored();
@@ -408,10 +428,25 @@ public final class MemoryStore implements Store {
                 each -> each.owner().equals(message.sender()) && each.number() == message.number());
   }
 
-  /// {@return 3}
+  /// {@return 4}
   @Override
   public int format() {
-    return 3;
+    return 4;
+  }
+
+  @Override
+  public IndexStore indexes() {
+    return indexes;
+  }
+
+  @Override
+  public EventStore events() {
+    return events;
+  }
+
+  @Override
+  public InboxStore inbox() {
+    return inbox;
   }
 
   @Override

@@ -127,11 +127,14 @@ final class Postgres implements Database {
       case "order" -> "order by r.type collate \"C\", r.name collate \"C\"";
       case "epoch" -> "nextval('talma_epoch')";
       case "epochs" -> "create sequence if not exists talma_epoch";
+      case "id" -> "bigint generated always as identity primary key";
+      case "random" -> "(random() * 1e15)::bigint";
+      case "schema" -> "select quote_ident(current_schema)";
       case "column" -> "column if not exists";
       // a waiting change of a table would block all other nodes
       case "impatient" -> "set local lock_timeout = '5s'";
       case "writable" ->
-          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry in row exclusive mode";
+          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox in row exclusive mode";
       case "exists" ->
           "select 1 from pg_tables where schemaname = current_schema and tablename = ?";
       // a comparison that no index serves, so that the index of the times is used
@@ -215,6 +218,11 @@ final class Postgres implements Database {
             default -> Trouble.BROKEN;
           };
     };
+  }
+
+  @Override
+  public boolean lacksTable(SQLException failure) {
+    return Set.of("42P01", "3F000").contains(state(failure));
   }
 
   @Override

@@ -19,6 +19,8 @@ final class Schemas {
         or exists (select 1 from talma_timer where type = ?)
         or exists (select 1 from talma_message where target_type = ?)
         or exists (select 1 from talma_reply where type = ?)
+        or exists (select 1 from talma_event where type = ? and body is not null)
+        or exists (select 1 from talma_inbox where type = ?)
         or exists (select 1 from talma_failure where target_type = ?)\
       """;
   private static final String FORGET_SCHEMAS = "delete from talma_schema where type = ?";
@@ -56,7 +58,7 @@ final class Schemas {
     JsonTranslator informed = translator.withHistory(List.copyOf(schemas.values()));
     JsonTranslator.Refusal refusal = informed.refusal().orElse(null);
     if (refusal != null) {
-      if (session.finds(HAS_VALUES, type, type, type, type, type)) {
+      if (session.finds(HAS_VALUES, type, type, type, type, type, type, type)) {
         long row = List.copyOf(schemas.keySet()).get(refusal.schema());
         String problem =
             """

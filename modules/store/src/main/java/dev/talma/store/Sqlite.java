@@ -107,6 +107,9 @@ final class Sqlite implements Database {
     return switch (name) {
       case "name", "json", "instant" -> "text";
       case "hot", "skip" -> "";
+      case "id" -> "integer primary key autoincrement";
+      case "random" -> "random()";
+      case "schema" -> "select 'main'";
       case "column" -> "column";
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "writable" -> "select 1"; // only one transaction writes at a time
@@ -175,6 +178,11 @@ final class Sqlite implements Database {
       case SQLITE_CONSTRAINT, SQLITE_MISMATCH, SQLITE_TOOBIG, SQLITE_RANGE -> Trouble.REFUSED;
       default -> Trouble.BROKEN;
     };
+  }
+
+  @Override
+  public boolean lacksTable(SQLException failure) {
+    return String.valueOf(failure.getMessage()).contains("no such table");
   }
 
   @Override

@@ -117,8 +117,63 @@ final class Tables {
         where label is not null\
       """;
 
+  private static final String INDEXES_EVENTS_AND_INBOX =
+      """
+      create table if not exists talma_mark (
+        kind $name not null,
+        type $name not null,
+        name $name not null,
+        value bigint not null,
+        primary key (kind, type, name)
+      );
+      insert into talma_mark values ('store', '', '', $random) on conflict do nothing;
+      create table if not exists talma_index (
+        type $name not null,
+        name $name not null,
+        index_name $name not null,
+        key $name not null,
+        primary key (type, name, index_name, key)
+      );
+      create index if not exists talma_index_key on talma_index (type, index_name, key, name);
+      create table if not exists talma_indexed (
+        type $name not null,
+        name $name not null,
+        index_name $name not null,
+        epoch bigint not null,
+        revision bigint,
+        primary key (type, name, index_name)
+      );
+      create table if not exists talma_event (
+        type $name not null,
+        name $name not null,
+        number bigint not null,
+        batch bigint,
+        place bigint not null,
+        at $instant not null,
+        body $json,
+        primary key (type, name, number)
+      );
+      create index if not exists talma_event_batch on talma_event (batch);
+      create table if not exists talma_batch (
+        id $id,
+        type $name not null,
+        size bigint not null,
+        at $instant not null,
+        last bigint
+      );
+      create index if not exists talma_batch_last on talma_batch (type, last, id);
+      create table if not exists talma_inbox (
+        id $id,
+        type $name not null,
+        name $name not null,
+        sent $instant not null,
+        message $json not null
+      );
+      create index if not exists talma_inbox_actor on talma_inbox (type, name, id)\
+      """;
+
   /// Never change a released migration: add one.
-  private static final List<String> MIGRATIONS = List.of(FIRST, FAILURES, JOURNALS);
+  private static final List<String> MIGRATIONS = List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX);
 
   private static final String BEGIN =
       """

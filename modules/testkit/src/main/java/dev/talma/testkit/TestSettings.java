@@ -1,5 +1,7 @@
 package dev.talma.testkit;
 
+import java.time.Instant;
+
 import dev.talma.SystemSettings;
 import java.time.Duration;
 import java.util.Objects;
@@ -40,6 +42,13 @@ public record TestSettings(
   /// {@return these settings with a new virtual clock}
   public TestSettings withVirtualTime() {
     return withTime(new VirtualTime());
+  }
+
+  /// {@return as [#withVirtualTime()], with a clock that begins at a chosen date}
+  ///
+  /// @param start the first time of day
+  public TestSettings withVirtualTimeAt(Instant start) {
+    return withTime(new VirtualTime(start));
   }
 
   /// {@return these settings with a virtual clock} Several systems may share one clock.

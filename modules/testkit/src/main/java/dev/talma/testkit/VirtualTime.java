@@ -61,6 +61,7 @@ public final class VirtualTime implements TimeSource {
   private static final int MAX_TIMERS_AT_ONE_INSTANT = 1_000_000;
   private static final int MAX_WOKEN = 1_000;
 
+  private final Instant start;
   private final ReentrantLock moving = new ReentrantLock();
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -101,17 +102,26 @@ public final class VirtualTime implements TimeSource {
   }
 
   /// Makes a clock that stands at zero.
-  public VirtualTime() {}
+  public VirtualTime() {
+    this(FIRST_DAY);
+  }
+
+  /// Makes a clock that stands at zero, and shows a chosen time of day.
+  ///
+  /// @param start the first value of [#now()]
+  public VirtualTime(Instant start) {
+    this.start = Objects.requireNonNull(start, "start");
+  }
 
   @Override
   public long nanoTime() {
     return ORIGIN + elapsed;
   }
 
-  /// {@return the time of day} The clock begins at midnight, 1 January 2026, UTC.
+  /// {@return the time of day} By default, the clock begins at midnight, 1 January 2026, UTC.
   @Override
   public Instant now() {
-    return FIRST_DAY.plusNanos(elapsed);
+    return start.plusNanos(elapsed);
   }
 
   @Override

@@ -1,5 +1,8 @@
 package dev.talma.workflow;
 
+import javax.sql.DataSource;
+import dev.talma.durable.OwnTransaction;
+
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -81,6 +84,14 @@ final class Flow implements Workflow {
       throw mismatch("the " + call + " without a result", "one with a " + type);
     }
     return link.converted(() -> codecs.read(type, result));
+  }
+
+  @Override
+  public <T> T transaction(String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code) {
+    Objects.requireNonNull(source, "source");
+    Objects.requireNonNull(code, "code");
+    ValueType<T> result = ValueType.of(type);
+    return step(name, result, retry, key -> SqlSteps.once(source, key, codecs.of(result), code));
   }
 
   @Override

@@ -154,7 +154,7 @@ final class Keeper {
     } else if (launch.starter().isPresent()) {
       self.tell(launch.starter().get(), End.without(Phase.FAILED, refusal.get()));
     } else {
-      LOG.error("A durable actor could not start a workflow. {}", refusal.get());
+      LOG.error("A durable actor or a transaction could not start a workflow. {}", refusal.get());
     }
   }
 
@@ -428,6 +428,6 @@ final class Keeper {
   }
 
   private Instant now() {
-    return ctx.system().settings().timeSource().now();
+    return ctx.now();
   }
 }

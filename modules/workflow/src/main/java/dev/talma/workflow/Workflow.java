@@ -1,5 +1,8 @@
 package dev.talma.workflow;
 
+import javax.sql.DataSource;
+import dev.talma.durable.OwnTransaction;
+
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
@@ -83,6 +86,33 @@ public interface Workflow {
   /// @return the result
   default <T> T step(String name, Class<T> type, Step<T> code) {
     return step(name, type, Retry.standard(), code);
+  }
+
+  /// Runs a step whose SQL takes effect once. Its transaction also stores the step's key and result,
+  /// in the table `talma_step` of the same database. A repeated attempt finds this row, and returns
+  /// the result.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the class of the result
+  /// @param retry the attempts
+  /// @param source leads to any database with transactions
+  /// @param code runs the SQL; it must not commit
+  /// @param <T> the type of the result
+  /// @return the result
+  /// @throws StepFailedException if the last attempt has failed
+  <T> T transaction(String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code);
+
+  /// As [#transaction(String, Class, Retry, DataSource, OwnTransaction.Work)], with the [standard
+  /// attempts][Retry#standard()].
+  ///
+  /// @param name names the step in the journal
+  /// @param type the class of the result
+  /// @param source leads to the database
+  /// @param code runs the SQL; it must not commit
+  /// @param <T> the type of the result
+  /// @return the result
+  default <T> T transaction(String name, Class<T> type, DataSource source, OwnTransaction.Work<T> code) {
+    return transaction(name, type, Retry.standard(), source, code);
   }
 
   /// As [#step(String, ValueType, Retry, Step)], for a step without a result.

@@ -1,5 +1,9 @@
 package dev.talma.workflow;
 
+import java.sql.Connection;
+import java.util.function.Supplier;
+import dev.talma.durable.Transactions;
+
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.AskException;
@@ -57,6 +61,26 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalStateException if the workflow was started with another input
   public WorkflowHandle<I, R> start(I input) {
     require(tryStart(input));
+    return this;
+  }
+
+  /// Starts the workflow within a transaction of the program: after the commit, and never after a
+  /// rollback. The workflow exists shortly after the commit. If it has another input, the log has an
+  /// error.
+  ///
+  /// @param connection as for [Transactions#send], which also names the exceptions
+  /// @param input the input
+  /// @return this handle
+  public WorkflowHandle<I, R> start(Connection connection, I input) {
+    Transactions transactions = codecs.storage().transactions();
+    Encoded encoded =
+        encodedInput(
+            input,
+            () -> {
+              var _ = transactions.codec(type.actors(), type.result());
+              return Codecs.checked(type.input().name(), transactions.codec(type.actors(), type.input()).write(input));
+            });
+    transactions.send(connection, type.keepers(), name, new Command.Launch(encoded, Optional.empty()));
     return this;
   }
 
@@ -213,10 +237,18 @@ public final class WorkflowHandle<I, R> {
   }
 
   Encoded encodedInput(I input) {
+    return encodedInput(
+        input,
+        () -> {
+          var _ = codecs.of(type.result()); // before the workflow has an effect
+          return codecs.write(type.input(), input);
+        });
+  }
+
+  private Encoded encodedInput(I input, Supplier<Encoded> encode) {
     Objects.requireNonNull(input, "input");
     try {
-      var _ = codecs.of(type.result()); // before the workflow has an effect
-      return codecs.write(type.input(), input);
+      return encode.get();
     } catch (IllegalArgumentException unstorable) {
       throw new IllegalArgumentException(
           "The workflow " + this + " was not started. " + unstorable.getMessage(), unstorable);

@@ -18,6 +18,11 @@ public final class Spy {
   }
 
   public static Store on(Store store, Watcher watcher) {
+    return on(Store.class, store, watcher);
+  }
+
+  /// {@return a store, or a part of it, whose calls go through a watcher}
+  public static <T> T on(Class<T> type, Object store, Watcher watcher) {
     InvocationHandler handler =
         (_, method, arguments) ->
             watcher.around(
@@ -30,7 +35,6 @@ public final class Spy {
                     throw e.getCause();
                   }
                 });
-    return (Store)
-        Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, handler);
+    return type.cast(Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 }

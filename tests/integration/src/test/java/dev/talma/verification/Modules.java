@@ -25,6 +25,7 @@ final class Modules {
           entry("store", Set.of("core", "codec")),
           entry("otp", Set.of("core")),
           entry("workflow", Set.of("core")),
+          entry("cron", Set.of("core")),
           entry("testkit", Set.of("core", "workflow")),
           entry("testkit.junit", Set.of("core", "testkit")),
           entry("opentelemetry", Set.of("core")),
@@ -35,7 +36,7 @@ final class Modules {
               "spring",
               Set.of("core", "cluster", "store", "micrometer", "opentelemetry", "workflow")),
           entry("spring.test", Set.of("core", "spring", "store", "testkit")),
-          entry("sample", Set.of("core", "spring")),
+          entry("sample", Set.of("core", "spring", "cron")),
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),
           entry(
               "benchmarks",

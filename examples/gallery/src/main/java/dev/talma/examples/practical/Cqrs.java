@@ -3,111 +3,93 @@ package dev.talma.examples.practical;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import java.util.Comparator;
+import java.sql.Connection;
+import dev.talma.Done;
+import java.time.Duration;
+import dev.talma.durable.Event;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.file.Path;
+import dev.talma.store.Projection;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import dev.talma.Stash;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.sql.SQLException;
+import dev.talma.store.Stores;
+import java.util.stream.Stream;
 
-/// A warehouse program with two parts. The first part checks commands and writes events. The second
-/// part reads the events and answers queries. The answer to a query may not include the latest
-/// events yet, so the query contains the number of an event that the answer must include.
+import org.sqlite.SQLiteDataSource;
+
+/// A warehouse program with two parts. Durable actors check commands, and emit events. A projection
+/// applies the events to a table, from which plain SQL answers the queries.
 final class Cqrs {
+  /// Moves an item into the warehouse or, if the count is negative, out of the warehouse.
+  record Move(int count) implements Request<Move, Done> {}
 
-  /// The event that items were moved into or out of the warehouse. The events have the numbers 1,
-  /// 2, 3 and so on.
-  record Moved(long number, String item, int count) {}
+  record Moved(int count) {}
 
-  sealed interface Warehouse {
-    /// Moves items into the warehouse or, if the count is negative, out of the warehouse. The reply
-    /// is the number of the event.
-    record Move(String item, int count) implements Warehouse, Request<Warehouse, Long> {}
+  /// One actor for each item. Its state has only what the checks need: the stock.
+  static final ActorType<Move> ITEM =
+      ActorType.of("item", Move.class, Cqrs::item).withState(Integer.class).durable().withEvents(Moved.class);
 
-    /// Asks the warehouse to send all events to a reader, beginning with the oldest event.
-    record Subscribe(ActorRef<Moved> reader) implements Warehouse {}
+  static Actor<Move> item(String name) {
+    return Actor.stateful(
+        () -> 0,
+        (stock, move, ctx) -> {
+          if (stock + move.count() < 0) {
+            ctx.fail(move, new IllegalStateException("not enough " + name));
+            return stock;
+          }
+          ctx.emit(new Moved(move.count()));
+          ctx.reply(move);
+          return stock + move.count();
+        });
   }
 
-  static Actor<Warehouse> warehouse() {
-    return (mailbox, ctx) -> {
-      Map<String, Integer> stock = new HashMap<>(); // only the data that the checks need
-      List<Moved> events = new ArrayList<>(); // a real warehouse writes them to a database
-      List<ActorRef<Moved>> readers = new ArrayList<>();
-      for (var msg : mailbox) {
-        switch (msg) {
-          case Warehouse.Move move when stock.getOrDefault(move.item(), 0) + move.count() < 0 ->
-              ctx.fail(move, new IllegalStateException("not enough " + move.item()));
-          case Warehouse.Move move -> {
-            var event = new Moved(events.size() + 1, move.item(), move.count());
-            events.add(event);
-            stock.merge(event.item(), event.count(), Integer::sum);
-            readers.forEach(reader -> reader.send(event));
-            ctx.reply(move, event.number());
-          }
-          case Warehouse.Subscribe(ActorRef<Moved> reader) -> {
-            events.forEach(reader::send);
-            readers.add(reader);
-          }
-        }
+  static void addSale(Event<Moved> event, Connection connection) throws SQLException {
+    if (event.value().count() < 0) {
+      try (var insert = connection.prepareStatement("insert into sales values (?, ?)")) {
+        insert.setString(1, event.name());
+        insert.setInt(2, -event.value().count());
+        insert.executeUpdate();
       }
-    };
+    }
   }
 
-  sealed interface Sales {
-    record Seen(Moved event) implements Sales {}
+  static void main() throws IOException, SQLException {
+    Path folder = Files.createTempDirectory("warehouse");
+    Path file = folder.resolve("warehouse.db");
+    var database = new SQLiteDataSource();
+    database.setUrl("jdbc:sqlite:" + file);
+    var sales = Projection.sql("sales-1", ITEM, Moved.class, database, Cqrs::addSale);
 
-    /// Asks how many items were sold. The reply comes as soon as the actor has read the event with
-    /// the number `after`.
-    record GetSold(long after) implements Sales, Request<Sales, Map<String, Integer>> {}
-  }
-
-  static Actor<Sales> sales(ActorRef<Warehouse> warehouse) {
-    return (mailbox, ctx) -> {
-      warehouse.send(new Warehouse.Subscribe(ctx.adapt(Moved.class, Sales.Seen::new)));
-      Map<String, Integer> sold = new TreeMap<>();
-      long seen = 0;
-      Stash<Sales> early = Stash.of(ctx, 100);
-      for (var msg : mailbox) {
-        switch (msg) {
-          case Sales.Seen(Moved event) -> {
-            if (event.count() < 0) {
-              sold.merge(event.item(), -event.count(), Integer::sum);
-            }
-            seen = event.number();
-            early.unstashAll();
-          }
-          case Sales.GetSold get -> {
-            if (get.after() > seen) {
-              early.stash();
-            } else {
-              ctx.reply(get, Map.copyOf(sold));
-            }
-          }
-        }
-      }
-    };
-  }
-
-  static void main() {
-    try (var system = ActorSystem.create("warehouse")) {
-      ActorRef<Warehouse> warehouse = system.spawn("warehouse", warehouse());
-      ActorRef<Sales> sales = system.spawn("sales", sales(warehouse));
-
-      warehouse.ask(new Warehouse.Move("tea", 10));
-      long sale = warehouse.ask(new Warehouse.Move("tea", -3));
-      IO.println("sold after event " + sale + ": " + sales.ask(new Sales.GetSold(sale)));
-
+    try (var system = ActorSystem.create("warehouse", s -> s.withStore(Stores.sqlite(file)).withTypes(ITEM, sales.actors()));
+        var connection = database.getConnection();
+        var sql = connection.createStatement()) {
+      sql.execute("create table sales (item text, count integer)");
+      ActorRef<Move> tea = system.actor(ITEM, "tea");
+      tea.ask(new Move(10));
+      tea.ask(new Move(-3));
       try {
-        warehouse.ask(new Warehouse.Move("tea", -8));
+        tea.ask(new Move(-8));
       } catch (RequestFailedException e) {
         IO.println("refused: " + e.getCause());
       }
 
-      // a reader that starts late reads all events from the beginning
-      ActorRef<Sales> late = system.spawn("late", sales(warehouse));
-      IO.println("a new reader says: " + late.ask(new Sales.GetSold(sale)));
+      sales.awaitCurrent(system, Duration.ofSeconds(10)); // the table follows a moment later
+      try (var row = sql.executeQuery("select item, sum(count) from sales group by item")) {
+        while (row.next()) {
+          IO.println("sold: " + row.getInt(2) + " " + row.getString(1));
+        }
+      }
+      for (Event<Moved> event : system.events(ITEM, Moved.class, "tea", 0, 100)) {
+        IO.println("event " + event.number() + " of tea: " + event.value());
+      }
+    } finally {
+      try (Stream<Path> files = Files.walk(folder)) {
+        files.sorted(Comparator.reverseOrder()).forEach(each -> each.toFile().delete());
+      }
     }
   }
 

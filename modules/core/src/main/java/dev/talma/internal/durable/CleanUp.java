@@ -1,5 +1,7 @@
 package dev.talma.internal.durable;
 
+import dev.talma.ActorType;
+
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
 import java.time.Duration;
@@ -58,6 +60,12 @@ final class CleanUp {
         return false;
       }
       if (call(store -> store.deleteEmpty(now))) {
+        return true;
+      }
+    }
+    for (ActorType<?> type : system.typesWithEventRetention()) {
+      Instant time = now.minus(type.eventRetention().orElseThrow());
+      if (call(store -> store.events().deleteBefore(type.name(), time))) {
         return true;
       }
     }

@@ -1,5 +1,8 @@
 package dev.talma.internal.durable;
 
+import java.util.Map;
+import java.util.Set;
+
 import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
@@ -74,6 +77,9 @@ final class Commits {
 
   /// Whether the store has the [mark][dev.talma.durable.Journal#markWork] of this actor.
   private volatile boolean hasWork;
+
+  /// The keys that this owner has stored in each index; none before its first state.
+  private volatile Map<String, Set<String>> storedKeys = Map.of();
 
   private int waiting;
   private int questions;
@@ -394,6 +400,7 @@ final class Commits {
     }
     Change change;
     try {
+      batch.keys = batch.keysIn(type.indexes());
       change =
           batch.change(
               owned,
@@ -411,7 +418,7 @@ final class Commits {
           null);
       return;
     }
-    var _ = system.writer.save(change, batch.remarks()).whenComplete(then);
+    var _ = system.writer.save(change, batch.remarks(storedKeys)).whenComplete(then);
   }
 
   private void handleSoon(Runnable handling) {
@@ -466,6 +473,7 @@ final class Commits {
         writer = batch.nextWriter;
         hasState = batch.leavesState(hasState);
         hasWork = batch.leavesWork(hasWork);
+        storedKeys = batch.keys.isEmpty() ? storedKeys : batch.keys;
         storedWake = reminder;
       }
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Regularly runs a [DueSearch] for each durable type, the [CleanUp] and the [Checkup]. The search
 /// starts the actors that have to run even if they get no message: those with a due reminder, and
 /// those whose messages are not confirmed.
+/// The [InboxPoll] and each [IndexFiller] run at the same times.
 ///
 /// *Threading*: any thread.
 final class DueActors {
@@ -28,9 +29,12 @@ final class DueActors {
 
   private final DurableSystem system;
   private final Map<String, Job> searches = new ConcurrentHashMap<>();
+  private final Map<String, Job> fillers = new ConcurrentHashMap<>();
   private final Job cleanUp;
   private final Checkup checkup;
   private final Job check;
+  private final Job poll = new Job("talma-inbox", this::poll);
+  final InboxPoll inbox;
 
   /// How often a process with actors of the store may have crashed.
   private final AtomicInteger crashes = new AtomicInteger();
@@ -46,6 +50,11 @@ final class DueActors {
     this.cleanUp = new Job("talma-clean-up", new CleanUp(system)::run);
     this.checkup = new Checkup(system);
     this.check = new Job("talma-checkup", checkup::run);
+    this.inbox = new InboxPoll(system, poll::request);
+  }
+
+  private void poll() {
+    inbox.run();
   }
 
   /// Code that runs in the background, in one thread at a time.
@@ -85,6 +94,10 @@ final class DueActors {
   void add(ActorType<?> type) {
     checkup.add(type.name());
     var search = new DueSearch(type, system);
+    if (!type.indexes().isEmpty()) {
+      var filler = new IndexFiller(type, system);
+      fillers.putIfAbsent(type.name(), new Job("talma-index", () -> filler.run(crashes.get())));
+    }
     if (searches.putIfAbsent(type.name(), new Job("talma-reminders", () -> run(search))) == null) {
       requestAll();
     }
@@ -93,7 +106,15 @@ final class DueActors {
   /// Searches at once, and also finds the actors that a crashed process has left unfinished.
   void searchAfterCrash() {
     crashes.incrementAndGet();
+    requestSearches();
+  }
+
+  private void requestSearches() {
     searches.values().forEach(Job::request);
+    fillers.values().forEach(Job::request);
+    if (system.hasFormat4() && !searches.isEmpty()) {
+      poll.request();
+    }
   }
 
   /// Sets the timer first. So if a test moves its clock meanwhile, the searches see the new time.
@@ -104,7 +125,7 @@ final class DueActors {
   }
 
   private void requestJobs() {
-    searches.values().forEach(Job::request);
+    requestSearches();
     cleanUp.request();
     system.writer.storeHealth.look(system.health());
     check.request();

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable;
 
+import dev.talma.spi.Schedule;
+
 import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.Context;
@@ -31,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only the actor, unless a comment says otherwise.
 public final class Durability {
+  /// How many messages of the inbox share one commit.
+  private static final int MOST_TAKEN = 500;
+
   private final ActorHost actor;
   private volatile Commits commits;
 
@@ -54,7 +59,8 @@ public final class Durability {
       Reminders reminders,
       Arrivals arrivals,
       Requests requests,
-      @Nullable StoredJournal journal) {
+      @Nullable StoredJournal journal,
+      @Nullable EmittedEvents events) {
 
     boolean hasWork() {
       return journal != null && journal.hasWork();
@@ -64,6 +70,9 @@ public final class Durability {
       state.discardStep();
       if (journal != null) {
         journal.discardStep();
+      }
+      if (events != null) {
+        events.discardStep();
       }
     }
   }
@@ -151,7 +160,8 @@ public final class Durability {
             reminders,
             new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
             new Requests(commits, handled),
-            commits.type.hasJournal() ? new StoredJournal(commits, data.journal()) : null);
+            commits.type.hasJournal() ? new StoredJournal(commits, data.journal()) : null,
+ data.events().map(events -> new EmittedEvents(present, events)).orElse(null));
     commits.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     commits.outbox.begin(commits, data);
     if (aside.hasChange()) {
@@ -274,6 +284,22 @@ public final class Durability {
     return journal;
   }
 
+  public void emit(Object event) {
+    events().emit(event);
+  }
+
+  public void deleteEvents() {
+    events().deleteAll();
+  }
+
+  private EmittedEvents events() {
+    EmittedEvents events = parts().events;
+    if (events == null) {
+      throw new IllegalStateException(actor + " has no events; call withEvents on its ActorType");
+    }
+    return events;
+  }
+
   /// Blocks the actor until the store has answered a question.
   public <T> T answerTo(CompletableFuture<T> question) {
     return commits.answerTo(question);
@@ -285,6 +311,18 @@ public final class Durability {
     Reminders reminders = parts().reminders;
     var timer = new StoredTimer(key, reminders.due(delayNanos), Optional.ofNullable(period), text);
     reminders.set(new ReminderEntry(timer, message), isStarting);
+  }
+
+  /// As [#remind], for a calendar reminder.
+  public void remindOn(String key, Schedule schedule, Object message) {
+    String text = ScheduledMessages.write(schedule, commits.loaded().translator().writeMessage(message));
+    Instant due =
+        schedule
+            .nextAfter(commits.system.host.time().now())
+            .orElseThrow(
+                () -> new IllegalArgumentException(
+                    "The schedule \"%s\" of the reminder \"%s\" of %s is never due".formatted(schedule.text(), key, actor)));
+    parts().reminders.set(new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message), isStarting);
   }
 
   public void cancelReminder(String key) {
@@ -430,7 +468,7 @@ public final class Durability {
     Step aside = new Step();
     aside.put(again);
     if (again.reminder().isPresent()) {
-      parts().reminders.release(again, commits.loaded().translator().readMessage(again.message()));
+      parts().reminders.release(again, commits.loaded().translator().readMessage(ScheduledMessages.message(again.message())));
       aside.wake = parts().reminders.wake();
     } else {
       var message =
@@ -441,6 +479,29 @@ public final class Durability {
     }
     commits.addAside(aside);
     return true;
+  }
+
+  /// Moves the messages of transactions from the inbox into this actor's outbox, in one commit. From
+  /// there, they come with the order, the retries and the parking of all stored messages.
+  public void takeInbox() {
+    ActorId id = commits.id;
+    List<StoredMessage> page;
+    try {
+      actor.await(Need.SETTLED); // or the messages of the last call could be read again
+      page = commits.answerTo(commits.system.writer.insist(id, store -> store.inbox().messages(id, MOST_TAKEN)));
+    } catch (ActorStoppingException | CompletionException noAnswer) {
+      return; // the messages stay in the inbox
+    }
+    if (!page.isEmpty()) {
+      Step aside = new Step();
+      aside.taken = page.stream().map(StoredMessage::number).toList();
+      Instant now = commits.system.host.time().now();
+      for (StoredMessage each : page) {
+        var message = new StoredMessage(MessageNumbers.next(false), id, now, each.message());
+        store(new OutboxEntry.Stored(message, actor.courier(id), null), aside);
+      }
+      commits.addAside(aside);
+    }
   }
 
   // --- the end of a step
@@ -463,8 +524,9 @@ public final class Durability {
     Step ending = step;
     boolean changesState = all.state.endStep(ending, present, isComplete);
     boolean changesJournal = all.journal != null && all.journal.endStep(ending);
+    boolean changesEvents = all.events != null && all.events.endStep(ending);
     boolean changes =
-        changesState || changesJournal || !ending.sent.isEmpty() || all.reminders.hasChanged();
+        changesState || changesJournal || changesEvents || !ending.sent.isEmpty() || all.reminders.hasChanged();
     if (hasHandled && present == null) {
       commits.system.unsaved.handled(commits.id, commits.type, false);
     }

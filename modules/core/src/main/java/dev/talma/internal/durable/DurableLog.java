@@ -1,5 +1,7 @@
 package dev.talma.internal.durable;
 
+import dev.talma.durable.Index;
+
 import static java.util.stream.Collectors.joining;
 
 import dev.talma.ActorType;
@@ -158,5 +160,9 @@ final class DurableLog {
                 work.receiver(),
                 work.error(),
                 advice));
+  }
+
+  void notIndexed(ActorId actor, Index<?> index, Throwable failure) {
+    host.log(() -> LOG.error("The state of {} gets no keys in the {}, so find does not return it", actor, index, failure));
   }
 }

@@ -33,6 +33,9 @@ public final class DurableSystem {
   /// would otherwise be started without a pause.
   private static final Duration BEFORE_START = Duration.ofMillis(100);
 
+  /// The name under which the store remembers the classes of a type's events.
+  public static final String EVENTS = "events";
+
   final SystemHost host;
   final DurableLog log;
   final StoreWriter writer;
@@ -60,6 +63,10 @@ public final class DurableSystem {
     return hasFormat2;
   }
 
+  boolean hasFormat4() {
+    return store.format() >= 4;
+  }
+
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
   public void learn(ActorType<?> type) {
     if (type.retries().isPresent()) {
@@ -71,6 +78,9 @@ public final class DurableSystem {
     if (type.hasJournal() && store.format() < 3) {
       requireFormat(3, "The type \"" + type.name() + "\" is a workflow or has a journal, which");
     }
+    if ((!type.indexes().isEmpty() || type.events().isPresent()) && !hasFormat4()) {
+      requireFormat(4, "The type \"" + type.name() + "\" has an index or events, which");
+    }
     if (!served.contains(type.name())) {
       try {
         store.serves(type.name());
@@ -81,7 +91,8 @@ public final class DurableSystem {
     }
   }
 
-  private void requireFormat(int needed, String feature) {
+  /// @throws IllegalStateException if the store has a lower format
+  public void requireFormat(int needed, String feature) {
     if (store.format() < needed) {
       throw new IllegalStateException(
           "%s needs a store of format %d, and the store %s has format %d. Implement the methods that Store.format() names"
@@ -97,6 +108,19 @@ public final class DurableSystem {
   /// Starts the actors that have to run now, because their former node may have crashed.
   public void ownersChanged() {
     dueActors.searchAfterCrash();
+  }
+
+  /// Called when a transaction of the program has added a message to the inbox.
+  public void expectInbox() {
+    dueActors.inbox.expect();
+  }
+
+  /// {@return the types that want their old events deleted}
+  List<ActorType<?>> typesWithEventRetention() {
+    return served.stream()
+        .flatMap(name -> Optional.<ActorType<?>>ofNullable(host.type(name)).stream())
+        .filter(type -> type.eventRetention().isPresent())
+        .toList();
   }
 
   /// Calls the store in one of its threads, and repeats the call during an outage.

@@ -67,16 +67,26 @@ record ReminderEntry(
   /// {@return the entry that follows when this entry is over; empty if the reminder ends} After a
   /// pause of the process, the actor gets one message, and not one for each missed period.
   Optional<ReminderEntry> next(Instant now) {
-    if (successor.isPresent() || timer.period().isEmpty()) {
+    if (successor.isPresent() || isReleased()) {
       return successor;
     }
+    return nextDue(now.isBefore(timer.due()) ? timer.due() : now)
+        .map(due -> new ReminderEntry(new StoredTimer(timer.key(), due, timer.period(), timer.message()), message));
+  }
+
+  private Optional<Instant> nextDue(Instant after) {
+    if (timer.period().isEmpty()) {
+      return ScheduledMessages.schedule(timer.message()).flatMap(schedule -> schedule.nextAfter(after));
+    }
     Duration period = timer.period().get();
-    long missed =
-        now.isBefore(timer.due()) ? 0 : Duration.between(timer.due(), now).dividedBy(period);
-    Instant due = timer.due().plus(period.multipliedBy(missed + 1));
-    return Optional.of(
-        new ReminderEntry(
-            new StoredTimer(timer.key(), due, timer.period(), timer.message()), message));
+    long missed = Duration.between(timer.due(), after).dividedBy(period);
+    return Optional.of(timer.due().plus(period.multipliedBy(missed + 1)));
+  }
+
+  /// Whether both entries are calendar reminders with the same schedule.
+  boolean hasScheduleOf(ReminderEntry other) {
+    Optional<String> schedule = ScheduledMessages.scheduleText(timer.message());
+    return schedule.isPresent() && schedule.equals(ScheduledMessages.scheduleText(other.timer.message()));
   }
 
   /// {@return the entry that results if the start of the actor sets this reminder again} A start
@@ -84,7 +94,7 @@ record ReminderEntry(
   /// [DueActors#AFTER_CRASH] early.
   ReminderEntry setAtStart(ReminderEntry wanted, Instant now) {
     StoredTimer asked = wanted.timer;
-    boolean samePeriod = timer.period().isPresent() && timer.period().equals(asked.period());
+    boolean samePeriod = hasScheduleOf(wanted) || (timer.period().isPresent() && timer.period().equals(asked.period()));
     if (samePeriod && timer.message().equals(asked.message())) {
       return this;
     }

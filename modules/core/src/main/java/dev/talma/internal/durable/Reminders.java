@@ -1,5 +1,7 @@
 package dev.talma.internal.durable;
 
+import dev.talma.spi.Schedule;
+
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
@@ -70,7 +72,7 @@ final class Reminders {
         parkPartlyDone(failure, failure.error(), aside);
       } else if (failure.status() == StoredFailure.Status.RELEASED) {
         loaded.add(
-            ReminderEntry.released(failure, data.translator().readMessage(failure.message())));
+            ReminderEntry.released(failure, data.translator().readMessage(ScheduledMessages.message(failure.message()))));
       } else if (failure.reminder().isPresent()) {
         failing.put(failure.id(), failure);
       }
@@ -90,7 +92,8 @@ final class Reminders {
 
   private Object messageOf(StoredTimer timer, StoreWriter.Data data) {
     try {
-      return data.translator().readMessage(timer.message());
+      Optional<Schedule> _ = ScheduledMessages.schedule(timer.message()); // before it is needed
+      return data.translator().readMessage(ScheduledMessages.message(timer.message()));
     } catch (UnreadableStateException e) {
       throw new UnreadableStateException(
           "The stored reminder \"%s\" of %s cannot be read. %s"
@@ -120,7 +123,7 @@ final class Reminders {
     String slot = wanted.slot();
     ReminderEntry stored =
         before.getOrDefault(slot, Optional.ofNullable(entries.get(slot))).orElse(null);
-    boolean isKept = atStart && stored != null && entries.containsKey(slot);
+    boolean isKept = stored != null && entries.containsKey(slot) && (atStart || stored.hasScheduleOf(wanted));
     change(slot, isKept && stored != null ? stored.setAtStart(wanted, time.now()) : wanted);
   }
 

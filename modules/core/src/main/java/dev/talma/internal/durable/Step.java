@@ -1,5 +1,11 @@
 package dev.talma.internal.durable;
 
+import java.util.stream.Collectors;
+import dev.talma.durable.EventChange;
+import dev.talma.durable.Index;
+import java.util.Set;
+import java.util.stream.Stream;
+
 import dev.talma.durable.Change;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.Remarks;
@@ -53,6 +59,15 @@ final class Step {
 
   /// The change of the journal; null if the journal stays.
   @Nullable JournalChange journal;
+
+  /// The change of the events; null if they stay.
+  @Nullable EventChange events;
+
+  /// The ids of the messages that this step moves from the inbox to the outbox.
+  List<Long> taken = List.of();
+
+  /// The keys of the new state in each index; [Commits] sets them.
+  Map<String, Set<String>> keys = Map.of();
 
   /// The messages and reminders whose attempt fails if the store refuses this step.
   final List<Work> works = new ArrayList<>();
@@ -109,6 +124,12 @@ final class Step {
     if (later.journal != null) {
       journal = journal == null ? later.journal : StoredJournal.merged(journal, later.journal);
     }
+    if (later.events != null) {
+      events = events == null ? later.events : EmittedEvents.merged(events, later.events);
+    }
+    if (!later.taken.isEmpty()) {
+      taken = Stream.concat(taken.stream(), later.taken.stream()).toList();
+    }
     works.addAll(later.works);
     wake = later.wake == null ? wake : later.wake;
     isForced |= later.isForced;
@@ -119,6 +140,7 @@ final class Step {
     return state != null
         || isForced
         || journal != null
+        || events != null
         || !timers.isEmpty()
         || !sent.isEmpty()
         || !confirmed.isEmpty()
@@ -175,13 +197,28 @@ final class Step {
         replies(false));
   }
 
-  Remarks remarks() {
-    if (failures.isEmpty() && receipts.isEmpty() && journal == null) {
+  /// {@return the keys of the new state in each index; none if the state stays}
+  Map<String, Set<String>> keysIn(List<Index<?>> indexes) {
+    Object next = state;
+    return next == null || indexes.isEmpty()
+        ? Map.of()
+        : indexes.stream()
+            .collect(Collectors.toMap(Index::name, index -> next == DELETED ? Set.of() : index.keysOf(next)));
+  }
+
+  /// @param storedKeys the keys that this owner has stored last
+  Remarks remarks(Map<String, Set<String>> storedKeys) {
+    Map<String, Set<String>> changedKeys = Map.of();
+    if (!keys.isEmpty()) {
+      changedKeys = new HashMap<>(keys);
+      changedKeys.entrySet().removeAll(storedKeys.entrySet());
+    }
+    if (failures.isEmpty() && receipts.isEmpty() && journal == null && events == null && taken.isEmpty() && changedKeys.isEmpty()) {
       return Remarks.none();
     }
     Map<String, RequestNote> notes = new HashMap<>();
     receipts.forEach((id, receipt) -> receipt.note.ifPresent(note -> notes.put(id, note)));
-    return new Remarks(present(failures), absent(failures), notes, Optional.ofNullable(journal));
+    return new Remarks(present(failures), absent(failures), notes, Optional.ofNullable(journal), changedKeys, Optional.ofNullable(events), taken);
   }
 
   private List<StoredReply> replies(boolean first) {

@@ -1,5 +1,9 @@
 package dev.talma.internal.durable;
 
+import java.util.Objects;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
@@ -38,6 +42,7 @@ final class StoreCalls {
   private final DurableLog log;
   private final StoreOutage outage;
   private final Map<String, CompletableFuture<Translator>> translators = new ConcurrentHashMap<>();
+  private final Map<String, ValueCodec<Object>> eventCodecs = new ConcurrentHashMap<>();
 
   StoreCalls(Store store, SystemHost host, DurableLog log, StoreOutage outage) {
     this.store = store;
@@ -139,6 +144,7 @@ final class StoreCalls {
             type.name(),
             _ -> {
               try {
+                type.events().ifPresent(events -> eventCodecs.put(type.name(), codecOf(type, events)));
                 return CompletableFuture.completedFuture(
                     outage.insist(() -> store.translator(type, host.references())));
               } catch (IllegalArgumentException unstorable) {
@@ -149,6 +155,12 @@ final class StoreCalls {
       throw (RuntimeException) known.exceptionNow();
     }
     return known.resultNow();
+  }
+
+  @SuppressWarnings("unchecked") // EmittedEvents checks the class of each event
+  private ValueCodec<Object> codecOf(ActorType<?> type, Class<?> events) {
+    return (ValueCodec<Object>)
+        outage.insist(() -> store.codec(type, DurableSystem.EVENTS, ValueType.of(events), host.references()));
   }
 
   /// Fails the loads whose types have no translator. {@return the other loads}
@@ -211,6 +223,7 @@ final class StoreCalls {
             : outage.insistUnlessBlocked(() -> store.failures(changed)).stream()
                 .collect(Collectors.groupingBy(StoredFailure::owner));
     Map<ActorId, JournalHead> journals = journals(loads, loaded);
+    Map<ActorId, EmittedEvents.Loaded> events = events(actors);
     List<Data> data = new ArrayList<>();
     for (int i = 0; i < loads.size(); i++) {
       long last = lastMessage(actors.get(i), loaded.get(i).outbox());
@@ -221,6 +234,7 @@ final class StoreCalls {
               last,
               failures.getOrDefault(actors.get(i), List.of()),
               journals.getOrDefault(actors.get(i), JournalHead.empty()),
+              Optional.ofNullable(events.get(actors.get(i))),
               translator(loads.get(i).type())));
     }
     for (int i = 0; i < loads.size(); i++) {
@@ -242,6 +256,21 @@ final class StoreCalls {
     return IntStream.range(0, actors.size())
         .boxed()
         .collect(Collectors.toMap(actors::get, heads::get));
+  }
+
+  /// {@return the data of the actors whose types have events}
+  private Map<ActorId, EmittedEvents.Loaded> events(List<ActorId> all) {
+    List<ActorId> actors = all.stream().filter(actor -> eventCodecs.containsKey(actor.type())).toList();
+    if (actors.isEmpty()) {
+      return Map.of();
+    }
+    List<Long> numbers = outage.insistUnlessBlocked(() -> store.events().lastNumbers(actors));
+    Map<ActorId, EmittedEvents.Loaded> loaded = HashMap.newHashMap(actors.size());
+    for (int i = 0; i < actors.size(); i++) {
+      ValueCodec<Object> codec = Objects.requireNonNull(eventCodecs.get(actors.get(i).type()));
+      loaded.put(actors.get(i), new EmittedEvents.Loaded(numbers.get(i), codec));
+    }
+    return loaded;
   }
 
   private long lastMessage(ActorId actor, List<StoredMessage> page) {

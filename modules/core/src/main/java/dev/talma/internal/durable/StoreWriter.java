@@ -79,6 +79,7 @@ final class StoreWriter {
       long lastMessage,
       List<StoredFailure> failures,
       JournalHead journal,
+      Optional<EmittedEvents.Loaded> events,
       Translator translator) {}
 
   /// What the store has on a handled message or request.

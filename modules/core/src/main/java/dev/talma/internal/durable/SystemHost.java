@@ -29,6 +29,9 @@ public interface SystemHost {
   /// and may call code of the program.
   void wake(ActorId actor);
 
+  /// Starts an actor, and lets it call [Durability#takeInbox()]. May block, as [#wake] may.
+  void tellOfInbox(ActorId actor);
+
   /// Lets an actor call [Durability#retry], and waits. {@return the result of that call}
   boolean retry(ActorId owner, String id);
 

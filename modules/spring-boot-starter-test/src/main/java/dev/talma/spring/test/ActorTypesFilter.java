@@ -14,6 +14,8 @@ final class ActorTypesFilter extends StandardAnnotationCustomizableTypeExcludeFi
       Set.of(
           "dev.talma.ActorType",
           "dev.talma.workflow.WorkflowType",
+          "dev.talma.streams.TopicType",
+          "dev.talma.store.Projection",
           "dev.talma.spring.SystemSettingsCustomizer");
 
   ActorTypesFilter(Class<?> testClass) {

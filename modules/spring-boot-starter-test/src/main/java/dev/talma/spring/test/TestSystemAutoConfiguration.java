@@ -1,5 +1,8 @@
 package dev.talma.spring.test;
 
+import java.time.Instant;
+import dev.talma.testkit.VirtualTime;
+
 import dev.talma.ActorSystem;
 import dev.talma.spring.ActorSystemFactory;
 import dev.talma.spring.SystemSettingsCustomizer;
@@ -12,6 +15,8 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.test.util.AopTestUtils;
 
 /// Replaces the actor system of the application: see [AutoConfigureTestSystem].
@@ -20,9 +25,10 @@ public final class TestSystemAutoConfiguration {
   TestSystemAutoConfiguration() {}
 
   @Bean
-  ActorSystemFactory talmaTestSystemFactory() {
+  ActorSystemFactory talmaTestSystemFactory(Environment environment) {
+    Instant start = Binder.get(environment).bind("talma.test.start", Instant.class).orElseGet(() -> new VirtualTime().now());
     return (name, settings) ->
-        TestSystem.create(name, test -> test.withVirtualTime().withSystem(_ -> settings));
+        TestSystem.create(name, test -> test.withVirtualTimeAt(start).withSystem(_ -> settings));
   }
 
   /// Injects the present system wherever a test needs a [TestSystem]. This is no bean, because a

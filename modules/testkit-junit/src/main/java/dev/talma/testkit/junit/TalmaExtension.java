@@ -1,5 +1,7 @@
 package dev.talma.testkit.junit;
 
+import java.time.Instant;
+
 import dev.talma.ActorSystem;
 import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.Gate;
@@ -178,6 +180,11 @@ public final class TalmaExtension
   }
 
   private static TestSettings withAnnotations(ExtensionContext context, TestSettings settings) {
+    for (OnVirtualTime each : annotations(context, OnVirtualTime.class)) {
+      if (!each.start().isEmpty()) {
+        return settings.withVirtualTimeAt(Instant.parse(each.start()));
+      }
+    }
     boolean needsClock =
         !annotations(context, OnVirtualTime.class).isEmpty()
             || List.of(context.getRequiredTestMethod().getParameterTypes())

@@ -33,11 +33,11 @@ record Audit(Map<Integer, Transfer> transfers, Map<Integer, Integer> confirmed, 
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /// {@return the booked transfers that a workflow carries}
-  List<Transfer> wires() {
+  /// {@return the booked transfers of a way}
+  List<Transfer> booked(Transfer.Way way) {
     return all(Book::paid).stream()
         .map(transfers::get)
-        .filter(transfer -> transfer.way() == Transfer.Way.WORKFLOW)
+        .filter(transfer -> transfer.way() == way)
         .toList();
   }
 
@@ -48,7 +48,7 @@ record Audit(Map<Integer, Transfer> transfers, Map<Integer, Integer> confirmed, 
     assertEquals(List.of(), twice(all(Book::got)), "credited twice");
     assertEquals(0, books.stream().mapToLong(Book::balance).sum(), "the sum of all balances");
     assertEquals(
-        wires().stream().map(Transfer::id).sorted().toList(),
+        booked(Transfer.Way.WORKFLOW).stream().map(Transfer::id).sorted().toList(),
         all(Book::wired).stream().sorted().toList(),
         "the outcomes of workflows");
     confirmed.forEach(

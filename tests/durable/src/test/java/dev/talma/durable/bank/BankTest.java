@@ -1,5 +1,8 @@
 package dev.talma.durable.bank;
 
+import javax.sql.DataSource;
+import java.util.stream.Stream;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,6 +42,7 @@ import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
+import org.sqlite.SQLiteDataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +64,8 @@ class BankTest {
   private final Map<Integer, Transfer> transfers = new ConcurrentHashMap<>();
   private final Map<Integer, Integer> confirmed = new ConcurrentHashMap<>();
   private volatile boolean isOpen = true;
+  private Ledger ledger;
+  private boolean isInMemory;
 
   @TempDir Path folder;
 
@@ -72,6 +78,7 @@ class BankTest {
   @MethodSource("seeds")
   @Tag("DU-33")
   @Tag("WF-18")
+  @Tag("DA-17")
   @Timeout(300)
   void moneyAddsUpAfterRandomFaults(long seed) throws Exception {
     Nodes.Engine byTurns =
@@ -79,7 +86,8 @@ class BankTest {
     Optional<Nodes.Engine> engine = Optional.of(byTurns).filter(_ -> seed % 2 == 0);
     boolean hasHardCases = seed / 2 % 2 == 0;
     Supplier<Store> stores = stores(seed);
-    try (Site site = new Site(stores, branches, engine);
+    ActorType<?>[] types = Stream.concat(Stream.of(branches.types()), ledger.types()).toArray(ActorType<?>[]::new);
+    try (Site site = new Site(stores, types, engine);
         Store reader = stores.get()) {
       trade(site, new SplittableRandom(seed), hasHardCases);
       Set<Integer> parked = awaitRest(site);
@@ -104,7 +112,8 @@ class BankTest {
           });
       Audit audit = audit(site);
       audit.check(parked);
-      branches.wires.check(audit.wires());
+      branches.wires.check(audit.booked(Transfer.Way.WORKFLOW));
+      ledger.check(site.any(0), audit);
       assertEquals(List.of(), parkedWork(site));
       assertTrue(
           confirmed.size() > 50, () -> "only " + confirmed.size() + " transfers were confirmed");
@@ -115,16 +124,18 @@ class BankTest {
 
   private Supplier<Store> stores(long seed) throws SQLException {
     String byTurns = List.of("memory", "sqlite", "postgres").get((int) (seed % 3));
-    return switch (System.getProperty("talma.store", byTurns)) {
-      case "sqlite" -> () -> Stores.sharedSqlite(folder.resolve("bank.db"));
-      case "postgres" -> {
-        var source = TestPostgres.newSchema();
-        yield () -> Stores.postgres(source);
-      }
-      default -> {
-        Store memory = new MemoryStore();
-        yield () -> memory;
-      }
+    String kind = System.getProperty("talma.store", byTurns);
+    Path file = folder.resolve("bank.db");
+    var sqlite = new SQLiteDataSource();
+    sqlite.setUrl("jdbc:sqlite:" + file + "?busy_timeout=30000&journal_mode=WAL");
+    DataSource source = kind.equals("postgres") ? TestPostgres.newSchema() : sqlite;
+    ledger = new Ledger(source, branches);
+    isInMemory = kind.equals("memory");
+    Store memory = new MemoryStore();
+    return switch (kind) {
+      case "sqlite" -> () -> Stores.sharedSqlite(file);
+      case "postgres" -> () -> Stores.postgres(source);
+      default -> () -> memory;
     };
   }
 
@@ -157,6 +168,10 @@ class BankTest {
       Transfer transfer = Transfer.random(id, random, hasHardCases);
       boolean repeats = random.nextInt(5) == 0;
       transfers.put(id, transfer);
+      if (transfer.way() == Transfer.Way.TRANSACTION) {
+        ledger.transfer(site.any(id), transfer, isInMemory);
+        continue;
+      }
       Optional<Integer> reply = pay(site, transfer);
       reply.ifPresent(number -> confirmed.put(transfer.id(), number));
       if (repeats && reply.isPresent()) {
@@ -217,7 +232,8 @@ class BankTest {
   /// {@return the actors with stored messages or reminders, the parked work, and the escrows that
   /// still have a state}
   private List<Object> leftovers(Store reader) {
-    List<Object> left = new ArrayList<>();
+    Stream.of(branches.types()).forEach(type -> reader.serves(type.name()));
+    List<Object> left = new ArrayList<>(reader.inbox().waiting(10));
     for (ActorType<?> type : branches.types()) {
       left.addAll(reader.due(type.name(), Instant.now().plus(Duration.ofDays(1)), 10));
     }

@@ -52,7 +52,7 @@ final class Branches {
                 actor.hashCode() % 2 == 0 ? code.get() : code.get().supervised(Restart.always()))
         .withState(Book.class)
         .withIdleTimeout(Duration.ofMillis(300))
-        .durable();
+        .durable().withIndex(Ledger.BALANCE).withEvents(Ledger.Booked.class);
   }
 
   ActorType<?>[] types() {
@@ -122,6 +122,14 @@ final class Branches {
   }
 
   private Book handle(Book book, Teller message, Context<Teller> ctx) {
+    Book next = next(book, message, ctx);
+    if (next.balance() != book.balance()) {
+      ctx.emit(new Ledger.Booked(next.balance() - book.balance()));
+    }
+    return next;
+  }
+
+  private Book next(Book book, Teller message, Context<Teller> ctx) {
     return switch (message) {
       case Teller.Pay pay -> pay(book, pay, ctx);
       case Teller.PassOn(Transfer transfer) -> {
@@ -145,6 +153,11 @@ final class Branches {
         yield book.arrived(transfer, sender, number);
       }
       case Teller.Note() -> book;
+      case Teller.Charge(Transfer transfer) -> book.pay(transfer);
+      case Teller.Receive(Transfer transfer) -> {
+        mayThrow(transfer);
+        yield book.get(transfer);
+      }
       case Teller.Wired(Transfer transfer, Outcome<Done> outcome) -> {
         assertEquals(Wires.fails(transfer), outcome.result().isEmpty(), outcome::toString);
         yield book.wired(transfer);
@@ -156,6 +169,7 @@ final class Branches {
       }
       case Teller.Due(Transfer transfer) when transfer.way() == Transfer.Way.ESCROW -> {
         credit(transfer, book, ctx);
+        ctx.emit(new Ledger.Booked(-book.balance()));
         ctx.deleteState();
         ctx.stopNow();
         yield book;
@@ -195,6 +209,7 @@ final class Branches {
       case WORKFLOW ->
           wires.type.start(
               ctx, "wire " + transfer.id(), transfer, end -> new Teller.Wired(transfer, end));
+      case TRANSACTION -> throw new IllegalArgumentException("the caller books " + transfer);
       case DEFER -> {
         deferred(ctx).put(transfer.id(), ctx.deferReply(pay));
         var _ = ctx.schedule(new Teller.PayNow(transfer), Duration.ofMillis(20));

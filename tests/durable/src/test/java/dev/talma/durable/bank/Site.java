@@ -1,5 +1,10 @@
 package dev.talma.durable.bank;
 
+import dev.talma.ActorType;
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
+
 import dev.talma.ActorSystem;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
@@ -22,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class Site implements AutoCloseable {
   final FastClock clock = new FastClock();
   private final Supplier<Store> stores;
-  private final Branches branches;
+  private final ActorType<?>[] types;
   private final @Nullable Nodes cluster;
 
   /// The one system without a cluster, and the switch that cuts it off from its store for good.
@@ -34,20 +39,20 @@ final class Site implements AutoCloseable {
 
   /// @param stores opens the same data for each system
   /// @param engine keeps the view of a cluster; empty for one system
-  Site(Supplier<Store> stores, Branches branches, Optional<Nodes.Engine> engine) throws Exception {
+  Site(Supplier<Store> stores, ActorType<?>[] types, Optional<Nodes.Engine> engine) throws Exception {
     this.stores = stores;
-    this.branches = branches;
+    this.types = types;
     cluster = engine.isPresent() ? new Nodes(engine.get(), this::node).start(3) : null;
     alone = engine.isPresent() ? null : startAlone();
   }
 
   private ClusterSettings node(ClusterSettings settings) {
-    return settings.withFastFailover(true).withTypes(branches.types()).withSystem(this::settings);
+    return settings.withFastFailover(true).withTypes(types).withSystem(this::settings);
   }
 
   private ActorSystem startAlone() {
     isCut = new AtomicBoolean();
-    return ActorSystem.create("bank", settings -> settings(settings).withTypes(branches.types()));
+    return ActorSystem.create("bank", settings -> settings(settings).withTypes(types));
   }
 
   private SystemSettings settings(SystemSettings settings) {
@@ -55,19 +60,25 @@ final class Site implements AutoCloseable {
   }
 
   private Store faulty(Store store, AtomicBoolean cut) {
-    return Spy.on(
-        store,
-        (method, arguments, call) -> {
-          if (arguments != null && (isDown || cut.get())) {
-            throw new StoreException("an injected outage");
-          }
-          Object result = call.run();
-          if (method.equals("commit")
-              && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-            throw new StoreException("an injected loss of an answer");
-          }
-          return result;
-        });
+    return Spy.on(store, faults(cut));
+  }
+
+  private Spy.Watcher faults(AtomicBoolean cut) {
+    return (method, arguments, call) -> {
+      if (arguments != null && (isDown || cut.get())) {
+        throw new StoreException("an injected outage");
+      }
+      Object result = call.run();
+      if (method.equals("commit") && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+        throw new StoreException("an injected loss of an answer");
+      }
+      return switch (method) {
+        case "indexes" -> Spy.on(IndexStore.class, result, faults(cut));
+        case "events" -> Spy.on(EventStore.class, result, faults(cut));
+        case "inbox" -> Spy.on(InboxStore.class, result, faults(cut));
+        default -> result;
+      };
+    };
   }
 
   /// {@return one of the systems; it may be about to end}

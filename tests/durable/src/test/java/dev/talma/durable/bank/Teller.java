@@ -24,6 +24,10 @@ sealed interface Teller {
 
   record Wired(Transfer transfer, Outcome<Done> outcome) implements Teller {}
 
+  record Charge(Transfer transfer) implements Teller {}
+
+  record Receive(Transfer transfer) implements Teller {}
+
   record Note() implements Teller {}
 
   record Hold(Transfer transfer) implements Teller {}

@@ -29,7 +29,9 @@ record Transfer(int id, Way way, int from, int to, long amount, int exceptions) 
     /// Another account forwards the request to the payer.
     FORWARD,
     /// The payer starts a workflow, which asks a vault. The payer gets its outcome.
-    WORKFLOW
+    WORKFLOW,
+    /// A transaction of the caller sends a message to each side, and may be rolled back.
+    TRANSACTION
   }
 
   /// @param hasHardCases whether the transfer may have to be parked

@@ -1,0 +1,1 @@
+create table if not exists rooms (device text primary key, room text not null);

@@ -1,0 +1,74 @@
+package dev.talma.durable;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The part of a [Store] of format 4 that lists actors, and keeps their [indexes][Index].
+///
+/// The keys of an actor in an index are *current* if its present owner has written them, or if they
+/// were [repaired][#repair] and the actor's row has not changed since. So a store recognizes the
+/// changes of a process that does not know the index.
+///
+/// *Threading and failure*: as for [Store], but any thread may call each method.
+public interface IndexStore {
+  /// {@return a page of the names of the actors that have a state, sorted}
+  ///
+  /// @param type the name of the actors' type
+  /// @param after the page begins after this name
+  /// @param limit the greatest number of names
+  /// @param now the present time, for the expiry of states
+  List<String> names(String type, String after, int limit, Instant now);
+
+  /// {@return as [#names], only the actors with a key}
+  ///
+  /// @param type the name of the actors' type
+  /// @param index the name of the index
+  /// @param key the key
+  /// @param after the page begins after this name
+  /// @param limit the greatest number of names
+  /// @param now the present time, for the expiry of states
+  List<String> find(String type, String index, String key, String after, int limit, Instant now);
+
+  /// {@return the states whose keys are not current, among the next actors of a type}
+  ///
+  /// @param type the name of the actors' type
+  /// @param index the name of the index
+  /// @param after the step begins after this name
+  Scan scan(String type, String index, String after);
+
+  /// Replaces the keys of actors, unless their rows have changed since the [#scan].
+  ///
+  /// @param index the name of the index
+  /// @param keys the keys of each state
+  /// @return whether all keys were replaced
+  boolean repair(String index, Map<Stale, Set<String>> keys);
+
+  /// {@return whether [#markFilled] was called for an index}
+  ///
+  /// @param type the name of the actors' type
+  /// @param index the name of the index
+  boolean isFilled(String type, String index);
+
+  /// Remembers that all states of a type have got their keys once.
+  ///
+  /// @param type the name of the actors' type
+  /// @param index the name of the index
+  void markFilled(String type, String index);
+
+  /// One step through the names of a type.
+  ///
+  /// @param stale the states whose keys are not current
+  /// @param last the name after which the next step begins; empty at the end
+  record Scan(List<Stale> stale, Optional<String> last) {}
+
+  /// A state whose keys are not current.
+  ///
+  /// @param actor the actor
+  /// @param epoch the epoch of its row
+  /// @param revision the revision of its row
+  /// @param state the state, as text
+  record Stale(ActorId actor, long epoch, long revision, String state) {}
+}

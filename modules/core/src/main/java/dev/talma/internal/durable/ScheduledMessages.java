@@ -1,0 +1,61 @@
+package dev.talma.internal.durable;
+
+import java.util.List;
+import java.util.Optional;
+import dev.talma.spi.Schedule;
+import java.util.ServiceLoader;
+import dev.talma.durable.UnreadableStateException;
+
+/// The stored text of a calendar reminder: its schedule, around the text of its message. So each
+/// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
+final class ScheduledMessages {
+  private static final String BEGIN = "{\"on schedule\":\"";
+  private static final String MIDDLE = "\",\"message\":";
+
+  private ScheduledMessages() {}
+
+  static String write(Schedule schedule, String message) {
+    String text = schedule.text();
+    if (!text.matches("[^\"\\\\\\p{Cntrl}]+")) {
+      throw new IllegalArgumentException(
+          "The text of a schedule has no quotes, backslashes or control characters, unlike " + text);
+    }
+    return BEGIN + text + MIDDLE + message + "}";
+  }
+
+  /// {@return the text of the message of any reminder}
+  static String message(String stored) {
+    return stored.startsWith(BEGIN)
+        ? stored.substring(stored.indexOf(MIDDLE) + MIDDLE.length(), stored.length() - 1)
+        : stored;
+  }
+
+  /// {@return the text of the schedule; empty for a plain reminder}
+  static Optional<String> scheduleText(String stored) {
+    return stored.startsWith(BEGIN)
+        ? Optional.of(stored.substring(BEGIN.length(), stored.indexOf(MIDDLE)))
+        : Optional.empty();
+  }
+
+  /// @throws UnreadableStateException if no module knows the schedule
+  static Optional<Schedule> schedule(String stored) {
+    return scheduleText(stored).map(Readers::read);
+  }
+
+  private static final class Readers {
+    private static final List<Schedule.Reader> ALL =
+        ServiceLoader.load(Schedule.Reader.class, Schedule.class.getClassLoader()).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList();
+
+    static Schedule read(String text) {
+      return ALL.stream()
+          .flatMap(reader -> reader.read(text).stream())
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new UnreadableStateException(
+                      "No module knows the schedule \"" + text + "\". Add talma-cron to the program"));
+    }
+  }
+}

@@ -1,0 +1,64 @@
+package dev.talma.cron;
+
+import dev.talma.cron.internal.CronReader;
+
+import org.junit.jupiter.params.provider.CsvSource;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import dev.talma.spi.Schedule;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.OffsetDateTime;
+
+class CronTest {
+  private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
+
+  @ParameterizedTest
+  @Tag("DA-15")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          30 2 * * *      | 2026-03-28T02:30+01:00 | 03-29T03:00+02:00 03-30T02:30+02:00
+          0,30 2,3 * * *  | 2026-03-29T01:00+01:00 | 03-29T03:00+02:00 03-29T03:30+02:00
+          30 2 * * *      | 2026-10-24T02:30+02:00 | 10-25T02:30+02:00 10-26T02:30+01:00
+          30 2 * * *      | 2026-10-25T02:10+01:00 | 10-26T02:30+01:00
+          15 * * * *      | 2026-03-29T01:00+01:00 | 03-29T01:15+01:00 03-29T03:15+02:00
+          0 * * * *       | 2026-10-25T01:30+02:00 | 10-25T02:00+02:00 10-25T02:00+01:00 10-25T03:00+01:00
+          */30 * * * *    | 2026-10-25T02:10+02:00 | 10-25T02:30+02:00 10-25T02:00+01:00 10-25T02:30+01:00
+          0 * 1 11 *      | 2026-01-01T00:00+01:00 | 11-01T00:00+01:00
+          0 9 * * MON-FRI | 2026-01-02T09:00:00.5+01:00 | 01-05T09:00+01:00
+          0 0 13 * 5      | 2026-01-08T00:00+01:00 | 01-09T00:00+01:00 01-13T00:00+01:00
+          """)
+  void scheduleHasItsTimesAlsoWhenClocksChange(String expression, OffsetDateTime start, String times) {
+    Schedule stored = new CronReader().read(Cron.of(expression, BERLIN).text()).orElseThrow();
+    Instant time = start.toInstant();
+    for (String expected : times.split(" ", -1)) {
+      time = stored.nextAfter(time).orElseThrow();
+      assertEquals(OffsetDateTime.parse("2026-" + expected), time.atZone(BERLIN).toOffsetDateTime());
+    }
+  }
+
+  @Test
+  void leapDayIsFound() {
+    assertEquals(
+        Optional.of(Instant.parse("2028-02-29T00:00:00Z")),
+        Cron.of(" 0\t0 29  2 * ", ZoneOffset.UTC).nextAfter(Instant.parse("2024-03-01T00:00:00Z")));
+  }
+
+  @ParameterizedTest
+  @Tag("DA-16")
+  @ValueSource(strings = {"", "nightly", "0 30 2 * * *", "61 * * * *", "0 24 * * *", "*/0 * * * *", "0 0 30 2 *", "0 0 * * \"x"})
+  void wrongExpressionIsRefused(String expression) {
+    String message = assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN)).getMessage();
+    assertTrue(message.contains("\"" + expression + "\""), message);
+  }
+}

@@ -1,0 +1,81 @@
+package org.example;
+
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Cancellable;
+import dev.talma.durable.Index;
+import java.time.Instant;
+import dev.talma.testkit.Probe;
+import dev.talma.store.Projection;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import dev.talma.testkit.TestSystem;
+import dev.talma.streams.TopicType;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.talma.spring.ActorRefs;
+import dev.talma.spring.test.TalmaTest;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.sqlite.SQLiteDataSource;
+
+/// A message of a transaction becomes a key and an event, and a projection publishes the event.
+@TalmaTest(properties = "talma.test.start=2030-05-01T12:00:00Z")
+class DataSliceTest {
+  private static final Index<String> TEXT = Index.of("text", String.class, Set::of);
+
+  record Write(String text) {}
+
+  record Written(String text, Instant time) {}
+
+  @Configuration(proxyBeanMethods = false)
+  static class Beans {
+    @Bean
+    ActorType<Write> note() {
+      Actor<Write> code =
+          Actor.stateful(
+              () -> "",
+              (_, write, ctx) -> {
+                ctx.emit(new Written(write.text, ctx.now()));
+                return write.text;
+              });
+      return ActorType.of("note", Write.class, () -> code).withState(String.class).durable().withIndex(TEXT).withEvents(Written.class);
+    }
+
+    @Bean
+    TopicType<Written> news() {
+      return TopicType.of("news", Written.class);
+    }
+
+    @Bean
+    Projection publisher(ActorType<Write> note, TopicType<Written> news) {
+      return Projection.sending("publisher", note, Written.class, (event, ctx) -> news.on(ctx.system(), "all").publish(event.value()));
+    }
+  }
+
+  @Autowired ActorRefs<Write> notes;
+  @Autowired TopicType<Written> news;
+  @Autowired TestSystem system;
+
+  @Test
+  void allPartsWorkWithTheStoreInMemory() {
+    Probe<Written> reader = system.probe();
+    system.<Written>spawn(
+        (mailbox, ctx) -> {
+          Cancellable _ = news.on(ctx.system(), "all").subscribe(ctx, written -> written);
+          mailbox.forEach(reader.ref()::send);
+        });
+    system.settle();
+    var source = new SQLiteDataSource();
+    source.setUrl("jdbc:sqlite::memory:");
+
+    new TransactionTemplate(new JdbcTransactionManager(source)).executeWithoutResult(_ -> notes.sendInTransaction("1", new Write("hello")));
+
+    reader.expect(new Written("hello", Instant.parse("2030-05-01T12:00:00Z")));
+    assertThat(notes.find(TEXT, "hello", "", 9)).containsExactly("1");
+  }
+}

@@ -1,0 +1,243 @@
+package dev.talma.store;
+
+import dev.talma.durable.ActorId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import dev.talma.durable.Event;
+import dev.talma.durable.EventChange;
+import dev.talma.durable.EventStore;
+import java.util.HashMap;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import org.jspecify.annotations.Nullable;
+import java.util.OptionalLong;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.TreeMap;
+
+/// The events of actors. The events of one type in one transaction are a *batch*: they have places 1,
+/// 2, 3 and so on in `talma_event`, and share a row of `talma_batch`. After the commit, [#head] gives
+/// that row a range of positions. So the order costs one more write for each batch, not for each
+/// event.
+///
+/// A deletion keeps the row of the last deleted event, without a body, so that its number is not used
+/// again.
+final class EventRows implements EventStore {
+  /// The greatest number of batches that one transaction numbers, or one statement reads.
+  private static final int BATCHES = 1_000;
+
+  /// About how many events one call deletes.
+  private static final int DELETED = 10_000;
+
+  private static final String ADD_BATCH =
+      "insert into talma_batch (type, size, at) values (?, ?, ?) returning id";
+
+  private static final String ADD =
+      "insert into talma_event (type, name, number, batch, place, at, body) $values";
+
+  private static final String DELETE_EARLIER =
+      "delete from talma_event where type = ? and name = ? and number < ?";
+
+  private static final String ERASE =
+      "update talma_event set body = null, batch = null where type = ? and name = ? and number = ?";
+
+  private static final String LAST =
+      """
+      select r.type, r.name,
+        (select max(e.number) from talma_event as e where e.type = r.type and e.name = r.name)
+      from $rows as r""";
+
+  private static final String OF_ACTOR =
+      """
+      select name, number, at, body from talma_event
+      where type = ? and name = ? and number > ? and body is not null order by number limit ?""";
+
+  private static final String UNNUMBERED =
+      "select id, size from talma_batch where type = ? and last is null order by id limit ?";
+
+  private static final String NUMBER =
+      "update talma_batch set last = r.last from $rows as r where talma_batch.id = r.id";
+
+  private static final String NUMBERED =
+      "select id, last - size, last, at from talma_batch where type = ? and last > ? order by last limit ?";
+
+  private static final String OF_BATCHES =
+      """
+      select e.name, e.number, e.at, e.body, r.before + e.place from $rows as r
+      join talma_event as e on e.batch = r.id where r.before + e.place between r.low and r.high""";
+
+  private static final String LAST_IN_BATCHES =
+      "select e.name, max(e.number) from $rows as r join talma_event as e on e.batch = r.id group by e.name";
+
+  private static final String DELETE_BATCHES = "delete from talma_batch where $keys";
+
+  /// A batch with the positions after `before`, up to `last`.
+  private record Batch(long id, long before, long last, Instant time) {}
+
+  private final Sessions sessions;
+  private final OwnTables tables;
+
+  EventRows(Sessions sessions, OwnTables tables) {
+    this.sessions = sessions;
+    this.tables = tables;
+  }
+
+  /// Writes the events of actors whose changes the store has accepted.
+  static void write(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+    List<@Nullable Object[]> deletions = new ArrayList<>();
+    Map<String, List<Event<String>>> byType = new HashMap<>();
+    for (ChangeRows.Entry each : changes) {
+      EventChange change = each.remarks().events().orElse(null);
+      ActorId actor = each.change().actor();
+      if (change != null && change.deletesUpTo() > 0) {
+        deletions.add(new Object[] {actor.type(), Texts.write(actor.name()), change.deletesUpTo()});
+      }
+      if (change != null && !change.events().isEmpty()) {
+        byType.computeIfAbsent(actor.type(), _ -> new ArrayList<>()).addAll(change.events());
+      }
+    }
+    delete(session, deletions);
+    for (var batch : byType.entrySet()) {
+      add(session, batch.getKey(), batch.getValue());
+    }
+  }
+
+  private static void add(Session session, String type, List<Event<String>> events) throws SQLException {
+    Instant latest = events.stream().map(Event::time).max(Comparator.naturalOrder()).orElseThrow();
+    long[] id = {0};
+    session.read(ADD_BATCH, row -> id[0] = row.getLong(1), type, events.size(), latest);
+    Rows rows = new Rows("type text", "name text", "number bigint", "batch bigint", "place bigint", "at timestamptz", "body json");
+    long place = 0;
+    for (Event<String> event : events) {
+      rows.add(type, Texts.write(event.name()), event.number(), id[0], ++place, event.time(), event.value());
+    }
+    session.write(ADD, rows);
+  }
+
+  /// @param last the type, the name and the number of each actor's last event to delete
+  private static void delete(Session session, List<@Nullable Object[]> last) throws SQLException {
+    if (!last.isEmpty()) {
+      int[] _ = session.runEach(DELETE_EARLIER, last);
+      int[] _ = session.runEach(ERASE, last);
+    }
+  }
+
+  @Override
+  public List<Long> lastNumbers(List<ActorId> actors) {
+    Map<ActorId, Long> last = HashMap.newHashMap(actors.size());
+    return sessions.read(
+        "read the numbers of events",
+        session -> {
+          session.read(LAST, ActorRows.names(actors), row -> last.put(ActorRows.actor(row), row.getLong(3)));
+          return actors.stream().map(actor -> last.getOrDefault(actor, 0L)).toList();
+        });
+  }
+
+  @Override
+  public List<Event<String>> of(ActorId actor, long after, int limit) {
+    tables.require(actor.type());
+    return sessions.read(
+        "read the events of " + actor,
+        session -> {
+          List<Event<String>> page = new ArrayList<>();
+          session.read(OF_ACTOR, row -> page.add(event(session, row)), actor.type(), Texts.write(actor.name()), after, limit);
+          return page;
+        });
+  }
+
+  private static Event<String> event(Session session, ResultSet row) throws SQLException {
+    return new Event<>(Texts.read(row.getString(1)), row.getLong(2), session.database.instant(row, 3), row.getString(4));
+  }
+
+  @Override
+  public long head(String type) {
+    tables.require(type);
+    boolean hasMore = sessions.read("order events", session -> session.finds(UNNUMBERED, type, 1));
+    while (hasMore) {
+      hasMore = sessions.write("order events", session -> number(session, type)) == BATCHES;
+    }
+    return sessions.read("order events", session -> Marks.HEAD.read(session, type, "")).orElse(0L);
+  }
+
+  /// The batches are read in a second statement, which sees all that the former holder of the lock
+  /// has done. An actor's next commit begins after its last one, so its batch has a higher id.
+  ///
+  /// @return how many batches have got positions
+  private static int number(Session session, String type) throws SQLException {
+    long[] head = {Marks.HEAD.lock(session, type)};
+    Rows batches = new Rows("id bigint", "last bigint");
+    Session.RowReader next =
+        row -> {
+          head[0] += row.getLong(2);
+          batches.add(row.getLong(1), head[0]);
+        };
+    session.read(UNNUMBERED, next, type, BATCHES);
+    session.write(NUMBER, batches);
+    int _ = Marks.HEAD.write(session, type, "", head[0]);
+    return batches.values.size();
+  }
+
+  @Override
+  public Page read(String type, long after, int limit) {
+    tables.require(type);
+    return sessions.read("read events", session -> read(session, type, after, limit));
+  }
+
+  private static Page read(Session session, String type, long after, int limit) throws SQLException {
+    List<Batch> batches = batches(session, type, after, Math.min(limit, BATCHES));
+    NavigableMap<Long, Event<String>> events = new TreeMap<>();
+    if (batches.isEmpty()) {
+      return new Page(events, after);
+    }
+    long end = Math.min(Math.max(after, batches.getFirst().before) + limit, batches.getLast().last);
+    Rows rows = new Rows("id bigint", "before bigint", "low bigint", "high bigint");
+    batches.stream().filter(batch -> batch.before < end).forEach(batch -> rows.add(batch.id, batch.before, after + 1, end));
+    session.read(OF_BATCHES, rows, row -> events.put(row.getLong(5), event(session, row)));
+    return new Page(events, end);
+  }
+
+  private static List<Batch> batches(Session session, String type, long after, int limit) throws SQLException {
+    List<Batch> batches = new ArrayList<>();
+    session.read(
+        NUMBERED,
+        row -> batches.add(new Batch(row.getLong(1), row.getLong(2), row.getLong(3), session.database.instant(row, 4))),
+        type, after, limit);
+    return batches;
+  }
+
+  @Override
+  public void register(String type, String reader, OptionalLong position) {
+    tables.require(type);
+    int _ =
+        sessions.write(
+            "store the position of " + reader,
+            session ->
+                position.isPresent()
+                    ? Marks.READER.write(session, type, reader, position.getAsLong())
+                    : Marks.READER.delete(session, type, reader));
+  }
+
+  @Override
+  public boolean deleteBefore(String type, Instant time) {
+    long _ = head(type); // without a projection, nothing else gives positions
+    return sessions.write("delete old events", session -> deleteBefore(session, type, time));
+  }
+
+  private static boolean deleteBefore(Session session, String type, Instant time) throws SQLException {
+    long passed = Marks.READER.lowest(session, type).orElse(Long.MAX_VALUE);
+    List<Batch> oldest = batches(session, type, 0, BATCHES);
+    Rows ids = new Rows("id bigint");
+    oldest.stream()
+        .takeWhile(batch -> batch.last <= passed && batch.time.isBefore(time) && batch.before - oldest.getFirst().before < DELETED)
+        .forEach(batch -> ids.add(batch.id));
+    Map<String, Long> last = new TreeMap<>(); // sorted, so that two nodes lock in the same order
+    session.read(LAST_IN_BATCHES, ids, row -> last.merge(row.getString(1), row.getLong(2), Math::max));
+    List<@Nullable Object[]> deletions = new ArrayList<>();
+    last.forEach((name, number) -> deletions.add(new Object[] {type, name, number}));
+    delete(session, deletions);
+    session.write(DELETE_BATCHES, ids);
+    return !ids.values.isEmpty();
+  }
+}

@@ -1,0 +1,200 @@
+package dev.talma.store;
+
+import dev.talma.durable.ActorId;
+import java.util.ArrayList;
+import dev.talma.durable.Change;
+import java.util.HashSet;
+import dev.talma.durable.IndexStore;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.sql.SQLException;
+import java.util.Set;
+
+/// The indexes of actors. `talma_index` has the keys. `talma_indexed` says for which epoch of an
+/// actor they are current; after a repair, also for which revision. A process must load an actor to
+/// change it, and that changes the epoch. So a change that keeps the keys writes neither table.
+final class IndexRows implements IndexStore {
+  /// How many rows one step of a scan reads, and how many of them one repair locks.
+  private static final int SCANNED = 2_000;
+
+  private static final int REPAIRED = 200;
+
+  private static final String HAS_STATE = "s.body is not null and (s.expires is null or s.expires > ?)";
+
+  private static final String NAMES =
+      "select name from talma_state as s where type = ? and name > ? and %s order by name limit ?"
+          .formatted(HAS_STATE);
+
+  /// A subquery with a value is never planned as a join, which could read all states.
+  private static final String FIND =
+      """
+      select i.name from talma_index as i
+      where i.type = ? and i.index_name = ? and i.key = ? and i.name > ?
+        and (select %s from talma_state as s where s.type = i.type and s.name = i.name)
+      order by i.name limit ?"""
+          .formatted(HAS_STATE);
+
+  private static final String SCAN =
+      """
+      select s.type, s.name, s.epoch, s.revision,
+        case when (select m.epoch = s.epoch and coalesce(m.revision, s.revision) = s.revision
+          from talma_indexed as m where m.type = s.type and m.name = s.name and m.index_name = ?)
+        then null else s.body end
+      from talma_state as s where s.type = ? and s.name > ? order by s.name limit ?""";
+
+  private static final String LOCK_UNCHANGED =
+      """
+      select s.type, s.name from $rows as r join talma_state as s
+      on s.type = r.type and s.name = r.name and s.epoch = r.epoch and s.revision = r.revision $skip""";
+
+  private static final String DELETE_KEYS = "delete from talma_index where $keys";
+
+  private static final String ADD_KEYS = "insert into talma_index (type, name, index_name, key) $values";
+
+  private static final String MARK =
+      """
+      insert into talma_indexed (type, name, index_name, epoch, revision) $values
+      on conflict (type, name, index_name) do update set epoch = excluded.epoch, revision = excluded.revision""";
+
+  private static final String FORGET =
+      """
+      delete from %1$s where (type, name) in (select r.type, r.name from $rows as r)
+        and not exists (select 1 from talma_state as s where s.type = %1$s.type and s.name = %1$s.name)""";
+
+  private final Sessions sessions;
+  private final OwnTables tables;
+
+  IndexRows(Sessions sessions, OwnTables tables) {
+    this.sessions = sessions;
+    this.tables = tables;
+  }
+
+  @Override
+  public List<String> names(String type, String after, int limit, Instant now) {
+    return list(type, NAMES, type, Texts.write(after), now, limit);
+  }
+
+  @Override
+  public List<String> find(String type, String index, String key, String after, int limit, Instant now) {
+    return list(type, FIND, type, index, Texts.write(key), Texts.write(after), now, limit);
+  }
+
+  private List<String> list(String type, String sql, Object... parameters) {
+    tables.require(type);
+    return sessions.read(
+        "list actors",
+        session -> {
+          List<String> names = new ArrayList<>();
+          session.read(sql, row -> names.add(Texts.read(row.getString(1))), parameters);
+          return names;
+        });
+  }
+
+  @Override
+  public Scan scan(String type, String index, String after) {
+    tables.require(type);
+    return sessions.read("fill an index", session -> scan(session, type, index, after));
+  }
+
+  private static Scan scan(Session session, String type, String index, String after) throws SQLException {
+    List<Stale> stale = new ArrayList<>();
+    List<String> names = new ArrayList<>();
+    Session.RowReader reader =
+        row -> {
+          if (stale.size() < REPAIRED) {
+            ActorId actor = ActorRows.actor(row);
+            names.add(actor.name());
+            String state = row.getString(5);
+            if (state != null) {
+              stale.add(new Stale(actor, row.getLong(3), row.getLong(4), state));
+            }
+          }
+        };
+    // Small steps while the states are stale, because their texts are read then.
+    session.read(SCAN, reader, index, type, Texts.write(after), REPAIRED);
+    int wanted = REPAIRED;
+    if (stale.isEmpty() && names.size() == wanted) {
+      wanted += SCANNED;
+      session.read(SCAN, reader, index, type, Texts.write(names.getLast()), SCANNED);
+    }
+    boolean goesOn = names.size() == wanted || stale.size() == REPAIRED;
+    return new Scan(stale, goesOn ? Optional.of(names.getLast()) : Optional.empty());
+  }
+
+  @Override
+  public boolean repair(String index, Map<Stale, Set<String>> keys) {
+    Rows read = new Rows("type text", "name text", "epoch bigint", "revision bigint");
+    keys.keySet().forEach(each -> read.add(each.actor().type(), Texts.write(each.actor().name()), each.epoch(), each.revision()));
+    return sessions.write(
+        "fill an index",
+        session -> {
+          Set<ActorId> unchanged = new HashSet<>();
+          session.read(LOCK_UNCHANGED, read, row -> unchanged.add(ActorRows.actor(row)));
+          var replacement = new Replacement();
+          keys.forEach(
+              (stale, its) -> {
+                if (unchanged.contains(stale.actor())) {
+                  replacement.add(stale.actor(), index, its, stale.epoch(), stale.revision());
+                }
+              });
+          replacement.write(session);
+          return unchanged.size() == keys.size();
+        });
+  }
+
+  @Override
+  public boolean isFilled(String type, String index) {
+    tables.require(type);
+    return sessions.read("read an index", session -> Marks.INDEX.read(session, type, index)).isPresent();
+  }
+
+  @Override
+  public void markFilled(String type, String index) {
+    if (!isFilled(type, index)) {
+      int _ = sessions.write("fill an index", session -> Marks.INDEX.write(session, type, index, 1));
+    }
+  }
+
+  /// Writes the keys of actors whose changes the store has accepted.
+  static void write(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+    if (changes.stream().allMatch(each -> each.remarks().keys().isEmpty())) {
+      return;
+    }
+    var replacement = new Replacement();
+    for (ChangeRows.Entry each : changes) {
+      Change change = each.change();
+      each.remarks().keys().forEach((index, keys) -> replacement.add(change.actor(), index, keys, change.epoch(), null));
+    }
+    replacement.write(session);
+  }
+
+  /// Deletes the keys of those actors whose rows are deleted.
+  static void forget(Session session, Rows actors) throws SQLException {
+    session.write(FORGET.formatted("talma_index"), actors);
+    session.write(FORGET.formatted("talma_indexed"), actors);
+  }
+
+  /// New keys for actors whose rows the transaction has locked.
+  private static final class Replacement {
+    private final Rows former = new Rows("type text", "name text", "index_name text");
+    private final Rows keys = new Rows("type text", "name text", "index_name text", "key text");
+    private final Rows marks = new Rows("type text", "name text", "index_name text", "epoch bigint", "revision bigint");
+
+    /// @param revision null if the keys are current for the whole epoch
+    void add(ActorId actor, String index, Set<String> its, long epoch, @Nullable Long revision) {
+      String name = Texts.write(actor.name());
+      former.add(actor.type(), name, index);
+      its.forEach(key -> keys.add(actor.type(), name, index, Texts.write(key)));
+      marks.add(actor.type(), name, index, epoch, revision);
+    }
+
+    void write(Session session) throws SQLException {
+      session.write(DELETE_KEYS, former);
+      session.write(ADD_KEYS, keys);
+      session.write(MARK, marks);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package dev.talma.store;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.sql.SQLException;
+
+/// The kinds of rows in the table `talma_mark`. Each row has one number.
+enum Marks {
+  /// A random number, by which a connection of the program shows that it leads to these tables.
+  STORE,
+  /// An index that was filled.
+  INDEX,
+  /// The highest position of a type's events.
+  HEAD,
+  /// The position of a projection, as it has last reported it.
+  READER;
+
+  private final String kind = name().toLowerCase(Locale.ROOT);
+
+  Optional<Long> read(Session session, String type, String name) throws SQLException {
+    return first(session, "select value from talma_mark where kind = ? and type = ? and name = ?", kind, type, name);
+  }
+
+  /// {@return the lowest number of a type}
+  Optional<Long> lowest(Session session, String type) throws SQLException {
+    return first(session, "select value from talma_mark where kind = ? and type = ? order by value limit 1", kind, type);
+  }
+
+  /// Locks the row of a type until the end of the transaction. {@return its number; 0 for a new row}
+  long lock(Session session, String type) throws SQLException {
+    String sql =
+        """
+        insert into talma_mark values (?, ?, '', 0)
+        on conflict (kind, type, name) do update set value = talma_mark.value returning value""";
+    return first(session, sql, kind, type).orElseThrow();
+  }
+
+  /// {@return the number of written rows}
+  int write(Session session, String type, String name, long value) throws SQLException {
+    String sql =
+        "insert into talma_mark values (?, ?, ?, ?) on conflict (kind, type, name) do update set value = excluded.value";
+    return session.write(sql, kind, type, name, value);
+  }
+
+  /// {@return the number of deleted rows}
+  int delete(Session session, String type, String name) throws SQLException {
+    return session.write("delete from talma_mark where kind = ? and type = ? and name = ?", kind, type, name);
+  }
+
+  private static Optional<Long> first(Session session, String sql, Object... parameters) throws SQLException {
+    List<Long> values = new ArrayList<>();
+    session.read(sql, row -> values.add(row.getLong(1)), parameters);
+    return values.stream().findFirst();
+  }
+}

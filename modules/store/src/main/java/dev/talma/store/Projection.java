@@ -1,0 +1,256 @@
+package dev.talma.store;
+
+import java.util.concurrent.Callable;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskInterruptedException;
+import dev.talma.AskTimeoutException;
+import java.sql.Connection;
+import dev.talma.Context;
+import javax.sql.DataSource;
+import java.time.Duration;
+import dev.talma.durable.Event;
+import java.util.function.Function;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.LoggerFactory;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import dev.talma.durable.StoreException;
+
+/// Applies each [event][Context#emit] of a durable type once: to the program's own tables, or as
+/// stored messages to other actors.
+///
+/// {@snippet :
+/// var sales =
+///     Projection.sql(
+///         "sales-1",
+///         ORDER,
+///         OrderEvent.class,
+///         dataSource,
+///         (event, connection) -> addSale(connection, event.name(), event.value()));
+/// }
+///
+/// Give [#actors()] to `withTypes`. The projection then runs on one node, and goes on after a
+/// failover. A new name begins with the oldest stored event.
+///
+/// *Ordering*: a projection gets the events of each actor in their order, without gaps.
+///
+/// *Failure*: a failing event stops only this projection, which tries again after growing pauses of
+/// up to 30 s. Only [#skip] passes the event.
+///
+/// *Threading*: any thread. A projection polls in real time, also in a system on virtual time.
+public final class Projection {
+  /// The name of the actor that polls.
+  private static final String DRIVER = "driver";
+
+  private static final Duration PAUSE = Duration.ofMillis(5);
+
+  private final EventFeed<?> feed;
+  private final ProjectionTarget target;
+  private final ActorType<ProjectionCommand> actors;
+
+  /// Applies events with SQL.
+  ///
+  /// @param <T> one event, or a list of events
+  @FunctionalInterface
+  public interface Sql<T> {
+    /// Runs statements. Only they take effect once: other effects can repeat.
+    ///
+    /// @param events the event, or the events in their order
+    /// @param connection has the open transaction that also stores the position. Do not commit it
+    /// @throws Exception rolls the transaction back
+    void apply(T events, Connection connection) throws Exception;
+  }
+
+  /// Turns an event into messages.
+  ///
+  /// @param <E> the type of the events
+  @FunctionalInterface
+  public interface Sender<E> {
+    /// Sends messages, or starts workflows. Do not ask here: an ask stores the earlier messages
+    /// without the position.
+    ///
+    /// @param event the event
+    /// @param ctx the context of the projection's durable actor
+    /// @throws Exception drops the messages
+    void apply(Event<E> event, Context<?> ctx) throws Exception;
+  }
+
+  /// How far a projection has come.
+  ///
+  /// @param position the position of the last applied event, among the events of the type
+  /// @param behind how many events wait, at most
+  /// @param failure why the projection does not go on; empty if it does
+  public record Status(long position, long behind, Optional<Failure> failure) {}
+
+  /// Why a projection does not go on.
+  ///
+  /// @param position the position of the next event, for [#skip]; empty if it is not known
+  /// @param text names the event and the exception
+  public record Failure(Optional<Long> position, String text) {}
+
+  private Projection(EventFeed<?> feed, ProjectionTarget target, ActorType<ProjectionCommand> actors) {
+    this.feed = feed;
+    this.target = target;
+    this.actors = actors.withAlwaysRunning(DRIVER);
+  }
+
+  /// {@return a projection into tables} Its position is in the table `talma_projection` of their
+  /// database, and changes in the same transaction.
+  ///
+  /// @param name the name of the projection, as for an [ActorType]
+  /// @param type the type of the actors that emit the events
+  /// @param events the class that the type names in [ActorType#withEvents]
+  /// @param source leads to the tables; any database with transactions
+  /// @param sql applies one event
+  /// @param <E> the type of the events
+  /// @throws IllegalArgumentException if the name is not legal, or the type has no such events
+  public static <E> Projection sql(String name, ActorType<?> type, Class<E> events, DataSource source, Sql<Event<E>> sql) {
+    Objects.requireNonNull(sql, "sql");
+    return sqlBatches(
+        name, type, events, source,
+        (batch, connection) -> {
+          for (Event<E> each : batch) {
+            sql.apply(each, connection);
+          }
+        });
+  }
+
+  /// {@return as [#sql], with code that gets up to 2,000 events at once} One statement for many
+  /// events is many times faster.
+  ///
+  /// @param name the name of the projection
+  /// @param type the type of the actors that emit the events
+  /// @param events the class of the events
+  /// @param source leads to the tables
+  /// @param sql applies a list of events
+  /// @param <E> the type of the events
+  public static <E> Projection sqlBatches(String name, ActorType<?> type, Class<E> events, DataSource source, Sql<List<Event<E>>> sql) {
+    var feed = new EventFeed<>(name, type, events);
+    var target = new SqlTarget<>(feed, Objects.requireNonNull(source, "source"), Objects.requireNonNull(sql, "sql"));
+    return new Projection(
+        feed, target, ActorType.of(feed.actorType(), ProjectionCommand.class, () -> ProjectionDriver.actor(feed, target, false)));
+  }
+
+  /// {@return a projection that sends messages} It is a durable actor whose state is its position. So
+  /// a durable receiver handles each of its messages once.
+  ///
+  /// @param name the name of the projection, as for an [ActorType]
+  /// @param type the type of the actors that emit the events
+  /// @param events the class that the type names in [ActorType#withEvents]
+  /// @param sender handles one event
+  /// @param <E> the type of the events
+  /// @throws IllegalArgumentException if the name is not legal, or the type has no such events
+  public static <E> Projection sending(String name, ActorType<?> type, Class<E> events, Sender<E> sender) {
+    var feed = new EventFeed<>(name, type, events);
+    var target = new SendingTarget<>(feed, Objects.requireNonNull(sender, "sender"));
+    Function<String, Actor<ProjectionCommand>> factory =
+        actor -> actor.equals(DRIVER) ? ProjectionDriver.actor(feed, target, true) : target.actor();
+    return new Projection(
+        feed, target,
+        ActorType.of(feed.actorType(), ProjectionCommand.class, factory).withState(Long.class).durable());
+  }
+
+  /// {@return the name of the projection}
+  public String name() {
+    return feed.name();
+  }
+
+  /// {@return the type of the actors that run this projection, for `withTypes`}
+  public ActorType<?> actors() {
+    return actors;
+  }
+
+  /// Waits until all events that were committed before this call are applied.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param timeout the longest wait, in real time
+  /// @throws AskTimeoutException if the events are not applied in time; it says why, if that is known
+  /// @throws StoreException if a database cannot be reached
+  public void awaitCurrent(ActorSystem system, Duration timeout) {
+    long begin = System.nanoTime();
+    long head = feed.head(system);
+    driver(system).send(new ProjectionCommand.Hurry(false));
+    while (position(system) < head) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new AskInterruptedException("The thread was interrupted while it waited for the " + this);
+      }
+      if (Duration.ofNanos(System.nanoTime() - begin).compareTo(timeout) > 0) {
+        Status status = status(system);
+        throw new AskTimeoutException(
+            "The %s is still %d events behind after %s. %s"
+                .formatted(this, status.behind, timeout, status.failure.map(Failure::text).orElse("It goes on")));
+      }
+      LockSupport.parkNanos(PAUSE.toNanos());
+    }
+  }
+
+  /// {@return how far the projection has come}
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @throws StoreException if a database cannot be reached
+  public Status status(ActorSystem system) {
+    Optional<Failure> failure = driver(system).ask(new ProjectionCommand.ShowFailure()).failure();
+    long position = position(system);
+    return new Status(
+        position,
+        Math.max(0, feed.head(system) - position),
+        failure.filter(it -> it.position.map(failing -> failing > position).orElse(true)));
+  }
+
+  /// Passes the next event without applying it. The log gets a warning.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param position the [position of the failing event][Failure#position()]
+  /// @return false if the next event has another position; nothing has changed then
+  /// @throws StoreException if a database cannot be reached
+  public boolean skip(ActorSystem system, long position) {
+    long from = position(system);
+    Optional<String> event = feed.next(system, from).filter(next -> next.getKey() == position).map(feed::describe);
+    if (event.isEmpty() || !withDatabase(() -> target.skip(system, from, position))) {
+      return false;
+    }
+    LoggerFactory.getLogger("dev.talma").warn("The {} has skipped {}, as an operator has asked", this, event.get());
+    driver(system).send(new ProjectionCommand.Hurry(true));
+    return true;
+  }
+
+  /// Lets the [retention][ActorType#withEventRetention] pass a projection that no node runs any more.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param type the type of the actors that emit the events
+  /// @param name the name of the projection
+  /// @throws StoreException if the store cannot be reached
+  public static void unregister(ActorSystem system, ActorType<?> type, String name) {
+    EventFeed.store(system).register(type.name(), name, OptionalLong.empty());
+  }
+
+  private ActorRef<ProjectionCommand> driver(ActorSystem system) {
+    return system.actor(actors, DRIVER);
+  }
+
+  private long position(ActorSystem system) {
+    return withDatabase(() -> target.position(system));
+  }
+
+  private <T> T withDatabase(Callable<T> call) {
+    try {
+      return call.call();
+    } catch (RuntimeException failure) {
+      throw failure;
+    } catch (Exception failure) {
+      throw new StoreException("The " + this + " cannot use the table talma_projection: " + failure.getMessage(), failure);
+    }
+  }
+
+  /// {@return the word "projection", and the name}
+  @Override
+  public String toString() {
+    return "projection " + name();
+  }
+}

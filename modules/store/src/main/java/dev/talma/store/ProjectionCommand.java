@@ -1,0 +1,27 @@
+package dev.talma.store;
+
+import java.util.Optional;
+import dev.talma.Request;
+
+/// The messages of the actors of a [Projection]. They go to other nodes, so their names must stay.
+sealed interface ProjectionCommand {
+
+  // --- for the driver
+
+  /// Ends a pause of the driver.
+  ///
+  /// @param evenIfFailing whether the pause after a failure ends, too
+  record Hurry(boolean evenIfFailing) implements ProjectionCommand {}
+
+  record ShowFailure() implements ProjectionCommand, Request<ProjectionCommand, Shown> {}
+
+  record Shown(Optional<Projection.Failure> failure) {}
+
+  // --- for the actor of a SendingTarget; the reply is its position afterwards
+
+  record ShowPosition() implements ProjectionCommand, Request<ProjectionCommand, Long> {}
+
+  record Advance(long from, long head, int limit) implements ProjectionCommand, Request<ProjectionCommand, Long> {}
+
+  record Skip(long from, long to) implements ProjectionCommand, Request<ProjectionCommand, Boolean> {}
+}

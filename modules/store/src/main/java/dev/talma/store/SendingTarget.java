@@ -1,0 +1,69 @@
+package dev.talma.store;
+
+import dev.talma.Actor;
+import dev.talma.durable.ActorId;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.Context;
+import dev.talma.durable.Storage;
+
+/// Gives events to code that runs in a durable actor, whose state is the position.
+record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender) implements ProjectionTarget {
+
+  @Override
+  public long position(ActorSystem system) {
+    return reference(system).ask(new ProjectionCommand.ShowPosition());
+  }
+
+  @Override
+  public long advance(ActorSystem system, long from, long head, int limit) {
+    return reference(system).ask(new ProjectionCommand.Advance(from, head, limit));
+  }
+
+  @Override
+  public boolean skip(ActorSystem system, long from, long to) {
+    return reference(system).ask(new ProjectionCommand.Skip(from, to));
+  }
+
+  /// The actor has the name of the type whose events it reads.
+  @SuppressWarnings("unchecked") // all projections have this protocol
+  private ActorRef<ProjectionCommand> reference(ActorSystem system) {
+    var actor = new ActorId(feed.actorType(), "of " + feed.type().name());
+    return (ActorRef<ProjectionCommand>) Storage.of(system).references().refer(actor);
+  }
+
+  Actor<ProjectionCommand> actor() {
+    return Actor.stateful(() -> 0L, this::next);
+  }
+
+  private Long next(Long position, ProjectionCommand command, Context<ProjectionCommand> ctx) throws Exception {
+    Long next = position;
+    switch (command) {
+      case ProjectionCommand.ShowPosition show -> ctx.reply(show, position);
+      case ProjectionCommand.Advance advance -> {
+        if (advance.from() == position) {
+          next = send(advance, ctx);
+        }
+        ctx.reply(advance, next);
+      }
+      case ProjectionCommand.Skip skip -> {
+        if (skip.from() == position) {
+          next = skip.to();
+        }
+        ctx.reply(skip, skip.from() == position);
+      }
+      case ProjectionCommand.Hurry _, ProjectionCommand.ShowFailure _ ->
+          throw new IllegalArgumentException(command + " is for the driver of the projection");
+    }
+    return next;
+  }
+
+  private long send(ProjectionCommand.Advance advance, Context<?> ctx) throws Exception {
+    EventFeed.Page<E> page = feed.page(ctx.system(), advance.from(), advance.head(), advance.limit());
+    for (var each : page.events().entrySet()) {
+      sender.apply(each.getValue(), ctx);
+      ctx.save(each.getKey()); // in case that the code for a later event ends the step early
+    }
+    return page.end();
+  }
+}

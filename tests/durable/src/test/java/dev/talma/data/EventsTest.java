@@ -1,0 +1,181 @@
+package dev.talma.data;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
+import dev.talma.testkit.Await;
+import org.junit.jupiter.api.BeforeEach;
+import java.time.Duration;
+import dev.talma.durable.Event;
+import java.util.List;
+import org.junit.jupiter.params.provider.MethodSource;
+import dev.talma.cluster.NodeId;
+import org.junit.jupiter.params.ParameterizedClass;
+import dev.talma.observation.Problem;
+import dev.talma.store.Projection;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@ParameterizedClass
+@MethodSource("setups")
+class EventsTest extends Shop {
+  private volatile String failsAt = "";
+
+  @BeforeEach
+  void createTable() {
+    sql("create table seen (line text)");
+  }
+
+  private List<String> events(String name) {
+    return system().events(type(), Order.Changed.class, name, 0, 100).stream().map(EventsTest::line).toList();
+  }
+
+  private static String line(Event<Order.Changed> event) {
+    return event.name() + event.number() + " " + event.value().status();
+  }
+
+  private Projection lines(String name) {
+    return Projection.sql(
+        name, Order.TYPE, Order.Changed.class, source,
+        (event, connection) -> {
+          sql(connection, "insert into seen values (?)", line(event));
+          if (event.value().status().equals(failsAt)) {
+            throw new IllegalStateException("no " + failsAt);
+          }
+        });
+  }
+
+  private List<String> seen() {
+    return sql("select line from seen order by line");
+  }
+
+  @Test
+  @Tag("DA-8")
+  void eventsAreStoredWithTheirStateAndNumbersAreNeverUsedAgain() {
+    change("a", "open", "paid");
+    assertThrows(AskException.class, () -> order("a").ask(new Order.Crash()));
+    change("a", "sent");
+    assertEquals(List.of("a1 open", "a2 paid", "a3 sent"), events("a"));
+    assertEquals(
+        List.of(new Event<>("a", 2, time.now(), new Order.Changed("paid"))),
+        system().events(type(), Order.Changed.class, "a", 1, 1));
+    change("b", "open");
+    order("a").ask(new Order.Erase());
+    assertEquals(List.of(), events("a"));
+    crash();
+    change("a", "again");
+    assertEquals(List.of("a4 again"), events("a"));
+    assertEquals(List.of("b1 open"), events("b"));
+    assertThrows(IllegalArgumentException.class, () -> system().events(type(), String.class, "a", 0, 1));
+  }
+
+  @Test
+  @Tag("DA-9")
+  void projectionAppliesEachEventOnceThroughCrashes() {
+    change("a", "open");
+    order("a").ask(new Order.Erase());
+    change("b", "open");
+    crash();
+    Projection lines = lines("lines");
+    types = List.of(Order.TYPE, lines.actors());
+    change("a", "paid", "sent");
+    lines.awaitCurrent(system(), PATIENCE);
+    assertEquals(List.of("a2 paid", "a3 sent", "b1 open"), seen());
+    change("b", "paid");
+    if (cluster == null) {
+      crash();
+    } else {
+      NodeId owner = cluster.node(0).owner(lines.actors(), "driver").orElseThrow().id();
+      cluster.crash(cluster.nodes().stream().filter(node -> node.id().equals(owner)).findFirst().orElseThrow());
+      cluster.awaitMembers();
+    }
+    change("b", "sent");
+    Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a2 paid", "a3 sent", "b1 open", "b2 paid", "b3 sent"), seen()));
+  }
+
+  @Test
+  @Tag("DA-10")
+  void failingEventStopsOnlyItsProjectionUntilItIsSkipped() {
+    failsAt = "bad";
+    Projection lines = lines("lines");
+    Projection notes =
+        Projection.sending(
+            "notes", Order.TYPE, Order.Changed.class,
+            (event, ctx) -> ctx.system().actor(type(), "log").send(new Order.Note(line(event))));
+    types = List.of(Order.TYPE, lines.actors(), notes.actors());
+    change("a", "open", "bad", "sent");
+    notes.awaitCurrent(system(), PATIENCE);
+    awaitNotes("log", "a1 open", "a2 bad", "a3 sent");
+    Await.untilPasses(PATIENCE, () -> assertContains("at the event 2 of order:a", lines.status(system()).failure()));
+    assertEquals(List.of("a1 open"), seen());
+    assertEquals(2, lines.status(system()).behind());
+    assertContains("no bad", assertThrows(AskTimeoutException.class, () -> lines.awaitCurrent(system(), Duration.ZERO)));
+    Await.untilPasses(PATIENCE, () -> assertContains("lagging_projection", problems()));
+
+    long position = lines.status(system()).failure().orElseThrow().position().orElseThrow();
+    assertFalse(lines.skip(system(), position + 1));
+    assertTrue(lines.skip(system(), position));
+    lines.awaitCurrent(system(), PATIENCE);
+    assertEquals(List.of("a1 open", "a3 sent"), seen());
+    assertFalse(lines.skip(system(), position));
+    Await.untilPasses(PATIENCE, () -> assertEquals(List.of(), problems()));
+  }
+
+  private List<Problem> problems() {
+    Stream<? extends ActorSystem> all = cluster == null ? Stream.of(system()) : cluster.nodes().stream();
+    return all.flatMap(each -> each.problems().now().stream()).filter(each -> each.kind().equals(Problem.Kind.LAGGING_PROJECTION)).toList();
+  }
+
+  @Test
+  @Tag("DA-11")
+  void sendingProjectionRepeatsNoMessageAfterItsFailure() {
+    failsAt = "bad";
+    Projection notes =
+        Projection.sending(
+            "notes", Order.TYPE, Order.Changed.class,
+            (event, ctx) -> {
+              ctx.system().actor(type(), "log").send(new Order.Note(line(event)));
+              assertNotEquals(failsAt, event.value().status());
+            });
+    change("a", "open", "bad", "sent");
+    crash();
+    types = List.of(Order.TYPE, notes.actors());
+    ActorSystem _ = system();
+    advanceUntil(Duration.ofSeconds(1), () -> assertEquals(List.of("a1 open"), order("log").ask(new Order.Read()).notes()));
+    crash();
+    failsAt = "";
+    notes.awaitCurrent(system(), PATIENCE);
+    awaitNotes("log", "a1 open", "a2 bad", "a3 sent");
+  }
+
+  @Test
+  @Tag("DA-12")
+  void retentionPassesNoRegisteredProjection() {
+    failsAt = "bad";
+    Projection lines = lines("lines");
+    ActorType<Order> limited = Order.TYPE.withEventRetention(Duration.ofDays(1));
+    types = List.of(limited, lines.actors());
+    change("a", "open", "bad", "sent");
+    Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a1 open"), seen()));
+    time.advance(Duration.ofDays(1));
+    advanceUntil(Duration.ofMinutes(2), () -> assertEquals(List.of("a2 bad", "a3 sent"), events("a")));
+    crash();
+    types = List.of(limited);
+    Projection.unregister(system(), limited, "lines");
+    advanceUntil(Duration.ofMinutes(2), () -> assertEquals(List.of(), events("a")));
+    crash();
+    Projection late = lines("late");
+    types = List.of(limited, late.actors());
+    late.awaitCurrent(system(), PATIENCE);
+    change("a", "again");
+    late.awaitCurrent(system(), PATIENCE);
+    assertEquals(List.of("a1 open", "a4 again"), seen());
+  }
+}
