@@ -1,13 +1,12 @@
 package dev.talma.workflow;
 
-import java.util.Optional;
-
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// The keeper's side of a [Run].
 ///

@@ -1,12 +1,11 @@
 package dev.talma.workflow;
 
-import java.util.HashSet;
-import java.util.Set;
-
 import dev.talma.ActorRef;
 import dev.talma.TalmaException;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
+import java.util.Set;
 
 /// Limits the running functions of one type in one system, first come first served. A runner waits
 /// in its mailbox, so that a stop ends its wait.

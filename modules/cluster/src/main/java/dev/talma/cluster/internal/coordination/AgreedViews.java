@@ -1,7 +1,5 @@
 package dev.talma.cluster.internal.coordination;
 
-import java.util.OptionalLong;
-
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
@@ -23,6 +21,7 @@ import io.netty.buffer.ByteBufUtil;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -170,8 +169,8 @@ public final class AgreedViews {
     return validUntil - System.nanoTime() > 0;
   }
 
-  /// Returns whether this node is a seed that has just joined, and does not vote yet. Until it does,
-  /// the cluster does not survive the loss of another seed, so a deploy must not go on.
+  /// Returns whether this node is a seed that has just joined, and does not vote yet. Until it
+  /// does, the cluster does not survive the loss of another seed, so a deploy must not go on.
   public boolean awaitsVote() {
     return voteDue.stream().anyMatch(time -> time - System.nanoTime() > 0);
   }

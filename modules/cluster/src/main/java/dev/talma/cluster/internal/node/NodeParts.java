@@ -6,7 +6,6 @@ import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Offer;
-import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.Report;
 import dev.talma.cluster.internal.agreement.View;
@@ -28,7 +27,6 @@ import dev.talma.cluster.internal.link.TypeMisfits;
 import dev.talma.cluster.internal.link.Worker;
 import dev.talma.cluster.internal.membership.Membership;
 import dev.talma.cluster.internal.placement.Placement;
-import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.remoting.Correlations;
 import dev.talma.cluster.internal.remoting.Outgoing;
 import dev.talma.cluster.internal.remoting.Post;
@@ -497,7 +495,8 @@ final class NodeParts {
     await(this::hasSentAll, FLUSH);
     failAsks();
     NodeLog.flush();
-    // The members end their sessions when they remove this node. It must not connect again, and then
+    // The members end their sessions when they remove this node. It must not connect again, and
+    // then
     // close in the middle of a handshake.
     membership.close();
     views.say(report -> report.with(Report.Phase.HAS_LEFT));

@@ -39,7 +39,8 @@ final class Replica {
           .setLeaderHeartbeatPeriodSecs(1)
           .setLeaderHeartbeatTimeoutSecs(RaftTime.LEASE_SECONDS / 3)
           .setLeaderElectionTimeoutMillis(RaftTime.ELECTION_MILLIS)
-          // A new voter searches the log backwards, one entry in each round trip. So it stays short.
+          // A new voter searches the log backwards, one entry in each round trip. So it stays
+          // short.
           .setCommitCountToTakeSnapshot(100)
           .setMaxPendingLogEntryCount(1000)
           .setAppendEntriesRequestBatchSize(50)

@@ -1,11 +1,10 @@
 package dev.talma.cluster.internal.raft;
 
-import dev.talma.cluster.internal.agreement.Founders;
-
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
 import dev.talma.cluster.internal.agreement.Follower;
+import dev.talma.cluster.internal.agreement.Founders;
 import dev.talma.cluster.internal.agreement.Message;
 import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Report;
