@@ -37,7 +37,8 @@ final class Catalogue {
 
   /// {@return all rows, in the order of the table}
   static List<Row> rows() {
-    return Stream.of(local(), ClusterRows.all(), DurableRows.all(), DataRows.all(), WorkflowRows.all())
+    return Stream.of(
+            local(), ClusterRows.all(), DurableRows.all(), DataRows.all(), WorkflowRows.all())
         .flatMap(rows -> rows)
         .toList();
   }

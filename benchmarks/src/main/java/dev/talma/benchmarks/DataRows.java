@@ -1,14 +1,13 @@
 package dev.talma.benchmarks;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.stream.Stream;
-
 import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 
 import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// The rows of the benchmark table that measure events and indexes.
 final class DataRows {
@@ -26,12 +25,14 @@ final class DataRows {
         Row.Group.DURABLE,
         Row.Processes.SEVERAL,
         List.of(
-            Line.of("durable-events-plain", "PostgreSQL, changes without events", "1/s").with(EVENTS, job, "plain"),
+            Line.of("durable-events-plain", "PostgreSQL, changes without events", "1/s")
+                .with(EVENTS, job, "plain"),
             Line.of("durable-events-changes", "  with one event each", "1/s")
                 .with(PEKKO_EVENTS, job, "pekko-events")
                 .with(EVENTS, job, "events")
                 .target(EVENTS, new Target.AtLeastRatio(PEKKO_EVENTS, 1)),
-            Line.of("durable-events-projected", "  and a projection", "1/s").with(EVENTS, job, "projected"),
+            Line.of("durable-events-projected", "  and a projection", "1/s")
+                .with(EVENTS, job, "projected"),
             Line.of("durable-events-behind", "  the projection is done after", "ms")
                 .with(EVENTS, job, "behind")
                 .target(EVENTS, new Target.AtMost(200))));
@@ -47,11 +48,19 @@ final class DataRows {
   }
 
   private static Stream<Line> find(String database, String title) {
-    var job = new Job.Probe(FindProbe.class.getName(), List.of(database), DurableRows.NATIVE, Duration.ofMinutes(5));
+    var job =
+        new Job.Probe(
+            FindProbe.class.getName(),
+            List.of(database),
+            DurableRows.NATIVE,
+            Duration.ofMinutes(5));
     String name = "durable-size-find-" + database;
     return Stream.of(
-        Line.of(name + "-small", title + ", a page of find among 100,000", "ms").with(EVENTS, job, "small"),
+        Line.of(name + "-small", title + ", a page of find among 100,000", "ms")
+            .with(EVENTS, job, "small"),
         Line.of(name + "-large", "  among 1,000,000", "ms").with(EVENTS, job, "large"),
-        Line.of(name + "-growth", "  ratio", "x").with(EVENTS, job, "growth").target(EVENTS, new Target.AtMost(2)));
+        Line.of(name + "-growth", "  ratio", "x")
+            .with(EVENTS, job, "growth")
+            .target(EVENTS, new Target.AtMost(2)));
   }
 }

@@ -2,8 +2,6 @@ package dev.talma;
 
 import dev.talma.durable.Event;
 import dev.talma.durable.Index;
-import java.util.List;
-
 import dev.talma.durable.ParkedWork;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.Queries;
@@ -12,6 +10,7 @@ import dev.talma.observation.Counters;
 import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -196,8 +195,8 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
     return Queries.of(this).names(type, after, limit);
   }
 
-  /// {@return as [#names], only the actors whose states have a key} After the reply of an actor, the
-  /// result shows its change.
+  /// {@return as [#names], only the actors whose states have a key} After the reply of an actor,
+  /// the result shows its change.
   ///
   /// @param type the type of the actors
   /// @param index an index of [the type][ActorType#withIndex]
@@ -207,7 +206,8 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// @throws IllegalArgumentException if the type does not have the index
   /// @throws dev.talma.durable.StoreException if the store cannot be reached, or if a new index is
   ///   not filled within the [timeout of asks][SystemSettings#askTimeout()]
-  default List<String> find(ActorType<?> type, Index<?> index, String key, String after, int limit) {
+  default List<String> find(
+      ActorType<?> type, Index<?> index, String key, String after, int limit) {
     return Queries.of(this).find(type, index, key, after, limit);
   }
 
@@ -222,7 +222,8 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// @param <E> the type of the events
   /// @throws IllegalArgumentException if the type has no events of this class
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
-  default <E> List<Event<E>> events(ActorType<?> type, Class<E> events, String name, long after, int limit) {
+  default <E> List<Event<E>> events(
+      ActorType<?> type, Class<E> events, String name, long after, int limit) {
     return Queries.of(this).events(type, events, name, after, limit);
   }
 

@@ -1,9 +1,8 @@
 package dev.talma;
 
-import dev.talma.spi.Schedule;
-
 import dev.talma.durable.Journal;
 import dev.talma.internal.Protocols;
+import dev.talma.spi.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -259,7 +258,8 @@ public interface Context<M> extends ActorOwner {
   }
 
   /// Stores an event together with the state of the present step, or not at all. Projections and
-  /// [ActorSystem#events] read the events. The actor itself loads its state, and never replays them.
+  /// [ActorSystem#events] read the events. The actor itself loads its state, and never replays
+  /// them.
   ///
   /// @param event an object of the class of [ActorType#withEvents]
   /// @throws IllegalStateException if the type of this actor has no events
@@ -268,8 +268,8 @@ public interface Context<M> extends ActorOwner {
     throw new UnsupportedOperationException(getClass().getName() + " has no events");
   }
 
-  /// Deletes all events that this actor has emitted, with the present step, even if a projection has
-  /// not read them. The numbers of later events go on.
+  /// Deletes all events that this actor has emitted, with the present step, even if a projection
+  /// has not read them. The numbers of later events go on.
   ///
   /// @throws IllegalStateException if the type of this actor has no events
   default void deleteEvents() {
@@ -524,8 +524,8 @@ public interface Context<M> extends ActorOwner {
   /// @param message the message
   void remindEvery(String key, Duration period, M message);
 
-  /// As [#remindEvery], at the times of a calendar. If the reminder has the same schedule already, it
-  /// keeps its due time.
+  /// As [#remindEvery], at the times of a calendar. If the reminder has the same schedule already,
+  /// it keeps its due time.
   ///
   /// {@snippet :
   /// ctx.remindOn("report", Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")), new Report());
@@ -539,8 +539,8 @@ public interface Context<M> extends ActorOwner {
     throw new UnsupportedOperationException(getClass().getName() + " has no calendar reminders");
   }
 
-  /// {@return the time of day by the clock of the system} A test can move this clock. Any thread may
-  /// call this method.
+  /// {@return the time of day by the clock of the system} A test can move this clock. Any thread
+  /// may call this method.
   default Instant now() {
     return system().settings().timeSource().now();
   }
@@ -570,7 +570,8 @@ public interface Context<M> extends ActorOwner {
   ///
   /// @param key names the reminder
   /// @param due when the next message is due
-  /// @param period the time between two messages; empty if the reminder sends only one message, or follows a schedule
+  /// @param period the time between two messages; empty if the reminder sends only one message, or
+  ///   follows a schedule
   /// @param message the message
   /// @param <M> the type of the actor's messages
   record Reminder<M>(String key, Instant due, Optional<Duration> period, M message) {}

@@ -1,11 +1,12 @@
 package com.example;
 
 import dev.talma.Actor;
+import dev.talma.Done;
 import dev.talma.Request;
 import java.time.Duration;
 
 sealed interface Device {
-  record Report(int temperature) implements Device {}
+  record Report(int temperature) implements Device, Request<Device, Done> {}
 
   record Temperature() implements Device, Request<Device, Integer> {}
 
@@ -16,9 +17,10 @@ sealed interface Device {
         () -> 0, // the last temperature
         (last, message, ctx) ->
             switch (message) {
-              case Report(int temperature) -> {
+              case Report report -> {
                 ctx.remind("silence", Duration.ofHours(1), new Silence());
-                yield temperature;
+                ctx.reply(report); // leaves when the new state is stored
+                yield report.temperature();
               }
               case Temperature request -> {
                 ctx.reply(request, last);

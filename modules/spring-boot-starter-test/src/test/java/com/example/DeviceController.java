@@ -18,7 +18,7 @@ class DeviceController {
 
   @PutMapping("/devices/{name}")
   void report(@PathVariable String name, @RequestBody int temperature) {
-    devices.get(name).send(new Device.Report(temperature));
+    devices.get(name).ask(new Device.Report(temperature));
   }
 
   @GetMapping("/devices/{name}")

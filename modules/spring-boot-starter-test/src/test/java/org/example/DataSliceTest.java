@@ -1,21 +1,20 @@
 package org.example;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.Index;
-import java.time.Instant;
-import dev.talma.testkit.Probe;
-import dev.talma.store.Projection;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import dev.talma.testkit.TestSystem;
-import dev.talma.streams.TopicType;
-
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.talma.spring.ActorRefs;
 import dev.talma.spring.test.TalmaTest;
+import dev.talma.store.Projection;
+import dev.talma.streams.TopicType;
+import dev.talma.testkit.Probe;
+import dev.talma.testkit.TestSystem;
+import java.time.Instant;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -43,7 +42,11 @@ class DataSliceTest {
                 ctx.emit(new Written(write.text, ctx.now()));
                 return write.text;
               });
-      return ActorType.of("note", Write.class, () -> code).withState(String.class).durable().withIndex(TEXT).withEvents(Written.class);
+      return ActorType.of("note", Write.class, () -> code)
+          .withState(String.class)
+          .durable()
+          .withIndex(TEXT)
+          .withEvents(Written.class);
     }
 
     @Bean
@@ -53,7 +56,11 @@ class DataSliceTest {
 
     @Bean
     Projection publisher(ActorType<Write> note, TopicType<Written> news) {
-      return Projection.sending("publisher", note, Written.class, (event, ctx) -> news.on(ctx.system(), "all").publish(event.value()));
+      return Projection.sending(
+          "publisher",
+          note,
+          Written.class,
+          (event, ctx) -> news.on(ctx.system(), "all").publish(event.value()));
     }
   }
 
@@ -73,7 +80,8 @@ class DataSliceTest {
     var source = new SQLiteDataSource();
     source.setUrl("jdbc:sqlite::memory:");
 
-    new TransactionTemplate(new JdbcTransactionManager(source)).executeWithoutResult(_ -> notes.sendInTransaction("1", new Write("hello")));
+    new TransactionTemplate(new JdbcTransactionManager(source))
+        .executeWithoutResult(_ -> notes.sendInTransaction("1", new Write("hello")));
 
     reader.expect(new Written("hello", Instant.parse("2030-05-01T12:00:00Z")));
     assertThat(notes.find(TEXT, "hello", "", 9)).containsExactly("1");

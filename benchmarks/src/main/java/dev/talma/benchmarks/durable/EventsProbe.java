@@ -4,22 +4,22 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import java.sql.Connection;
-import java.time.Duration;
-import dev.talma.durable.Event;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.sql.PreparedStatement;
-import dev.talma.store.Projection;
 import dev.talma.Request;
+import dev.talma.durable.Event;
+import dev.talma.store.Projection;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /// Measures changes with one event each on PostgreSQL, in turns with Pekko's event journal and with
 /// plain changes.
 ///
-/// In each round, prints changes per second: `sample pekko-events`, `sample plain`, `sample events`,
-/// and `sample projected`, where a projection reads the events, too. Also prints `sample behind`: the
-/// milliseconds that the projection needs after the last change.
+/// In each round, prints changes per second: `sample pekko-events`, `sample plain`, `sample
+/// events`, and `sample projected`, where a projection reads the events, too. Also prints `sample
+/// behind`: the milliseconds that the projection needs after the last change.
 public final class EventsProbe {
   private static final String ADD =
       """
@@ -41,7 +41,10 @@ public final class EventsProbe {
               ctx.reply(deposit, account.changes() + 1);
               return account.plusOne();
             });
-    return ActorType.of(name, Deposit.class, () -> code).withState(TalmaAccounts.Account.class).durable().withEvents(Deposited.class);
+    return ActorType.of(name, Deposit.class, () -> code)
+        .withState(TalmaAccounts.Account.class)
+        .durable()
+        .withEvents(Deposited.class);
   }
 
   /// Runs the measurement.
@@ -54,10 +57,17 @@ public final class EventsProbe {
         var pool = database.newPool(2);
         var pekko = PekkoAccounts.ofEvents(database.url());
         var plain = new TalmaAccounts(database.store())) {
-      database.execute("create table totals (name text primary key, amount bigint) with (fillfactor = 50)");
-      Projection totals = Projection.sqlBatches("totals", read, Deposited.class, pool, EventsProbe::add);
+      database.execute(
+          "create table totals (name text primary key, amount bigint) with (fillfactor = 50)");
+      Projection totals =
+          Projection.sqlBatches("totals", read, Deposited.class, pool, EventsProbe::add);
       try (var system =
-          ActorSystem.create("events", s -> s.withStore(database.store()).withTypes(unread, read, totals.actors()).withAskTimeout(Duration.ofMinutes(1)))) {
+          ActorSystem.create(
+              "events",
+              s ->
+                  s.withStore(database.store())
+                      .withTypes(unread, read, totals.actors())
+                      .withAskTimeout(Duration.ofMinutes(1)))) {
         for (int i = -DurableProbe.WARMUPS; i < Integer.parseInt(args[0]); i++) {
           DurableProbe.print(i, "pekko-events", rate(pekko));
           DurableProbe.print(i, "plain", rate(plain));
@@ -67,7 +77,8 @@ public final class EventsProbe {
           totals.awaitCurrent(system, Duration.ofMinutes(1));
           DurableProbe.print(i, "behind", (System.nanoTime() - end) / 1e6);
         }
-        if (database.number("select sum(amount) from totals") != database.number("select count(*) from talma_event where type = 'read'")) {
+        if (database.number("select sum(amount) from totals")
+            != database.number("select count(*) from talma_event where type = 'read'")) {
           throw new IllegalStateException("the projection has not applied each event once");
         }
       }
@@ -81,14 +92,24 @@ public final class EventsProbe {
   }
 
   private static Accounts accounts(ActorSystem system, ActorType<Deposit> type) {
-    List<ActorRef<Deposit>> all = IntStream.range(0, Accounts.COUNT).mapToObj(i -> system.actor(type, "account-" + i)).toList();
+    List<ActorRef<Deposit>> all =
+        IntStream.range(0, Accounts.COUNT)
+            .mapToObj(i -> system.actor(type, "account-" + i))
+            .toList();
     return account -> all.get(account).ask(new Deposit());
   }
 
-  private static void add(List<Event<Deposited>> events, Connection connection) throws SQLException {
+  private static void add(List<Event<Deposited>> events, Connection connection)
+      throws SQLException {
     try (PreparedStatement add = connection.prepareStatement(ADD)) {
-      add.setArray(1, connection.createArrayOf("text", events.stream().map(Event::name).toArray(String[]::new)));
-      add.setArray(2, connection.createArrayOf("bigint", events.stream().map(each -> each.value().amount()).toArray()));
+      add.setArray(
+          1,
+          connection.createArrayOf(
+              "text", events.stream().map(Event::name).toArray(String[]::new)));
+      add.setArray(
+          2,
+          connection.createArrayOf(
+              "bigint", events.stream().map(each -> each.value().amount()).toArray()));
       add.executeUpdate();
     }
   }

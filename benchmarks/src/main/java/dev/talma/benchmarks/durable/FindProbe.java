@@ -4,14 +4,14 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.Index;
-import java.util.List;
-import java.util.random.RandomGenerator;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 
-/// Measures a page of `find` among 100,000 and among 1,000,000 actors. SQL writes the states and their
-/// keys, which actors would need minutes for. One actor in 100 has each key.
+/// Measures a page of `find` among 100,000 and among 1,000,000 actors. SQL writes the states and
+/// their keys, which actors would need minutes for. One actor in 100 has each key.
 ///
 /// Prints `sample small` and `sample large`, the milliseconds for a page of 100 names at a random
 /// place, and `sample growth`, their ratio. The two databases take turns.
@@ -20,10 +20,14 @@ public final class FindProbe {
   private static final int CALLS = 300;
   private static final int ROUNDS = 5;
 
-  private static final Index<Integer> GROUP = Index.of("group", Integer.class, number -> Set.of(String.valueOf(number % 100)));
+  private static final Index<Integer> GROUP =
+      Index.of("group", Integer.class, number -> Set.of(String.valueOf(number % 100)));
 
   private static final ActorType<String> ITEM =
-      ActorType.of("item", String.class, () -> Actor.<String, Integer>stateful(() -> 0, (state, _, _) -> state))
+      ActorType.of(
+              "item",
+              String.class,
+              () -> Actor.<String, Integer>stateful(() -> 0, (state, _, _) -> state))
           .withState(Integer.class)
           .durable()
           .withIndex(GROUP);
@@ -56,8 +60,11 @@ public final class FindProbe {
     List<String> _ = system.find(ITEM, GROUP, "0", "", 1); // waits until the empty index is filled
     String numbers = NUMBERS.formatted(1_000_000 + actors - 1);
     database.execute(
-        numbers + "insert into talma_state (type, name, epoch, revision, changed, body) select 'item', cast(i as text), 1, 1, '2026-01-01T00:00:00.000000Z', '0' from n");
-    database.execute(numbers + "insert into talma_index select 'item', cast(i as text), 'group', cast(i % 100 as text) from n");
+        numbers
+            + "insert into talma_state (type, name, epoch, revision, changed, body) select 'item', cast(i as text), 1, 1, '2026-01-01T00:00:00.000000Z', '0' from n");
+    database.execute(
+        numbers
+            + "insert into talma_index select 'item', cast(i as text), 'group', cast(i % 100 as text) from n");
     return system;
   }
 
@@ -66,7 +73,8 @@ public final class FindProbe {
     long begin = System.nanoTime();
     for (int i = 0; i < CALLS; i++) {
       String after = String.valueOf(1_000_000 + random.nextInt(actors - 100 * PAGE - 100));
-      if (system.find(ITEM, GROUP, String.valueOf(random.nextInt(100)), after, PAGE).size() != PAGE) {
+      if (system.find(ITEM, GROUP, String.valueOf(random.nextInt(100)), after, PAGE).size()
+          != PAGE) {
         throw new IllegalStateException("the page after " + after + " is not full");
       }
     }

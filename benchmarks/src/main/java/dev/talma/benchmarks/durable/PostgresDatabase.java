@@ -1,7 +1,6 @@
 package dev.talma.benchmarks.durable;
 
 import com.zaxxer.hikari.HikariDataSource;
-
 import dev.talma.durable.Store;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.store.Stores;

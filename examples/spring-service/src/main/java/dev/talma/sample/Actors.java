@@ -1,9 +1,8 @@
 package dev.talma.sample;
 
-import dev.talma.streams.TopicType;
-
 import dev.talma.ActorType;
 import dev.talma.spring.ActorRefs;
+import dev.talma.streams.TopicType;
 import java.time.Duration;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
@@ -18,7 +17,8 @@ class Actors {
       @Value("${sample.patience:1m}") Duration patience, ActorRefs<Alerts> alerts) {
     return ActorType.of("device", Device.class, name -> Device.actor(name, patience, alerts))
         .withState(Device.Status.class)
-        .durable().withIndex(Device.STATE);
+        .durable()
+        .withIndex(Device.STATE);
   }
 
   @Bean

@@ -1,10 +1,9 @@
 package dev.talma.sample;
 
 import dev.talma.ActorSystem;
+import dev.talma.spring.ActorRefs;
 import dev.talma.streams.Topic;
 import dev.talma.streams.TopicType;
-
-import dev.talma.spring.ActorRefs;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import org.springframework.http.MediaType;

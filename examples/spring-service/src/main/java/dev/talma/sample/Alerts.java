@@ -1,15 +1,14 @@
 package dev.talma.sample;
 
-import dev.talma.cron.Cron;
-import org.slf4j.LoggerFactory;
-import dev.talma.streams.TopicType;
-import java.time.ZoneId;
-
 import dev.talma.Actor;
 import dev.talma.Request;
+import dev.talma.cron.Cron;
+import dev.talma.streams.TopicType;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /// The messages and the code of the list of alerts.
 sealed interface Alerts {

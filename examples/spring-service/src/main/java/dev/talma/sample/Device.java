@@ -1,23 +1,23 @@
 package dev.talma.sample;
 
-import dev.talma.durable.Index;
-import java.util.Set;
-
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Request;
+import dev.talma.durable.Index;
 import dev.talma.spring.ActorRefs;
 import dev.talma.streams.Subscribe;
 import dev.talma.streams.Subscribers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
 
 /// The messages and the code of a device. A device that sends no readings for some time is silent,
 /// and causes an alert.
 sealed interface Device {
   /// Finds the devices that are `silent`, or `reporting`.
-  Index<Status> STATE = Index.of("state", Status.class, status -> Set.of(status.silent() ? "silent" : "reporting"));
+  Index<Status> STATE =
+      Index.of("state", Status.class, status -> Set.of(status.silent() ? "silent" : "reporting"));
 
   /// The device is in its room now, and is expected to report.
   record Installed() implements Device {}

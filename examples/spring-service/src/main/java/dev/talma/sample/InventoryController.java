@@ -1,8 +1,7 @@
 package dev.talma.sample;
 
-import java.util.List;
-
 import dev.talma.spring.ActorRefs;
+import java.util.List;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,7 +28,8 @@ class InventoryController {
   @Transactional
   void install(@PathVariable String room, @PathVariable String device) {
     database
-        .sql("insert into rooms values (?, ?) on conflict (device) do update set room = excluded.room")
+        .sql(
+            "insert into rooms values (?, ?) on conflict (device) do update set room = excluded.room")
         .params(device, room)
         .update();
     devices.sendInTransaction(device, new Device.Installed());

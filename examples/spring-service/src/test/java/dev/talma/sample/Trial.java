@@ -1,7 +1,5 @@
 package dev.talma.sample;
 
-import java.util.function.Consumer;
-
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.sun.net.httpserver.HttpServer;
@@ -29,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -137,7 +136,9 @@ final class Trial {
     Instance fourth = replace(second, database);
     Thread.startVirtualThread(() -> watchAlerts(third));
     Thread.startVirtualThread(() -> watchAlerts(fourth));
-    var install = HttpRequest.newBuilder(third.uri("/rooms/hall/lamp")).PUT(HttpRequest.BodyPublishers.noBody());
+    var install =
+        HttpRequest.newBuilder(third.uri("/rooms/hall/lamp"))
+            .PUT(HttpRequest.BodyPublishers.noBody());
     int installed = http.send(install.build(), BodyHandlers.discarding()).statusCode();
     end.await(3, TimeUnit.SECONDS); // some load after the replacement
     end.countDown();

@@ -1,12 +1,13 @@
 package dev.talma.durable;
 
-import java.util.function.Function;
 import java.time.Instant;
+import java.util.function.Function;
 
 /// An event that a durable actor has [emitted][dev.talma.Context#emit].
 ///
 /// @param name the name of the actor
-/// @param number the events of an actor have the numbers 1, 2, 3, and so on. No number is used twice
+/// @param number the events of an actor have the numbers 1, 2, 3, and so on. No number is used
+///   twice
 /// @param time when the actor has emitted the event, by the clock of its system
 /// @param value the event
 /// @param <E> the type of the event

@@ -2,11 +2,11 @@ package dev.talma.durable;
 
 import dev.talma.ActorType;
 import java.sql.Connection;
-import java.util.List;
 import java.sql.SQLException;
+import java.util.List;
 
-/// The part of a [Store] of format 4 that keeps the messages of [Transactions], until their receiver
-/// takes them over: see [Remarks#taken()].
+/// The part of a [Store] of format 4 that keeps the messages of [Transactions], until their
+/// receiver takes them over: see [Remarks#taken()].
 ///
 /// *Threading and failure*: as for [Store], but any thread may call each method.
 public interface InboxStore {

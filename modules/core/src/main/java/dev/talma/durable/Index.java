@@ -1,9 +1,9 @@
 package dev.talma.durable;
 
 import java.util.Collection;
-import java.util.function.Function;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Keys that Talma computes from the state of a durable actor, and by which
 /// [dev.talma.ActorSystem#find(ActorType, Index, String, String, int)] finds the actor.
@@ -23,7 +23,8 @@ public final class Index<S> {
   private final Class<S> state;
   private final Function<? super S, ? extends Collection<String>> keys;
 
-  private Index(String name, Class<S> state, Function<? super S, ? extends Collection<String>> keys) {
+  private Index(
+      String name, Class<S> state, Function<? super S, ? extends Collection<String>> keys) {
     this.name = name;
     this.state = Objects.requireNonNull(state, "the class of the state");
     this.keys = Objects.requireNonNull(keys, "the function for the keys");
@@ -42,7 +43,9 @@ public final class Index<S> {
       String name, Class<S> state, Function<? super S, ? extends Collection<String>> keys) {
     if (!Objects.requireNonNull(name, "name").matches("[\\p{L}\\p{Nd}_.-]{1,100}")) {
       throw new IllegalArgumentException(
-          "The name of an index has 1 to 100 letters, digits and -_. and cannot be \"" + name + "\"");
+          "The name of an index has 1 to 100 letters, digits and -_. and cannot be \""
+              + name
+              + "\"");
     }
     return new Index<>(name, state, keys);
   }
@@ -60,10 +63,12 @@ public final class Index<S> {
   /// {@return the keys of a state}
   ///
   /// @param value the state
-  /// @throws IllegalArgumentException if the function returns null, or a key that is null or too long
+  /// @throws IllegalArgumentException if the function returns null, or a key that is null or too
+  ///   long
   public Set<String> keysOf(Object value) {
     Collection<String> found = keys.apply(state.cast(value));
-    if (found == null || found.stream().anyMatch(key -> key == null || key.length() > LONGEST_KEY)) {
+    if (found == null
+        || found.stream().anyMatch(key -> key == null || key.length() > LONGEST_KEY)) {
       throw new IllegalArgumentException(
           "The function of the %s has returned null, or a key that is null or has more than %d characters"
               .formatted(this, LONGEST_KEY));

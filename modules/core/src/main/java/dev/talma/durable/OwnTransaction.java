@@ -3,15 +3,14 @@ package dev.talma.durable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-
 import java.sql.Connection;
-import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.util.Set;
 import java.sql.Statement;
+import java.util.Objects;
+import java.util.Set;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /// A transaction in the program's database that Talma commits, so that the program's SQL and a
 /// record of Talma take effect together. Projections and steps of workflows use it.
@@ -32,8 +31,8 @@ public final class OwnTransaction {
 
   private OwnTransaction() {}
 
-  /// Runs code in a new transaction, and commits it. PostgreSQL ends the transaction if no statement
-  /// comes for a minute, so that a frozen process cannot keep its locks.
+  /// Runs code in a new transaction, and commits it. PostgreSQL ends the transaction if no
+  /// statement comes for a minute, so that a frozen process cannot keep its locks.
   ///
   /// @param source gives the connection
   /// @param work the code
@@ -62,8 +61,8 @@ public final class OwnTransaction {
     }
   }
 
-  /// Runs code that reads a table. If the code fails, creates the table, and runs the code again. So
-  /// the role needs no right to create a table that exists.
+  /// Runs code that reads a table. If the code fails, creates the table, and runs the code again.
+  /// So the role needs no right to create a table that exists.
   ///
   /// @param source gives the connections
   /// @param create the statement that creates the table if it does not exist
@@ -71,7 +70,8 @@ public final class OwnTransaction {
   /// @param <T> the type of the result
   /// @return the result of the code
   /// @throws Exception of the code or the database
-  public static <T> T runWithTable(DataSource source, String create, Work<T> work) throws Exception {
+  public static <T> T runWithTable(DataSource source, String create, Work<T> work)
+      throws Exception {
     try {
       return run(source, work);
     } catch (SQLException missing) {
@@ -109,13 +109,14 @@ public final class OwnTransaction {
             (_, method, arguments) -> call(connection, method, arguments));
   }
 
-  private static @Nullable Object call(Connection connection, Method method, Object @Nullable [] arguments)
-      throws Throwable {
+  private static @Nullable Object call(
+      Connection connection, Method method, Object @Nullable [] arguments) throws Throwable {
     Object first = arguments == null ? null : arguments[0];
     boolean staysOpen = first instanceof Savepoint || Objects.equals(first, false);
     if (ENDING.contains(method.getName()) && !staysOpen) {
       throw new IllegalStateException(
-          "Talma ends this transaction itself, together with its own record. Remove the call of " + method.getName());
+          "Talma ends this transaction itself, together with its own record. Remove the call of "
+              + method.getName());
     }
     try {
       return method.getName().equals("close") ? null : method.invoke(connection, arguments);

@@ -1,10 +1,9 @@
 package dev.talma.durable;
 
-import java.util.Set;
-
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// The parts of a [Change] that only a store of [format][Store#format()] 2 or higher keeps.
 ///
@@ -32,7 +31,11 @@ public record Remarks(
   /// @param endedFailures the ids of the entries to delete
   /// @param notes notes on the change's replies
   /// @param journal the change of the actor's journal
-  public Remarks(List<StoredFailure> failures, List<String> endedFailures, Map<String, RequestNote> notes, Optional<JournalChange> journal) {
+  public Remarks(
+      List<StoredFailure> failures,
+      List<String> endedFailures,
+      Map<String, RequestNote> notes,
+      Optional<JournalChange> journal) {
     this(failures, endedFailures, notes, journal, Map.of(), Optional.empty(), List.of());
   }
 

@@ -1,7 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.spi.Schedule;
-
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
@@ -26,6 +24,7 @@ import dev.talma.internal.support.Texts;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.Held;
 import dev.talma.spi.Metrics;
+import dev.talma.spi.Schedule;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;

@@ -1,23 +1,22 @@
 package dev.talma.internal;
 
-import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.support.Names;
-import dev.talma.internal.support.Nanos;
-
-import dev.talma.durable.ActorId;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.Index;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.Objects;
-import java.util.Set;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.ValueCodec;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.Nanos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 
 /// Implements the calls of an [ActorSystem] that read the store, and start no actor.
 public final class Queries {
@@ -56,7 +55,9 @@ public final class Queries {
     }
     begin(type, limit);
     awaitFilled(type, index);
-    return store.indexes().find(type.name(), index.name(), key, checked(after), limit, system.time().now());
+    return store
+        .indexes()
+        .find(type.name(), index.name(), key, checked(after), limit, system.time().now());
   }
 
   /// The filling does not depend on the system's clock, so this waits in real time.
@@ -79,11 +80,14 @@ public final class Queries {
   }
 
   /// See [ActorSystem#events].
-  public <E> List<Event<E>> events(ActorType<?> type, Class<E> events, String name, long after, int limit) {
+  public <E> List<Event<E>> events(
+      ActorType<?> type, Class<E> events, String name, long after, int limit) {
     var actor = new ActorId(type.name(), Names.checkNamed(type.name(), name));
     ValueCodec<E> codec = storage.events(type, events);
     begin(type, limit);
-    return store.events().of(actor, after, limit).stream().map(each -> each.<E>map(codec::read)).toList();
+    return store.events().of(actor, after, limit).stream()
+        .map(each -> each.<E>map(codec::read))
+        .toList();
   }
 
   private static String checked(String after) {
@@ -96,7 +100,9 @@ public final class Queries {
     }
     if (!type.isDurable()) {
       throw new IllegalArgumentException(
-          "The store knows no actors of the type \"" + type.name() + "\", because it is not durable");
+          "The store knows no actors of the type \""
+              + type.name()
+              + "\", because it is not durable");
     }
     system.durable(type).requireFormat(4, "A list of actors or events");
     system.typedActors().require(type);

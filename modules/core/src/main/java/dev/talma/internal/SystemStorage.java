@@ -1,7 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.durable.Transactions;
-
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
@@ -9,6 +7,7 @@ import dev.talma.durable.References;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.durable.Transactions;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;

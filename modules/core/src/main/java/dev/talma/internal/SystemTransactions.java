@@ -1,26 +1,23 @@
 package dev.talma.internal;
 
-import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.support.Names;
-
-import dev.talma.durable.StoreException;
-
-import dev.talma.internal.durable.DurableSystem;
-
-import dev.talma.durable.ActorId;
 import dev.talma.ActorType;
-import java.util.concurrent.ConcurrentHashMap;
-import java.sql.Connection;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.InboxStore;
-import java.util.Map;
-import java.util.Objects;
 import dev.talma.durable.References;
-import java.sql.SQLException;
 import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
 import dev.talma.durable.Transactions;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.durable.DurableSystem;
+import dev.talma.internal.support.Names;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The [Transactions] of one system.
 final class SystemTransactions implements Transactions {
@@ -31,7 +28,8 @@ final class SystemTransactions implements Transactions {
   private final Map<String, Translator> translators = new ConcurrentHashMap<>();
   private final Map<ValueType<?>, ValueCodec<?>> codecs = new ConcurrentHashMap<>();
 
-  SystemTransactions(LocalSystem system, Store store, DurableSystem durable, References references) {
+  SystemTransactions(
+      LocalSystem system, Store store, DurableSystem durable, References references) {
     this.system = system;
     this.store = store;
     this.durable = durable;
@@ -44,7 +42,9 @@ final class SystemTransactions implements Transactions {
       insert(connection, type, name, message);
     } catch (SQLException failure) { // unchecked, because Spring commits after a checked exception
       throw new StoreException(
-          "The transaction could not send to %s: %s. Roll it back".formatted(new ActorId(type.name(), name), failure.getMessage()), failure);
+          "The transaction could not send to %s: %s. Roll it back"
+              .formatted(new ActorId(type.name(), name), failure.getMessage()),
+          failure);
     }
   }
 
@@ -57,7 +57,9 @@ final class SystemTransactions implements Transactions {
       throw refused(to, "its type is not durable. Call durable() on its ActorType");
     }
     if (connection.getAutoCommit()) {
-      throw refused(to, "the connection is in auto-commit, and so has no transaction. Call setAutoCommit(false) first");
+      throw refused(
+          to,
+          "the connection is in auto-commit, and so has no transaction. Call setAutoCommit(false) first");
     }
     system.typedActors().require(type);
     InboxStore inbox = store.inbox();
@@ -69,7 +71,8 @@ final class SystemTransactions implements Transactions {
   }
 
   private static IllegalArgumentException refused(ActorId to, String why) {
-    return new IllegalArgumentException("Nothing was sent to " + to + " in the transaction: " + why);
+    return new IllegalArgumentException(
+        "Nothing was sent to " + to + " in the transaction: " + why);
   }
 
   @Override

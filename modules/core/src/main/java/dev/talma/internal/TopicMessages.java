@@ -2,10 +2,10 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.Done;
-import java.util.List;
 import dev.talma.Request;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
+import java.util.List;
 
 /// What the actor of a topic and its relays send to each other. The protocol of that actor is the
 /// class of the topic's messages, so all of these are system messages.

@@ -3,8 +3,8 @@ package dev.talma.spi;
 import java.time.Instant;
 import java.util.Optional;
 
-/// The due times of a [calendar reminder][dev.talma.Context#remindOn]. The module `talma-cron` makes
-/// schedules from cron expressions.
+/// The due times of a [calendar reminder][dev.talma.Context#remindOn]. The module `talma-cron`
+/// makes schedules from cron expressions.
 ///
 /// *Threading*: any thread.
 public interface Schedule {
@@ -13,8 +13,8 @@ public interface Schedule {
   /// @param time the time
   Optional<Instant> nextAfter(Instant time);
 
-  /// {@return the text that the store keeps} A [Reader] makes the same schedule from it. The text has
-  /// no quotes, backslashes or control characters.
+  /// {@return the text that the store keeps} A [Reader] makes the same schedule from it. The text
+  /// has no quotes, backslashes or control characters.
   String text();
 
   /// Reads stored schedules. A module provides this interface as a service: see [ServiceLoader].

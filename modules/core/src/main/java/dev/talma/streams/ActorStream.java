@@ -1,7 +1,5 @@
 package dev.talma.streams;
 
-import java.util.function.Supplier;
-
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -12,6 +10,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /// The events of an actor as a [Flow.Publisher], for example for a live page in a browser. The
 /// actor sends the events with [Subscribers]. Spring, Reactor and other libraries understand a
@@ -89,7 +88,10 @@ public final class ActorStream<E> implements Flow.Publisher<E> {
       Supplier<? extends ActorRef<M>> source,
       Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message) {
     return new ActorStream<>(
-        system, delivery -> new Follower<>(source, true, message, delivery), BUFFER, Optional.empty());
+        system,
+        delivery -> new Follower<>(source, true, message, delivery),
+        BUFFER,
+        Optional.empty());
   }
 
   /// {@return the events of an actor that is not named} The stream goes on when the actor restarts.

@@ -1,31 +1,29 @@
 package dev.talma.streams;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
-import dev.talma.spi.BehaviourContext;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Done;
-import java.time.Duration;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
-import java.util.List;
 import dev.talma.NameTakenException;
-import java.util.Optional;
 import dev.talma.Stash;
 import dev.talma.SystemClosedException;
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemMessages;
-import java.util.UUID;
-
 import dev.talma.internal.TopicMessages.Flush;
 import dev.talma.internal.TopicMessages.Join;
 import dev.talma.internal.TopicMessages.Published;
+import dev.talma.spi.BehaviourContext;
+import dev.talma.spi.SystemMessage;
+import dev.talma.spi.SystemMessages;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Has the subscribers of one topic on one node, so that a message crosses the network once for all
 /// of them. It takes subscribers only while the [TopicActor] knows it.
@@ -46,7 +44,8 @@ final class Relay {
 
   sealed interface Message {}
 
-  record Watch(ActorRef<Object> to, List<Object> first) implements Message, Subscribe<Message, Object> {}
+  record Watch(ActorRef<Object> to, List<Object> first)
+      implements Message, Subscribe<Message, Object> {}
 
   private enum Cue implements Message {
     JOIN,
@@ -67,7 +66,8 @@ final class Relay {
   /// {@return the relay of a topic in a system, started if it does not run}
   @SuppressWarnings("unchecked") // only relays have such a name
   static ActorRef<Message> of(ActorSystem system, Topic<?> topic) {
-    String name = "topic-relay-" + UUID.nameUUIDFromBytes(topic.toString().getBytes(StandardCharsets.UTF_16));
+    String name =
+        "topic-relay-" + UUID.nameUUIDFromBytes(topic.toString().getBytes(StandardCharsets.UTF_16));
     while (true) {
       Optional<ActorRef<?>> running = system.find("/" + name);
       if (running.isPresent()) {

@@ -5,15 +5,14 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
-import java.util.function.Consumer;
 import dev.talma.Context;
 import dev.talma.Done;
-import java.util.function.Function;
+import dev.talma.internal.TopicMessages.Published;
+import dev.talma.spi.SystemMessages;
 import java.util.List;
 import java.util.Objects;
-import dev.talma.spi.SystemMessages;
-
-import dev.talma.internal.TopicMessages.Published;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Brings each published message to all subscribers, on all nodes. [TopicType#on] makes a topic.
 ///
@@ -22,8 +21,8 @@ import dev.talma.internal.TopicMessages.Published;
 ///
 /// *Ordering*: a subscriber gets the messages of one publisher in their order, each at most once.
 ///
-/// *Failure*: a confirmed subscription gets all later messages, also when the topic moves. If a node
-/// is lost, messages can be lost, and the subscriptions renew themselves. Nothing is stored.
+/// *Failure*: a confirmed subscription gets all later messages, also when the topic moves. If a
+/// node is lost, messages can be lost, and the subscriptions renew themselves. Nothing is stored.
 ///
 /// *Threading*: any thread.
 ///
@@ -49,11 +48,12 @@ public final class Topic<E> {
   }
 
   /// Subscribes an actor, and waits until the subscription is confirmed. The subscription ends when
-  /// the actor restarts, moves or ends, so subscribe at its start. Until then, the actor is not idle.
+  /// the actor restarts, moves or ends, so subscribe at its start. Until then, the actor is not
+  /// idle.
   ///
   /// @param ctx the context of the actor
-  /// @param toMessage turns a message of the topic into a message of the actor. It runs in a child of
-  ///   the actor, so it must not use the actor's state
+  /// @param toMessage turns a message of the topic into a message of the actor. It runs in a child
+  ///   of the actor, so it must not use the actor's state
   /// @param <M> the type of the actor's messages
   /// @return ends the subscription; messages that are on their way still arrive
   /// @throws dev.talma.AskException if the topic cannot be reached within the timeout of asks
@@ -78,8 +78,8 @@ public final class Topic<E> {
     return stream(List.of());
   }
 
-  /// {@return as [#stream()], with a first message that confirms the subscription} The subscriber gets
-  /// all messages that are published after it has got this one.
+  /// {@return as [#stream()], with a first message that confirms the subscription} The subscriber
+  /// gets all messages that are published after it has got this one.
   ///
   /// @param first only for this subscriber
   public ActorStream<E> stream(E first) {
@@ -90,7 +90,11 @@ public final class Topic<E> {
   private ActorStream<E> stream(List<Object> first) {
     ActorRef<?> _ = actor(); // a cluster refuses an unknown type
     return ActorStream.<Relay.Message, E>following(
-        system, this::relay, to -> (Subscribe<Relay.Message, E>) (Subscribe<?, ?>) new Relay.Watch((ActorRef<Object>) to, first));
+        system,
+        this::relay,
+        to ->
+            (Subscribe<Relay.Message, E>)
+                (Subscribe<?, ?>) new Relay.Watch((ActorRef<Object>) to, first));
   }
 
   ActorRef<E> actor() {

@@ -1,30 +1,29 @@
 package dev.talma.streams;
 
 import dev.talma.ActorRef;
-import dev.talma.spi.BehaviourContext;
 import dev.talma.Cancellable;
-import java.util.concurrent.CompletableFuture;
 import dev.talma.Context;
 import dev.talma.Done;
-import java.time.Duration;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
-import java.util.LinkedHashMap;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.talma.ReplyTo;
-import dev.talma.spi.SystemMessage;
-import dev.talma.spi.SystemMessages;
 import dev.talma.TalmaException;
-
 import dev.talma.internal.TopicMessages.Flush;
 import dev.talma.internal.TopicMessages.Join;
 import dev.talma.internal.TopicMessages.Published;
 import dev.talma.internal.TopicMessages.Relays;
+import dev.talma.spi.BehaviourContext;
+import dev.talma.spi.SystemMessage;
+import dev.talma.spi.SystemMessages;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The named actor of a topic. It passes each message to the [relays][Relay], and takes their list
 /// along when it moves. So a move loses no message.
@@ -93,7 +92,11 @@ final class TopicActor<E> implements Handler<E> {
       try {
         SystemMessages.send(relay, message);
       } catch (TalmaException refused) { // the other nodes must still get the message
-        LOG.warn("The topic {} has lost a message for the subscribers behind {}", ctx.self(), relay, refused);
+        LOG.warn(
+            "The topic {} has lost a message for the subscribers behind {}",
+            ctx.self(),
+            relay,
+            refused);
       }
     }
   }

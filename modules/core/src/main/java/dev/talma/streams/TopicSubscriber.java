@@ -1,16 +1,16 @@
 package dev.talma.streams;
 
 import dev.talma.Cancellable;
-import java.util.function.Consumer;
 import dev.talma.Context;
 import dev.talma.Done;
 import dev.talma.Handler;
-import java.util.List;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.SystemClosedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /// The child that subscribes to a topic for its parent, and so ends with the parent's run. The
 /// [Relay] sends the topic's messages to this actor, so it takes messages of any type.
@@ -71,7 +71,11 @@ final class TopicSubscriber<E> implements Handler<Object> {
       pass.accept(message);
     } catch (RuntimeException failure) {
       LoggerFactory.getLogger("dev.talma")
-          .warn("A subscriber of the topic {} has lost a message, behind {}", topic, ctx.self(), failure);
+          .warn(
+              "A subscriber of the topic {} has lost a message, behind {}",
+              topic,
+              ctx.self(),
+              failure);
     }
   }
 }

@@ -1,22 +1,21 @@
 package dev.talma.cron;
 
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.util.Objects;
-import java.util.Optional;
-import dev.talma.spi.Schedule;
-import java.util.Set;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-
 import com.cronutils.model.CronType;
 import com.cronutils.model.definition.CronDefinitionBuilder;
 import com.cronutils.model.time.ExecutionTime;
 import com.cronutils.parser.CronParser;
+import dev.talma.spi.Schedule;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
 /// A cron expression in a time zone, for [dev.talma.Context#remindOn].
 ///
@@ -29,7 +28,8 @@ import java.time.zone.ZoneRules;
 ///
 /// *Threading*: immutable.
 public final class Cron implements Schedule {
-  private static final CronParser PARSER = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+  private static final CronParser PARSER =
+      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
 
   private static final Set<String> ALL_HOURS = Set.of("*", "*/1", "0-23");
 
@@ -63,7 +63,8 @@ public final class Cron implements Schedule {
           wrong);
     }
     if (cron.nextLocal(LocalDateTime.of(2000, 1, 1, 0, 0)).isEmpty()) {
-      throw new IllegalArgumentException("The cron expression \"" + expression + "\" is never due: no year has such a day");
+      throw new IllegalArgumentException(
+          "The cron expression \"" + expression + "\" is never due: no year has such a day");
     }
     return cron;
   }
@@ -92,7 +93,8 @@ public final class Cron implements Schedule {
     Instant periodOfOffset = time;
     while (true) {
       ZoneOffset offset = rules.getOffset(periodOfOffset);
-      Optional<Instant> next = nextLocal(LocalDateTime.ofInstant(after, offset)).map(it -> it.toInstant(offset));
+      Optional<Instant> next =
+          nextLocal(LocalDateTime.ofInstant(after, offset)).map(it -> it.toInstant(offset));
       ZoneOffsetTransition change = rules.nextTransition(periodOfOffset);
       if (next.isEmpty() || change == null || next.get().isBefore(change.getInstant())) {
         return next;
@@ -104,7 +106,9 @@ public final class Cron implements Schedule {
 
   /// The library gets a zone without summer time, so only the rules of this class apply.
   private Optional<LocalDateTime> nextLocal(LocalDateTime after) {
-    return times.nextExecution(after.truncatedTo(ChronoUnit.MINUTES).atZone(ZoneOffset.UTC)).map(ZonedDateTime::toLocalDateTime);
+    return times
+        .nextExecution(after.truncatedTo(ChronoUnit.MINUTES).atZone(ZoneOffset.UTC))
+        .map(ZonedDateTime::toLocalDateTime);
   }
 
   /// {@return the word `cron`, the zone and the expression}

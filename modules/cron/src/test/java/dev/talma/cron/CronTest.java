@@ -1,22 +1,21 @@
 package dev.talma.cron;
 
-import dev.talma.cron.internal.CronReader;
-
-import org.junit.jupiter.params.provider.CsvSource;
-import java.time.Instant;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.talma.spi.Schedule;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.cron.internal.CronReader;
+import dev.talma.spi.Schedule;
+import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CronTest {
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
@@ -38,12 +37,14 @@ class CronTest {
           0 9 * * MON-FRI | 2026-01-02T09:00:00.5+01:00 | 01-05T09:00+01:00
           0 0 13 * 5      | 2026-01-08T00:00+01:00 | 01-09T00:00+01:00 01-13T00:00+01:00
           """)
-  void scheduleHasItsTimesAlsoWhenClocksChange(String expression, OffsetDateTime start, String times) {
+  void scheduleHasItsTimesAlsoWhenClocksChange(
+      String expression, OffsetDateTime start, String times) {
     Schedule stored = new CronReader().read(Cron.of(expression, BERLIN).text()).orElseThrow();
     Instant time = start.toInstant();
     for (String expected : times.split(" ", -1)) {
       time = stored.nextAfter(time).orElseThrow();
-      assertEquals(OffsetDateTime.parse("2026-" + expected), time.atZone(BERLIN).toOffsetDateTime());
+      assertEquals(
+          OffsetDateTime.parse("2026-" + expected), time.atZone(BERLIN).toOffsetDateTime());
     }
   }
 
@@ -56,9 +57,21 @@ class CronTest {
 
   @ParameterizedTest
   @Tag("DA-16")
-  @ValueSource(strings = {"", "nightly", "0 30 2 * * *", "61 * * * *", "0 24 * * *", "*/0 * * * *", "0 0 30 2 *", "0 0 * * \"x"})
+  @ValueSource(
+      strings = {
+        "",
+        "nightly",
+        "0 30 2 * * *",
+        "61 * * * *",
+        "0 24 * * *",
+        "*/0 * * * *",
+        "0 0 30 2 *",
+        "0 0 * * \"x"
+      })
   void wrongExpressionIsRefused(String expression) {
-    String message = assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN)).getMessage();
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN))
+            .getMessage();
     assertTrue(message.contains("\"" + expression + "\""), message);
   }
 }

@@ -1,11 +1,10 @@
 package dev.talma.spring;
 
-import dev.talma.durable.Index;
-import dev.talma.durable.Transactions;
-
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.Index;
+import dev.talma.durable.Transactions;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.talma.spring;
 
 import java.sql.Connection;
 
-/// The bean that gives Talma the connection of the present `@Transactional` method, with JDBC or JPA.
-/// [ActorRefs#sendInTransaction] uses it. To start a workflow in the transaction, write
+/// The bean that gives Talma the connection of the present `@Transactional` method, with JDBC or
+/// JPA. [ActorRefs#sendInTransaction] uses it. To start a workflow in the transaction, write
 /// `trip.start(transaction.connection(), input)`.
 ///
 /// *Threading*: each thread gets the connection of its own transaction.
 public interface CurrentTransaction {
-  /// {@return the connection, for [dev.talma.durable.Transactions]} Do not close it. If the store is
-  /// in memory, as in a test, the connection serves only to send.
+  /// {@return the connection, for [dev.talma.durable.Transactions]} Do not close it. If the store
+  /// is in memory, as in a test, the connection serves only to send.
   ///
   /// @throws IllegalStateException if no transaction is active on the data source of the store
   Connection connection();

@@ -10,7 +10,12 @@ import org.springframework.context.annotation.Import;
 /// that system is used instead, and the properties `talma.*` have no effect.
 @AutoConfiguration
 @EnableConfigurationProperties(TalmaProperties.class)
-@Import({SystemConfiguration.class, StoreConfiguration.class, TransactionConfiguration.class, ObservationConfiguration.class})
+@Import({
+  SystemConfiguration.class,
+  StoreConfiguration.class,
+  TransactionConfiguration.class,
+  ObservationConfiguration.class
+})
 public final class TalmaAutoConfiguration {
   TalmaAutoConfiguration() {}
 

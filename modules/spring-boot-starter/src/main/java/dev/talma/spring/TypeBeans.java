@@ -1,26 +1,28 @@
 package dev.talma.spring;
 
 import dev.talma.ActorType;
-import java.util.ArrayList;
-import java.util.function.Function;
-import java.util.List;
 import dev.talma.store.Projection;
-import java.util.stream.Stream;
 import dev.talma.streams.TopicType;
 import dev.talma.workflow.WorkflowType;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 
-/// Finds the beans that run on actors of their own: workflow types, topic types and projections. Two
-/// of their modules are optional.
+/// Finds the beans that run on actors of their own: workflow types, topic types and projections.
+/// Two of their modules are optional.
 final class TypeBeans {
   private TypeBeans() {}
 
   /// {@return the types of these actors}
   static Stream<ActorType<?>> actors(BeanFactory beans) {
     List<ActorType<?>> types = new ArrayList<>();
-    beans.getBeanProvider(TopicType.class).orderedStream().forEach(each -> types.add(each.actors()));
+    beans
+        .getBeanProvider(TopicType.class)
+        .orderedStream()
+        .forEach(each -> types.add(each.actors()));
     if (isPresent("dev.talma.workflow.WorkflowType")) {
       addAll(beans, WorkflowType.class, each -> ((WorkflowType<?, ?>) each).actors(), types);
     }
@@ -31,7 +33,11 @@ final class TypeBeans {
   }
 
   /// The function takes an `Object`, so that no signature of this class names an optional class.
-  private static void addAll(BeanFactory beans, Class<?> kind, Function<Object, ActorType<?>> actors, List<ActorType<?>> types) {
+  private static void addAll(
+      BeanFactory beans,
+      Class<?> kind,
+      Function<Object, ActorType<?>> actors,
+      List<ActorType<?>> types) {
     beans.getBeanProvider(kind).orderedStream().map(actors).forEach(types::add);
   }
 

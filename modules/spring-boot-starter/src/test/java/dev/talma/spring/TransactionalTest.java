@@ -1,26 +1,25 @@
 package dev.talma.spring;
 
-import dev.talma.Actor;
-import dev.talma.ActorType;
-import dev.talma.testkit.Await;
-import org.junit.jupiter.params.provider.CsvSource;
-import javax.sql.DataSource;
-import java.util.Map;
-import dev.talma.store.MemoryStore;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.talma.Request;
-import java.sql.SQLException;
-import org.junit.jupiter.api.Tag;
-import dev.talma.support.TestPostgres;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.store.MemoryStore;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
+import java.sql.SQLException;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -115,8 +114,11 @@ class TransactionalTest {
     }
 
     @Bean
-    PlatformTransactionManager transactionManager(@Value("${manager}") String manager, DataSource source, EntityManagerFactory entities) {
-      return manager.equals("jpa") ? new JpaTransactionManager(entities) : new JdbcTransactionManager(source);
+    PlatformTransactionManager transactionManager(
+        @Value("${manager}") String manager, DataSource source, EntityManagerFactory entities) {
+      return manager.equals("jpa")
+          ? new JpaTransactionManager(entities)
+          : new JdbcTransactionManager(source);
     }
   }
 
@@ -129,18 +131,26 @@ class TransactionalTest {
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withUserConfiguration(Application.class)
         .withBean(DataSource.class, () -> source)
-        .withBean(SystemSettingsCustomizer.class, () -> settings -> isInMemory ? settings.withStore(new MemoryStore()) : settings)
+        .withBean(
+            SystemSettingsCustomizer.class,
+            () -> settings -> isInMemory ? settings.withStore(new MemoryStore()) : settings)
         .withPropertyValues("manager=" + manager)
         .run(
             context -> {
               Shop shop = context.getBean(Shop.class);
               shop.sell("tea");
               assertThatThrownBy(() -> shop.sell("broken")).hasMessage("broken");
-              assertThatThrownBy(() -> shop.sell("tea")).hasMessageContaining("duplicate key"); // JPA: at the commit
-              assertThatThrownBy(() -> shop.sendOnly("loose")).hasMessageContaining("@Transactional");
+              assertThatThrownBy(() -> shop.sell("tea"))
+                  .hasMessageContaining("duplicate key"); // JPA: at the commit
+              assertThatThrownBy(() -> shop.sendOnly("loose"))
+                  .hasMessageContaining("@Transactional");
               shop.sell("milk");
               Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("tea milk "));
-              assertThat(JdbcClient.create(source).sql("select item from sale").query(String.class).list())
+              assertThat(
+                      JdbcClient.create(source)
+                          .sql("select item from sale")
+                          .query(String.class)
+                          .list())
                   .containsExactlyInAnyOrder("tea", "milk");
             });
   }

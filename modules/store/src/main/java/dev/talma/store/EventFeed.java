@@ -1,18 +1,18 @@
 package dev.talma.store;
 
-import dev.talma.durable.ActorId;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
+import dev.talma.durable.Storage;
+import dev.talma.durable.ValueCodec;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import dev.talma.durable.Storage;
 import java.util.TreeMap;
-import dev.talma.durable.ValueCodec;
 
 /// Reads the events for one [Projection].
 ///
@@ -75,6 +75,9 @@ record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
 
   String describe(Map.Entry<Long, Event<String>> event) {
     return "the event %d of %s, at position %d"
-        .formatted(event.getValue().number(), new ActorId(type.name(), event.getValue().name()), event.getKey());
+        .formatted(
+            event.getValue().number(),
+            new ActorId(type.name(), event.getValue().name()),
+            event.getKey());
   }
 }

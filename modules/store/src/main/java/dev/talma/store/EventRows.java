@@ -1,29 +1,29 @@
 package dev.talma.store;
 
 import dev.talma.durable.ActorId;
-import java.util.ArrayList;
-import java.util.Comparator;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
-import java.util.HashMap;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/// The events of actors. The events of one type in one transaction are a *batch*: they have places 1,
-/// 2, 3 and so on in `talma_event`, and share a row of `talma_batch`. After the commit, [#head] gives
-/// that row a range of positions. So the order costs one more write for each batch, not for each
-/// event.
+/// The events of actors. The events of one type in one transaction are a *batch*: they have places
+/// 1, 2, 3 and so on in `talma_event`, and share a row of `talma_batch`. After the commit, [#head]
+/// gives that row a range of positions. So the order costs one more write for each batch, not for
+/// each event.
 ///
-/// A deletion keeps the row of the last deleted event, without a body, so that its number is not used
-/// again.
+/// A deletion keeps the row of the last deleted event, without a body, so that its number is not
+/// used again.
 final class EventRows implements EventStore {
   /// The greatest number of batches that one transaction numbers, or one statement reads.
   private static final int BATCHES = 1_000;
@@ -104,14 +104,30 @@ final class EventRows implements EventStore {
     }
   }
 
-  private static void add(Session session, String type, List<Event<String>> events) throws SQLException {
+  private static void add(Session session, String type, List<Event<String>> events)
+      throws SQLException {
     Instant latest = events.stream().map(Event::time).max(Comparator.naturalOrder()).orElseThrow();
     long[] id = {0};
     session.read(ADD_BATCH, row -> id[0] = row.getLong(1), type, events.size(), latest);
-    Rows rows = new Rows("type text", "name text", "number bigint", "batch bigint", "place bigint", "at timestamptz", "body json");
+    Rows rows =
+        new Rows(
+            "type text",
+            "name text",
+            "number bigint",
+            "batch bigint",
+            "place bigint",
+            "at timestamptz",
+            "body json");
     long place = 0;
     for (Event<String> event : events) {
-      rows.add(type, Texts.write(event.name()), event.number(), id[0], ++place, event.time(), event.value());
+      rows.add(
+          type,
+          Texts.write(event.name()),
+          event.number(),
+          id[0],
+          ++place,
+          event.time(),
+          event.value());
     }
     session.write(ADD, rows);
   }
@@ -130,7 +146,8 @@ final class EventRows implements EventStore {
     return sessions.read(
         "read the numbers of events",
         session -> {
-          session.read(LAST, ActorRows.names(actors), row -> last.put(ActorRows.actor(row), row.getLong(3)));
+          session.read(
+              LAST, ActorRows.names(actors), row -> last.put(ActorRows.actor(row), row.getLong(3)));
           return actors.stream().map(actor -> last.getOrDefault(actor, 0L)).toList();
         });
   }
@@ -142,13 +159,23 @@ final class EventRows implements EventStore {
         "read the events of " + actor,
         session -> {
           List<Event<String>> page = new ArrayList<>();
-          session.read(OF_ACTOR, row -> page.add(event(session, row)), actor.type(), Texts.write(actor.name()), after, limit);
+          session.read(
+              OF_ACTOR,
+              row -> page.add(event(session, row)),
+              actor.type(),
+              Texts.write(actor.name()),
+              after,
+              limit);
           return page;
         });
   }
 
   private static Event<String> event(Session session, ResultSet row) throws SQLException {
-    return new Event<>(Texts.read(row.getString(1)), row.getLong(2), session.database.instant(row, 3), row.getString(4));
+    return new Event<>(
+        Texts.read(row.getString(1)),
+        row.getLong(2),
+        session.database.instant(row, 3),
+        row.getString(4));
   }
 
   @Override
@@ -185,7 +212,8 @@ final class EventRows implements EventStore {
     return sessions.read("read events", session -> read(session, type, after, limit));
   }
 
-  private static Page read(Session session, String type, long after, int limit) throws SQLException {
+  private static Page read(Session session, String type, long after, int limit)
+      throws SQLException {
     List<Batch> batches = batches(session, type, after, Math.min(limit, BATCHES));
     NavigableMap<Long, Event<String>> events = new TreeMap<>();
     if (batches.isEmpty()) {
@@ -193,17 +221,28 @@ final class EventRows implements EventStore {
     }
     long end = Math.min(Math.max(after, batches.getFirst().before) + limit, batches.getLast().last);
     Rows rows = new Rows("id bigint", "before bigint", "low bigint", "high bigint");
-    batches.stream().filter(batch -> batch.before < end).forEach(batch -> rows.add(batch.id, batch.before, after + 1, end));
+    batches.stream()
+        .filter(batch -> batch.before < end)
+        .forEach(batch -> rows.add(batch.id, batch.before, after + 1, end));
     session.read(OF_BATCHES, rows, row -> events.put(row.getLong(5), event(session, row)));
     return new Page(events, end);
   }
 
-  private static List<Batch> batches(Session session, String type, long after, int limit) throws SQLException {
+  private static List<Batch> batches(Session session, String type, long after, int limit)
+      throws SQLException {
     List<Batch> batches = new ArrayList<>();
     session.read(
         NUMBERED,
-        row -> batches.add(new Batch(row.getLong(1), row.getLong(2), row.getLong(3), session.database.instant(row, 4))),
-        type, after, limit);
+        row ->
+            batches.add(
+                new Batch(
+                    row.getLong(1),
+                    row.getLong(2),
+                    row.getLong(3),
+                    session.database.instant(row, 4))),
+        type,
+        after,
+        limit);
     return batches;
   }
 
@@ -225,15 +264,21 @@ final class EventRows implements EventStore {
     return sessions.write("delete old events", session -> deleteBefore(session, type, time));
   }
 
-  private static boolean deleteBefore(Session session, String type, Instant time) throws SQLException {
+  private static boolean deleteBefore(Session session, String type, Instant time)
+      throws SQLException {
     long passed = Marks.READER.lowest(session, type).orElse(Long.MAX_VALUE);
     List<Batch> oldest = batches(session, type, 0, BATCHES);
     Rows ids = new Rows("id bigint");
     oldest.stream()
-        .takeWhile(batch -> batch.last <= passed && batch.time.isBefore(time) && batch.before - oldest.getFirst().before < DELETED)
+        .takeWhile(
+            batch ->
+                batch.last <= passed
+                    && batch.time.isBefore(time)
+                    && batch.before - oldest.getFirst().before < DELETED)
         .forEach(batch -> ids.add(batch.id));
     Map<String, Long> last = new TreeMap<>(); // sorted, so that two nodes lock in the same order
-    session.read(LAST_IN_BATCHES, ids, row -> last.merge(row.getString(1), row.getLong(2), Math::max));
+    session.read(
+        LAST_IN_BATCHES, ids, row -> last.merge(row.getString(1), row.getLong(2), Math::max));
     List<@Nullable Object[]> deletions = new ArrayList<>();
     last.forEach((name, number) -> deletions.add(new Object[] {type, name, number}));
     delete(session, deletions);

@@ -1,31 +1,25 @@
 package dev.talma.store;
 
-import dev.talma.durable.ActorId;
 import dev.talma.ActorType;
-import java.util.ArrayList;
-import java.sql.Connection;
-import dev.talma.durable.InboxStore;
-import java.time.Instant;
 import dev.talma.codec.JsonTranslator;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.sql.PreparedStatement;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.InboxStore;
 import dev.talma.durable.References;
-import java.sql.SQLException;
-import java.util.Set;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The table `talma_inbox`: messages that transactions of the program have sent.
 final class InboxRows implements InboxStore {
-  /// Runs on the program's connection, whose search path may differ from that of the store.
-  private static final String ADD =
-      """
-      insert into %1$s.talma_inbox (type, name, sent, message)
-      select ?, ?, ?, cast(? as %2$s) from %1$s.talma_mark where kind = 'store' and value = ?""";
-
   private static final String WAITING =
       "select type, name, min(id) from talma_inbox where $own group by type, name order by 3 limit ?";
 
@@ -34,7 +28,8 @@ final class InboxRows implements InboxStore {
 
   private static final String DELETE = "delete from talma_inbox where $keys";
 
-  /// How a connection of the program reaches the table.
+  /// How a connection of the program reaches the table. Its search path may differ from the
+  /// store's.
   ///
   /// @param product the name of the database product
   /// @param store the number of [Marks#STORE]
@@ -51,8 +46,8 @@ final class InboxRows implements InboxStore {
     this.database = database;
   }
 
-  /// Reads where the table is. A store of SQLite does this when it opens: later, its only connection
-  /// may be waiting for the transaction that wants to send.
+  /// Reads where the table is. A store of SQLite does this when it opens: later, its only
+  /// connection may be waiting for the transaction that wants to send.
   void locate() {
     Place _ = place();
   }
@@ -72,7 +67,10 @@ final class InboxRows implements InboxStore {
     session.read("$schema", row -> schema.append(row.getString(1)));
     return new Place(
         session.connection.getMetaData().getDatabaseProductName(),
-        ADD.formatted(schema, database.word("json")),
+        """
+      insert into %1$s.talma_inbox (type, name, sent, message)
+      select ?, ?, ?, cast(? as %2$s) from %1$s.talma_mark where kind = 'store' and value = ?"""
+            .formatted(schema, database.word("json")),
         Marks.STORE.read(session, "", "").orElse(0L));
   }
 
@@ -118,7 +116,11 @@ final class InboxRows implements InboxStore {
         "read its inbox",
         session -> {
           List<Waiting> waiting = new ArrayList<>();
-          session.read(WAITING, row -> waiting.add(new Waiting(ActorRows.actor(row), row.getLong(3))), own, limit);
+          session.read(
+              WAITING,
+              row -> waiting.add(new Waiting(ActorRows.actor(row), row.getLong(3))),
+              own,
+              limit);
           return waiting;
         });
   }
@@ -131,8 +133,13 @@ final class InboxRows implements InboxStore {
           List<StoredMessage> page = new ArrayList<>();
           session.read(
               MESSAGES,
-              row -> page.add(new StoredMessage(row.getLong(1), actor, database.instant(row, 2), row.getString(3))),
-              actor.type(), Texts.write(actor.name()), limit);
+              row ->
+                  page.add(
+                      new StoredMessage(
+                          row.getLong(1), actor, database.instant(row, 2), row.getString(3))),
+              actor.type(),
+              Texts.write(actor.name()),
+              limit);
           return page;
         });
   }
@@ -150,7 +157,8 @@ final class InboxRows implements InboxStore {
   }
 
   @Override
-  public <T> ValueCodec<T> uncheckedCodec(ActorType<?> owner, ValueType<T> type, References references) {
+  public <T> ValueCodec<T> uncheckedCodec(
+      ActorType<?> owner, ValueType<T> type, References references) {
     return JsonTranslator.ofValues(owner, type, references).values();
   }
 }

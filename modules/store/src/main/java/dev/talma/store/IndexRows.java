@@ -1,17 +1,17 @@
 package dev.talma.store;
 
 import dev.talma.durable.ActorId;
-import java.util.ArrayList;
 import dev.talma.durable.Change;
-import java.util.HashSet;
 import dev.talma.durable.IndexStore;
+import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.sql.SQLException;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// The indexes of actors. `talma_index` has the keys. `talma_indexed` says for which epoch of an
 /// actor they are current; after a repair, also for which revision. A process must load an actor to
@@ -22,7 +22,8 @@ final class IndexRows implements IndexStore {
 
   private static final int REPAIRED = 200;
 
-  private static final String HAS_STATE = "s.body is not null and (s.expires is null or s.expires > ?)";
+  private static final String HAS_STATE =
+      "s.body is not null and (s.expires is null or s.expires > ?)";
 
   private static final String NAMES =
       "select name from talma_state as s where type = ? and name > ? and %s order by name limit ?"
@@ -52,7 +53,8 @@ final class IndexRows implements IndexStore {
 
   private static final String DELETE_KEYS = "delete from talma_index where $keys";
 
-  private static final String ADD_KEYS = "insert into talma_index (type, name, index_name, key) $values";
+  private static final String ADD_KEYS =
+      "insert into talma_index (type, name, index_name, key) $values";
 
   private static final String MARK =
       """
@@ -78,7 +80,8 @@ final class IndexRows implements IndexStore {
   }
 
   @Override
-  public List<String> find(String type, String index, String key, String after, int limit, Instant now) {
+  public List<String> find(
+      String type, String index, String key, String after, int limit, Instant now) {
     return list(type, FIND, type, index, Texts.write(key), Texts.write(after), now, limit);
   }
 
@@ -99,7 +102,8 @@ final class IndexRows implements IndexStore {
     return sessions.read("fill an index", session -> scan(session, type, index, after));
   }
 
-  private static Scan scan(Session session, String type, String index, String after) throws SQLException {
+  private static Scan scan(Session session, String type, String index, String after)
+      throws SQLException {
     List<Stale> stale = new ArrayList<>();
     List<String> names = new ArrayList<>();
     Session.RowReader reader =
@@ -127,7 +131,14 @@ final class IndexRows implements IndexStore {
   @Override
   public boolean repair(String index, Map<Stale, Set<String>> keys) {
     Rows read = new Rows("type text", "name text", "epoch bigint", "revision bigint");
-    keys.keySet().forEach(each -> read.add(each.actor().type(), Texts.write(each.actor().name()), each.epoch(), each.revision()));
+    keys.keySet()
+        .forEach(
+            each ->
+                read.add(
+                    each.actor().type(),
+                    Texts.write(each.actor().name()),
+                    each.epoch(),
+                    each.revision()));
     return sessions.write(
         "fill an index",
         session -> {
@@ -148,13 +159,16 @@ final class IndexRows implements IndexStore {
   @Override
   public boolean isFilled(String type, String index) {
     tables.require(type);
-    return sessions.read("read an index", session -> Marks.INDEX.read(session, type, index)).isPresent();
+    return sessions
+        .read("read an index", session -> Marks.INDEX.read(session, type, index))
+        .isPresent();
   }
 
   @Override
   public void markFilled(String type, String index) {
     if (!isFilled(type, index)) {
-      int _ = sessions.write("fill an index", session -> Marks.INDEX.write(session, type, index, 1));
+      int _ =
+          sessions.write("fill an index", session -> Marks.INDEX.write(session, type, index, 1));
     }
   }
 
@@ -166,7 +180,10 @@ final class IndexRows implements IndexStore {
     var replacement = new Replacement();
     for (ChangeRows.Entry each : changes) {
       Change change = each.change();
-      each.remarks().keys().forEach((index, keys) -> replacement.add(change.actor(), index, keys, change.epoch(), null));
+      each.remarks()
+          .keys()
+          .forEach(
+              (index, keys) -> replacement.add(change.actor(), index, keys, change.epoch(), null));
     }
     replacement.write(session);
   }
@@ -181,7 +198,8 @@ final class IndexRows implements IndexStore {
   private static final class Replacement {
     private final Rows former = new Rows("type text", "name text", "index_name text");
     private final Rows keys = new Rows("type text", "name text", "index_name text", "key text");
-    private final Rows marks = new Rows("type text", "name text", "index_name text", "epoch bigint", "revision bigint");
+    private final Rows marks =
+        new Rows("type text", "name text", "index_name text", "epoch bigint", "revision bigint");
 
     /// @param revision null if the keys are current for the whole epoch
     void add(ActorId actor, String index, Set<String> its, long epoch, @Nullable Long revision) {

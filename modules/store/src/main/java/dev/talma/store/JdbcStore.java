@@ -1,14 +1,13 @@
 package dev.talma.store;
 
-import dev.talma.durable.EventStore;
-import dev.talma.durable.InboxStore;
-import dev.talma.durable.IndexStore;
-
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;

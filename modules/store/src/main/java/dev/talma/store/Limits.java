@@ -1,11 +1,10 @@
 package dev.talma.store;
 
-import dev.talma.durable.Event;
-import dev.talma.durable.EventChange;
-
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange.Replaced;
+import dev.talma.durable.Event;
+import dev.talma.durable.EventChange;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Remarks;

@@ -1,10 +1,10 @@
 package dev.talma.store;
 
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.sql.SQLException;
 
 /// The kinds of rows in the table `talma_mark`. Each row has one number.
 enum Marks {
@@ -20,15 +20,25 @@ enum Marks {
   private final String kind = name().toLowerCase(Locale.ROOT);
 
   Optional<Long> read(Session session, String type, String name) throws SQLException {
-    return first(session, "select value from talma_mark where kind = ? and type = ? and name = ?", kind, type, name);
+    return first(
+        session,
+        "select value from talma_mark where kind = ? and type = ? and name = ?",
+        kind,
+        type,
+        name);
   }
 
   /// {@return the lowest number of a type}
   Optional<Long> lowest(Session session, String type) throws SQLException {
-    return first(session, "select value from talma_mark where kind = ? and type = ? order by value limit 1", kind, type);
+    return first(
+        session,
+        "select value from talma_mark where kind = ? and type = ? order by value limit 1",
+        kind,
+        type);
   }
 
-  /// Locks the row of a type until the end of the transaction. {@return its number; 0 for a new row}
+  /// Locks the row of a type until the end of the transaction. {@return its number; 0 for a new
+  /// row}
   long lock(Session session, String type) throws SQLException {
     String sql =
         """
@@ -46,10 +56,12 @@ enum Marks {
 
   /// {@return the number of deleted rows}
   int delete(Session session, String type, String name) throws SQLException {
-    return session.write("delete from talma_mark where kind = ? and type = ? and name = ?", kind, type, name);
+    return session.write(
+        "delete from talma_mark where kind = ? and type = ? and name = ?", kind, type, name);
   }
 
-  private static Optional<Long> first(Session session, String sql, Object... parameters) throws SQLException {
+  private static Optional<Long> first(Session session, String sql, Object... parameters)
+      throws SQLException {
     List<Long> values = new ArrayList<>();
     session.read(sql, row -> values.add(row.getLong(1)), parameters);
     return values.stream().findFirst();

@@ -4,8 +4,8 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
-import java.util.HashMap;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,7 +40,9 @@ final class MemoryEvents implements EventStore {
       log.events.values().removeIf(each -> each.name().equals(actor.name()));
     }
     for (Event<String> each : change.events()) {
-      log.events.put(++log.head, new Event<>(each.name(), each.number(), Texts.kept(each.time()), each.value()));
+      log.events.put(
+          ++log.head,
+          new Event<>(each.name(), each.number(), Texts.kept(each.time()), each.value()));
       log.lastNumbers.put(actor.name(), each.number());
     }
   }
@@ -52,7 +54,11 @@ final class MemoryEvents implements EventStore {
 
   @Override
   public List<Long> lastNumbers(List<ActorId> actors) {
-    return calls.call(() -> actors.stream().map(actor -> log(actor.type()).lastNumbers.getOrDefault(actor.name(), 0L)).toList());
+    return calls.call(
+        () ->
+            actors.stream()
+                .map(actor -> log(actor.type()).lastNumbers.getOrDefault(actor.name(), 0L))
+                .toList());
   }
 
   @Override

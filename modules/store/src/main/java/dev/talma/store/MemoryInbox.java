@@ -1,21 +1,21 @@
 package dev.talma.store;
 
-import dev.talma.durable.ActorId;
 import dev.talma.ActorType;
-import java.sql.Connection;
-import java.util.HashSet;
-import dev.talma.durable.InboxStore;
-import java.time.Instant;
 import dev.talma.codec.JsonTranslator;
-import java.util.List;
-import java.util.NavigableMap;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.InboxStore;
 import dev.talma.durable.References;
-import java.util.Set;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
-import java.util.TreeMap;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import java.sql.Connection;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 
 /// The inbox of a [MemoryStore]. Only a [MemoryStore.Transaction] can fill it.
 final class MemoryInbox implements InboxStore {
@@ -34,13 +34,17 @@ final class MemoryInbox implements InboxStore {
     Limits.checkText(() -> "A message to " + to, message);
     if (!(connection instanceof MemoryStore.Transaction transaction)) {
       throw new IllegalArgumentException(
-          "Nothing was sent to %s in the transaction: no database leads to a MemoryStore. Test with Stores.sqlite, or with Spring's transactions".formatted(to));
+          "Nothing was sent to %s in the transaction: no database leads to a MemoryStore. Test with Stores.sqlite, or with Spring's transactions"
+              .formatted(to));
     }
     transaction.afterCommit(
-        () -> calls.call(() -> {
-          lastId++;
-          return messages.put(lastId, new StoredMessage(lastId, to, Instant.now(), message)) == null;
-        }));
+        () ->
+            calls.call(
+                () -> {
+                  lastId++;
+                  return messages.put(lastId, new StoredMessage(lastId, to, Instant.now(), message))
+                      == null;
+                }));
   }
 
   @Override
@@ -57,7 +61,12 @@ final class MemoryInbox implements InboxStore {
 
   @Override
   public List<StoredMessage> messages(ActorId actor, int limit) {
-    return calls.call(() -> messages.values().stream().filter(each -> each.target().equals(actor)).limit(limit).toList());
+    return calls.call(
+        () ->
+            messages.values().stream()
+                .filter(each -> each.target().equals(actor))
+                .limit(limit)
+                .toList());
   }
 
   @Override
@@ -66,7 +75,8 @@ final class MemoryInbox implements InboxStore {
   }
 
   @Override
-  public <T> ValueCodec<T> uncheckedCodec(ActorType<?> owner, ValueType<T> type, References references) {
+  public <T> ValueCodec<T> uncheckedCodec(
+      ActorType<?> owner, ValueType<T> type, References references) {
     return JsonTranslator.ofValues(owner, type, references).values();
   }
 }

@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The lists and indexes of a [MemoryStore].
 ///
 /// @param entries the rows of the store
 /// @param filled the filled indexes, each after the name of its type
-record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<List<String>> filled) implements IndexStore {
+record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<List<String>> filled)
+    implements IndexStore {
   /// The keys of an actor in one index.
   ///
   /// @param revision empty if the keys are current for the whole epoch
@@ -31,11 +32,18 @@ record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<Li
   }
 
   @Override
-  public List<String> find(String type, String index, String key, String after, int limit, Instant now) {
-    return list(type, after, limit, now, rows -> rows.keys(index).filter(keys -> keys.all.contains(key)).isPresent());
+  public List<String> find(
+      String type, String index, String key, String after, int limit, Instant now) {
+    return list(
+        type,
+        after,
+        limit,
+        now,
+        rows -> rows.keys(index).filter(keys -> keys.all.contains(key)).isPresent());
   }
 
-  private List<String> list(String type, String after, int limit, Instant now, Predicate<MemoryRows> isWanted) {
+  private List<String> list(
+      String type, String after, int limit, Instant now, Predicate<MemoryRows> isWanted) {
     return calls.call(
         () ->
             following(type, after)
@@ -48,7 +56,8 @@ record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<Li
 
   private Stream<Map.Entry<ActorId, MemoryRows>> following(String type, String after) {
     return entries.entrySet().stream()
-        .filter(each -> each.getKey().type().equals(type) && each.getKey().name().compareTo(after) > 0);
+        .filter(
+            each -> each.getKey().type().equals(type) && each.getKey().name().compareTo(after) > 0);
   }
 
   @Override
@@ -56,7 +65,9 @@ record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<Li
     return calls.call(
         () ->
             new Scan(
-                following(type, after).flatMap(each -> stale(each.getKey(), each.getValue(), index).stream()).toList(),
+                following(type, after)
+                    .flatMap(each -> stale(each.getKey(), each.getValue(), index).stream())
+                    .toList(),
                 Optional.empty()));
   }
 
@@ -73,7 +84,8 @@ record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<Li
           boolean areAll = true;
           for (var each : keys.entrySet()) {
             Stale stale = each.getKey();
-            var repaired = new Keys(each.getValue(), stale.epoch(), OptionalLong.of(stale.revision()));
+            var repaired =
+                new Keys(each.getValue(), stale.epoch(), OptionalLong.of(stale.revision()));
             MemoryRows rows = entries.get(stale.actor());
             if (rows != null && repaired.areCurrentFor(rows)) {
               rows.keys.put(index, repaired);

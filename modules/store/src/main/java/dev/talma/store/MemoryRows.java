@@ -1,7 +1,5 @@
 package dev.talma.store;
 
-import java.util.OptionalLong;
-
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.JournalChange;
@@ -22,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -148,7 +147,11 @@ final class MemoryRows {
     }
     notes.putAll(remarks.notes());
     remarks.journal().ifPresent(this::apply);
-    remarks.keys().forEach((index, all) -> keys.put(index, new MemoryIndexes.Keys(all, epoch, OptionalLong.empty())));
+    remarks
+        .keys()
+        .forEach(
+            (index, all) ->
+                keys.put(index, new MemoryIndexes.Keys(all, epoch, OptionalLong.empty())));
   }
 
   private void apply(JournalChange change) {

@@ -1,26 +1,25 @@
 package dev.talma.store;
 
-import java.util.concurrent.Callable;
-
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
-import java.sql.Connection;
 import dev.talma.Context;
-import javax.sql.DataSource;
-import java.time.Duration;
 import dev.talma.durable.Event;
-import java.util.function.Function;
+import dev.talma.durable.StoreException;
+import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import org.slf4j.LoggerFactory;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import dev.talma.durable.StoreException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
 
 /// Applies each [event][Context#emit] of a durable type once: to the program's own tables, or as
 /// stored messages to other actors.
@@ -94,7 +93,8 @@ public final class Projection {
   /// @param text names the event and the exception
   public record Failure(Optional<Long> position, String text) {}
 
-  private Projection(EventFeed<?> feed, ProjectionTarget target, ActorType<ProjectionCommand> actors) {
+  private Projection(
+      EventFeed<?> feed, ProjectionTarget target, ActorType<ProjectionCommand> actors) {
     this.feed = feed;
     this.target = target;
     this.actors = actors.withAlwaysRunning(DRIVER);
@@ -110,10 +110,14 @@ public final class Projection {
   /// @param sql applies one event
   /// @param <E> the type of the events
   /// @throws IllegalArgumentException if the name is not legal, or the type has no such events
-  public static <E> Projection sql(String name, ActorType<?> type, Class<E> events, DataSource source, Sql<Event<E>> sql) {
+  public static <E> Projection sql(
+      String name, ActorType<?> type, Class<E> events, DataSource source, Sql<Event<E>> sql) {
     Objects.requireNonNull(sql, "sql");
     return sqlBatches(
-        name, type, events, source,
+        name,
+        type,
+        events,
+        source,
         (batch, connection) -> {
           for (Event<E> each : batch) {
             sql.apply(each, connection);
@@ -130,15 +134,23 @@ public final class Projection {
   /// @param source leads to the tables
   /// @param sql applies a list of events
   /// @param <E> the type of the events
-  public static <E> Projection sqlBatches(String name, ActorType<?> type, Class<E> events, DataSource source, Sql<List<Event<E>>> sql) {
+  public static <E> Projection sqlBatches(
+      String name, ActorType<?> type, Class<E> events, DataSource source, Sql<List<Event<E>>> sql) {
     var feed = new EventFeed<>(name, type, events);
-    var target = new SqlTarget<>(feed, Objects.requireNonNull(source, "source"), Objects.requireNonNull(sql, "sql"));
+    var target =
+        new SqlTarget<>(
+            feed, Objects.requireNonNull(source, "source"), Objects.requireNonNull(sql, "sql"));
     return new Projection(
-        feed, target, ActorType.of(feed.actorType(), ProjectionCommand.class, () -> ProjectionDriver.actor(feed, target, false)));
+        feed,
+        target,
+        ActorType.of(
+            feed.actorType(),
+            ProjectionCommand.class,
+            () -> ProjectionDriver.actor(feed, target, false)));
   }
 
-  /// {@return a projection that sends messages} It is a durable actor whose state is its position. So
-  /// a durable receiver handles each of its messages once.
+  /// {@return a projection that sends messages} It is a durable actor whose state is its position.
+  /// So a durable receiver handles each of its messages once.
   ///
   /// @param name the name of the projection, as for an [ActorType]
   /// @param type the type of the actors that emit the events
@@ -146,14 +158,18 @@ public final class Projection {
   /// @param sender handles one event
   /// @param <E> the type of the events
   /// @throws IllegalArgumentException if the name is not legal, or the type has no such events
-  public static <E> Projection sending(String name, ActorType<?> type, Class<E> events, Sender<E> sender) {
+  public static <E> Projection sending(
+      String name, ActorType<?> type, Class<E> events, Sender<E> sender) {
     var feed = new EventFeed<>(name, type, events);
     var target = new SendingTarget<>(feed, Objects.requireNonNull(sender, "sender"));
     Function<String, Actor<ProjectionCommand>> factory =
         actor -> actor.equals(DRIVER) ? ProjectionDriver.actor(feed, target, true) : target.actor();
     return new Projection(
-        feed, target,
-        ActorType.of(feed.actorType(), ProjectionCommand.class, factory).withState(Long.class).durable());
+        feed,
+        target,
+        ActorType.of(feed.actorType(), ProjectionCommand.class, factory)
+            .withState(Long.class)
+            .durable());
   }
 
   /// {@return the name of the projection}
@@ -170,7 +186,8 @@ public final class Projection {
   ///
   /// @param system the system, or a node of a cluster
   /// @param timeout the longest wait, in real time
-  /// @throws AskTimeoutException if the events are not applied in time; it says why, if that is known
+  /// @throws AskTimeoutException if the events are not applied in time; it says why, if that is
+  ///   known
   /// @throws StoreException if a database cannot be reached
   public void awaitCurrent(ActorSystem system, Duration timeout) {
     long begin = System.nanoTime();
@@ -178,13 +195,18 @@ public final class Projection {
     driver(system).send(new ProjectionCommand.Hurry(false));
     while (position(system) < head) {
       if (Thread.currentThread().isInterrupted()) {
-        throw new AskInterruptedException("The thread was interrupted while it waited for the " + this);
+        throw new AskInterruptedException(
+            "The thread was interrupted while it waited for the " + this);
       }
       if (Duration.ofNanos(System.nanoTime() - begin).compareTo(timeout) > 0) {
         Status status = status(system);
         throw new AskTimeoutException(
             "The %s is still %d events behind after %s. %s"
-                .formatted(this, status.behind, timeout, status.failure.map(Failure::text).orElse("It goes on")));
+                .formatted(
+                    this,
+                    status.behind,
+                    timeout,
+                    status.failure.map(Failure::text).orElse("It goes on")));
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     }
@@ -211,16 +233,19 @@ public final class Projection {
   /// @throws StoreException if a database cannot be reached
   public boolean skip(ActorSystem system, long position) {
     long from = position(system);
-    Optional<String> event = feed.next(system, from).filter(next -> next.getKey() == position).map(feed::describe);
+    Optional<String> event =
+        feed.next(system, from).filter(next -> next.getKey() == position).map(feed::describe);
     if (event.isEmpty() || !withDatabase(() -> target.skip(system, from, position))) {
       return false;
     }
-    LoggerFactory.getLogger("dev.talma").warn("The {} has skipped {}, as an operator has asked", this, event.get());
+    LoggerFactory.getLogger("dev.talma")
+        .warn("The {} has skipped {}, as an operator has asked", this, event.get());
     driver(system).send(new ProjectionCommand.Hurry(true));
     return true;
   }
 
-  /// Lets the [retention][ActorType#withEventRetention] pass a projection that no node runs any more.
+  /// Lets the [retention][ActorType#withEventRetention] pass a projection that no node runs any
+  /// more.
   ///
   /// @param system the system, or a node of a cluster
   /// @param type the type of the actors that emit the events
@@ -244,7 +269,9 @@ public final class Projection {
     } catch (RuntimeException failure) {
       throw failure;
     } catch (Exception failure) {
-      throw new StoreException("The " + this + " cannot use the table talma_projection: " + failure.getMessage(), failure);
+      throw new StoreException(
+          "The " + this + " cannot use the table talma_projection: " + failure.getMessage(),
+          failure);
     }
   }
 

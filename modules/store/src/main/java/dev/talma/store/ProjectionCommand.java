@@ -1,7 +1,7 @@
 package dev.talma.store;
 
-import java.util.Optional;
 import dev.talma.Request;
+import java.util.Optional;
 
 /// The messages of the actors of a [Projection]. They go to other nodes, so their names must stay.
 sealed interface ProjectionCommand {
@@ -21,7 +21,9 @@ sealed interface ProjectionCommand {
 
   record ShowPosition() implements ProjectionCommand, Request<ProjectionCommand, Long> {}
 
-  record Advance(long from, long head, int limit) implements ProjectionCommand, Request<ProjectionCommand, Long> {}
+  record Advance(long from, long head, int limit)
+      implements ProjectionCommand, Request<ProjectionCommand, Long> {}
 
-  record Skip(long from, long to) implements ProjectionCommand, Request<ProjectionCommand, Boolean> {}
+  record Skip(long from, long to)
+      implements ProjectionCommand, Request<ProjectionCommand, Boolean> {}
 }

@@ -2,34 +2,36 @@ package dev.talma.store;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
-import java.util.ArrayList;
 import dev.talma.Backoff;
 import dev.talma.Context;
-import java.util.concurrent.CountDownLatch;
-import java.time.Duration;
-import dev.talma.durable.Event;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
+import dev.talma.NodeLostException;
+import dev.talma.SystemClosedException;
+import dev.talma.durable.Event;
+import dev.talma.durable.StoreException;
+import dev.talma.observation.Problem;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import dev.talma.NodeLostException;
 import java.util.Optional;
-import dev.talma.observation.Problem;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import dev.talma.durable.StoreException;
-import dev.talma.SystemClosedException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/// The actor that keeps a [Projection] running on one node. Threads of its own poll the store, because
-/// commits happen in real time, whatever the clock of the system does.
+/// The actor that keeps a [Projection] running on one node. Threads of its own poll the store,
+/// because commits happen in real time, whatever the clock of the system does.
 final class ProjectionDriver implements Handler<ProjectionCommand> {
   private static final int MOST_EVENTS = 2_000;
 
   /// The pauses while there is nothing to do.
-  private static final Backoff IDLE = new Backoff(Duration.ofMillis(10), Duration.ofMillis(100), 2, 0);
+  private static final Backoff IDLE =
+      new Backoff(Duration.ofMillis(10), Duration.ofMillis(100), 2, 0);
 
-  private static final Backoff FAILING = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), 2, 0.2);
+  private static final Backoff FAILING =
+      new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30), 2, 0.2);
 
   private final EventFeed<?> feed;
   private final ProjectionTarget target;
@@ -56,7 +58,8 @@ final class ProjectionDriver implements Handler<ProjectionCommand> {
   }
 
   /// @param isDurable whether the actor shares a durable type with its target
-  static Actor<ProjectionCommand> actor(EventFeed<?> feed, ProjectionTarget target, boolean isDurable) {
+  static Actor<ProjectionCommand> actor(
+      EventFeed<?> feed, ProjectionTarget target, boolean isDurable) {
     return Actor.handler(() -> new ProjectionDriver(feed, target, isDurable));
   }
 
@@ -74,18 +77,21 @@ final class ProjectionDriver implements Handler<ProjectionCommand> {
   @Override
   public void handle(ProjectionCommand command, Context<ProjectionCommand> ctx) {
     switch (command) {
-      case ProjectionCommand.ShowFailure show -> ctx.reply(show, new ProjectionCommand.Shown(failure));
+      case ProjectionCommand.ShowFailure show ->
+          ctx.reply(show, new ProjectionCommand.Shown(failure));
       case ProjectionCommand.Hurry(boolean evenIfFailing) -> {
         if (evenIfFailing || failure.isEmpty()) {
           hurries.release();
         }
       }
-      default -> throw new IllegalArgumentException(command + " is not for the driver of a projection");
+      default ->
+          throw new IllegalArgumentException(command + " is not for the driver of a projection");
     }
   }
 
   @Override
-  public void terminate(ExitReason reason, Context<ProjectionCommand> ctx) throws InterruptedException {
+  public void terminate(ExitReason reason, Context<ProjectionCommand> ctx)
+      throws InterruptedException {
     stop.countDown();
     hurries.release();
     for (Thread thread : threads) {
@@ -172,7 +178,10 @@ final class ProjectionDriver implements Handler<ProjectionCommand> {
   private Duration failed(ActorSystem system, Throwable thrown) {
     boolean knowsEvent = isPositionSure;
     isPositionSure = false; // the commit may have worked, or an operator may skip the event
-    if (isStopped() || limit > 1 || thrown instanceof SystemClosedException || thrown instanceof NodeLostException) {
+    if (isStopped()
+        || limit > 1
+        || thrown instanceof SystemClosedException
+        || thrown instanceof NodeLostException) {
       limit = 1;
       return IDLE.delay(0, ThreadLocalRandom.current());
     }

@@ -1,11 +1,11 @@
 package dev.talma.store;
 
 import dev.talma.ActorSystem;
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
 import dev.talma.observation.Gauge;
-import java.time.Instant;
 import dev.talma.observation.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.function.BooleanSupplier;
 
 /// Reports how far a [Projection] has come: to the metrics, the problems, and the retention of the
 /// events. It runs beside the [ProjectionDriver], because the program's code may hang there.
@@ -42,13 +42,18 @@ final class ProjectionWatch {
       goalSeen = System.nanoTime();
     }
     Instant now = system.settings().timeSource().now();
-    Instant oldest = position >= head ? now : feed.next(system, position).map(next -> next.getValue().time()).orElse(now);
+    Instant oldest =
+        position >= head
+            ? now
+            : feed.next(system, position).map(next -> next.getValue().time()).orElse(now);
     publish(Math.max(0, Duration.between(oldest, now).toMillis() / 1e3));
     if (isFailing.getAsBoolean()) {
       return;
     }
     if (position < goal && System.nanoTime() - goalSeen > LAG.toNanos()) {
-      String detail = "The projection %s is %d events behind, and for more than %d s".formatted(feed.name(), head - position, LAG.toSeconds());
+      String detail =
+          "The projection %s is %d events behind, and for more than %d s"
+              .formatted(feed.name(), head - position, LAG.toSeconds());
       system.problems().report(Problem.Kind.LAGGING_PROJECTION, feed.name(), detail);
     } else {
       system.problems().clear(Problem.Kind.LAGGING_PROJECTION, feed.name());

@@ -1,14 +1,15 @@
 package dev.talma.store;
 
 import dev.talma.Actor;
-import dev.talma.durable.ActorId;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Context;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 
 /// Gives events to code that runs in a durable actor, whose state is the position.
-record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender) implements ProjectionTarget {
+record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
+    implements ProjectionTarget {
 
   @Override
   public long position(ActorSystem system) {
@@ -36,7 +37,8 @@ record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender) implemen
     return Actor.stateful(() -> 0L, this::next);
   }
 
-  private Long next(Long position, ProjectionCommand command, Context<ProjectionCommand> ctx) throws Exception {
+  private Long next(Long position, ProjectionCommand command, Context<ProjectionCommand> ctx)
+      throws Exception {
     Long next = position;
     switch (command) {
       case ProjectionCommand.ShowPosition show -> ctx.reply(show, position);
@@ -59,7 +61,8 @@ record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender) implemen
   }
 
   private long send(ProjectionCommand.Advance advance, Context<?> ctx) throws Exception {
-    EventFeed.Page<E> page = feed.page(ctx.system(), advance.from(), advance.head(), advance.limit());
+    EventFeed.Page<E> page =
+        feed.page(ctx.system(), advance.from(), advance.head(), advance.limit());
     for (var each : page.events().entrySet()) {
       sender.apply(each.getValue(), ctx);
       ctx.save(each.getKey()); // in case that the code for a later event ends the step early

@@ -1,18 +1,19 @@
 package dev.talma.store;
 
 import dev.talma.ActorSystem;
-import java.sql.Connection;
-import javax.sql.DataSource;
 import dev.talma.durable.Event;
-import java.util.List;
-import java.util.Optional;
 import dev.talma.durable.OwnTransaction;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
 
 /// Applies events to the program's tables, in the transaction that moves the position.
-record SqlTarget<E>(EventFeed<E> feed, DataSource source, Projection.Sql<List<Event<E>>> sql) implements ProjectionTarget {
+record SqlTarget<E>(EventFeed<E> feed, DataSource source, Projection.Sql<List<Event<E>>> sql)
+    implements ProjectionTarget {
   private static final String CREATE =
       "create table if not exists talma_projection (name varchar(600) primary key, applied bigint not null)";
 
@@ -27,7 +28,8 @@ record SqlTarget<E>(EventFeed<E> feed, DataSource source, Projection.Sql<List<Ev
   }
 
   private Optional<Long> read(Connection connection) throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement("select applied from talma_projection where name = ?")) {
+    try (PreparedStatement select =
+        connection.prepareStatement("select applied from talma_projection where name = ?")) {
       select.setString(1, key());
       try (ResultSet row = select.executeQuery()) {
         return row.next() ? Optional.of(row.getLong(1)) : Optional.empty();
@@ -38,7 +40,9 @@ record SqlTarget<E>(EventFeed<E> feed, DataSource source, Projection.Sql<List<Ev
   @Override
   public long advance(ActorSystem system, long from, long head, int limit) throws Exception {
     EventFeed.Page<E> page = feed.page(system, from, head, limit);
-    return apply(from, page.end(), List.copyOf(page.events().values())) ? page.end() : position(system);
+    return apply(from, page.end(), List.copyOf(page.events().values()))
+        ? page.end()
+        : position(system);
   }
 
   @Override
@@ -71,7 +75,8 @@ record SqlTarget<E>(EventFeed<E> feed, DataSource source, Projection.Sql<List<Ev
     if (position != 0 || read(connection).isPresent()) {
       return false;
     }
-    try (PreparedStatement insert = connection.prepareStatement("insert into talma_projection values (?, 0)")) {
+    try (PreparedStatement insert =
+        connection.prepareStatement("insert into talma_projection values (?, 0)")) {
       insert.setString(1, key());
       return insert.executeUpdate() == 1;
     }
@@ -79,7 +84,8 @@ record SqlTarget<E>(EventFeed<E> feed, DataSource source, Projection.Sql<List<Ev
 
   private boolean move(Connection connection, long from, long to) throws SQLException {
     try (PreparedStatement update =
-        connection.prepareStatement("update talma_projection set applied = ? where name = ? and applied = ?")) {
+        connection.prepareStatement(
+            "update talma_projection set applied = ? where name = ? and applied = ?")) {
       update.setLong(1, to);
       update.setString(2, key());
       update.setLong(3, from);

@@ -173,7 +173,8 @@ final class Tables {
       """;
 
   /// Never change a released migration: add one.
-  private static final List<String> MIGRATIONS = List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX);
+  private static final List<String> MIGRATIONS =
+      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX);
 
   private static final String BEGIN =
       """

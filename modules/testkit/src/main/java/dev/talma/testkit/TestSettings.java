@@ -1,9 +1,8 @@
 package dev.talma.testkit;
 
-import java.time.Instant;
-
 import dev.talma.SystemSettings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

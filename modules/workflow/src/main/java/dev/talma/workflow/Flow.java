@@ -1,13 +1,10 @@
 package dev.talma.workflow;
 
-import javax.sql.DataSource;
-import dev.talma.durable.OwnTransaction;
-
-
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.Request;
+import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
@@ -23,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 
 /// The calls of one run of the function. Each call takes its result from the [Replay], or gets one
 /// and adds it to the journal. Either way, the function sees the result as it is stored.
@@ -87,7 +85,8 @@ final class Flow implements Workflow {
   }
 
   @Override
-  public <T> T transaction(String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code) {
+  public <T> T transaction(
+      String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code) {
     Objects.requireNonNull(source, "source");
     Objects.requireNonNull(code, "code");
     ValueType<T> result = ValueType.of(type);
@@ -231,7 +230,8 @@ final class Flow implements Workflow {
     var _ = link.converted(() -> translatorOf(type.actors(), name)); // the keeper sends to it
     Function<String, Optional<Encoded>> ends =
         key -> link.inbox.end(key).or(() -> link.inbox.end(Recipient.Parent.keyOfStart(id, call)));
-    Encoded _ = waitFor(call, Optional.empty(), Optional.of(other), key -> ends.apply(key).isPresent());
+    Encoded _ =
+        waitFor(call, Optional.empty(), Optional.of(other), key -> ends.apply(key).isPresent());
     Encoded end = successful(call, ends.apply(replay.keyOf(call)).orElseThrow());
     return link.converted(() -> other.codecs().read(type.result(), end));
   }

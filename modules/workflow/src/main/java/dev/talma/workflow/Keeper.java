@@ -181,12 +181,18 @@ final class Keeper {
     String ofStart = progress.id() + " ";
     boolean isOfStart = progress.isOpen() && ended.key().startsWith(ofStart);
     Optional<Pending> wait =
-        progress.pending().filter(it -> it.call().kind() == Call.Kind.AWAIT)
-            .filter(it -> ended.key().equals(it.key()) || ended.key().equals(ofStart + it.call().name()));
+        progress
+            .pending()
+            .filter(it -> it.call().kind() == Call.Kind.AWAIT)
+            .filter(
+                it ->
+                    ended.key().equals(it.key()) || ended.key().equals(ofStart + it.call().name()));
     if (isOfStart || wait.isPresent()) {
-      String other = wait.map(it -> it.call().name()).orElseGet(() -> ended.key().substring(ofStart.length()));
+      String other =
+          wait.map(it -> it.call().name()).orElseGet(() -> ended.key().substring(ofStart.length()));
       End end = ended.end();
-      Encoded value = end.result().orElseGet(() -> self.codecs().write(Failure.of(end.explain(other))));
+      Encoded value =
+          end.result().orElseGet(() -> self.codecs().write(Failure.of(end.explain(other))));
       arrive(new Entry(new Call(Call.Kind.ENDED, ended.key()), value));
       wait.ifPresent(_ -> resume());
     }
@@ -196,7 +202,8 @@ final class Keeper {
   private void watchIfStarted(Entry entry) {
     if (entry.call().kind() == Call.Kind.START && entry.value().is(Encoded.NOTHING)) {
       String key = Recipient.Parent.keyOfStart(progress.id(), entry.call());
-      self.actorOf(entry.call().name()).send(new Command.Watch(new Recipient.Parent(self.id(), key)));
+      self.actorOf(entry.call().name())
+          .send(new Command.Watch(new Recipient.Parent(self.id(), key)));
     }
   }
 

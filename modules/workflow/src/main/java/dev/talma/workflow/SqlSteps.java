@@ -1,16 +1,16 @@
 package dev.talma.workflow;
 
-import java.sql.Connection;
-import javax.sql.DataSource;
-import java.util.Optional;
 import dev.talma.durable.OwnTransaction;
+import dev.talma.durable.ValueCodec;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import dev.talma.durable.ValueCodec;
+import java.util.Optional;
+import javax.sql.DataSource;
 
-/// Runs the SQL of a step once. The transaction of that SQL also stores the key and the result of the
-/// step, in the table `talma_step` of the same database.
+/// Runs the SQL of a step once. The transaction of that SQL also stores the key and the result of
+/// the step, in the table `talma_step` of the same database.
 final class SqlSteps {
   private static final String CREATE =
       "create table if not exists talma_step (id varchar(36) primary key, done timestamp not null, result text)";
@@ -18,8 +18,10 @@ final class SqlSteps {
   private SqlSteps() {}
 
   /// {@return the result of the code, or that of an earlier attempt}
-  static <T> T once(DataSource source, String key, ValueCodec<T> codec, OwnTransaction.Work<T> code) throws Exception {
-    Optional<String> earlier = OwnTransaction.runWithTable(source, CREATE, connection -> resultOf(connection, key));
+  static <T> T once(DataSource source, String key, ValueCodec<T> codec, OwnTransaction.Work<T> code)
+      throws Exception {
+    Optional<String> earlier =
+        OwnTransaction.runWithTable(source, CREATE, connection -> resultOf(connection, key));
     if (earlier.isPresent()) {
       return codec.read(earlier.get());
     }
@@ -30,7 +32,8 @@ final class SqlSteps {
           write(connection, "insert into talma_step (id, done) values (?, current_timestamp)", key);
           T result = code.run(connection);
           if (result == null) {
-            throw new IllegalArgumentException("The code has returned null. Return a value, such as Done.DONE");
+            throw new IllegalArgumentException(
+                "The code has returned null. Return a value, such as Done.DONE");
           }
           String json = Codecs.checked(result.getClass().getName(), codec.write(result)).json();
           write(connection, "update talma_step set result = ? where id = ?", json, key);
@@ -39,7 +42,8 @@ final class SqlSteps {
   }
 
   private static Optional<String> resultOf(Connection connection, String key) throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement("select result from talma_step where id = ?")) {
+    try (PreparedStatement select =
+        connection.prepareStatement("select result from talma_step where id = ?")) {
       select.setString(1, key);
       try (ResultSet row = select.executeQuery()) {
         return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
@@ -47,7 +51,8 @@ final class SqlSteps {
     }
   }
 
-  private static void write(Connection connection, String sql, String... parameters) throws SQLException {
+  private static void write(Connection connection, String sql, String... parameters)
+      throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setString(i + 1, parameters[i]);

@@ -1,14 +1,13 @@
 package dev.talma.workflow;
 
-import javax.sql.DataSource;
-import dev.talma.durable.OwnTransaction;
-
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueType;
 import java.time.Duration;
 import java.util.Optional;
+import javax.sql.DataSource;
 
 /// The calls of a workflow's function. Talma stores the result of each call in the workflow's
 /// *journal*. After a crash or a long wait, the function runs again from its beginning, and each
@@ -88,9 +87,9 @@ public interface Workflow {
     return step(name, type, Retry.standard(), code);
   }
 
-  /// Runs a step whose SQL takes effect once. Its transaction also stores the step's key and result,
-  /// in the table `talma_step` of the same database. A repeated attempt finds this row, and returns
-  /// the result.
+  /// Runs a step whose SQL takes effect once. Its transaction also stores the step's key and
+  /// result, in the table `talma_step` of the same database. A repeated attempt finds this row, and
+  /// returns the result.
   ///
   /// @param name names the step in the journal
   /// @param type the class of the result
@@ -100,7 +99,8 @@ public interface Workflow {
   /// @param <T> the type of the result
   /// @return the result
   /// @throws StepFailedException if the last attempt has failed
-  <T> T transaction(String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code);
+  <T> T transaction(
+      String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code);
 
   /// As [#transaction(String, Class, Retry, DataSource, OwnTransaction.Work)], with the [standard
   /// attempts][Retry#standard()].
@@ -111,7 +111,8 @@ public interface Workflow {
   /// @param code runs the SQL; it must not commit
   /// @param <T> the type of the result
   /// @return the result
-  default <T> T transaction(String name, Class<T> type, DataSource source, OwnTransaction.Work<T> code) {
+  default <T> T transaction(
+      String name, Class<T> type, DataSource source, OwnTransaction.Work<T> code) {
     return transaction(name, type, Retry.standard(), source, code);
   }
 

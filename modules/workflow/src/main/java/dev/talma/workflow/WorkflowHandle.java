@@ -1,9 +1,5 @@
 package dev.talma.workflow;
 
-import java.sql.Connection;
-import java.util.function.Supplier;
-import dev.talma.durable.Transactions;
-
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.AskException;
@@ -15,12 +11,15 @@ import dev.talma.Request;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
+import dev.talma.durable.Transactions;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /// One workflow, found by its type and name. [WorkflowType#on] makes a handle, whether or not the
 /// workflow exists. In a cluster, it works on each node.
@@ -65,8 +64,8 @@ public final class WorkflowHandle<I, R> {
   }
 
   /// Starts the workflow within a transaction of the program: after the commit, and never after a
-  /// rollback. The workflow exists shortly after the commit. If it has another input, the log has an
-  /// error.
+  /// rollback. The workflow exists shortly after the commit. If it has another input, the log has
+  /// an error.
   ///
   /// @param connection as for [Transactions#send], which also names the exceptions
   /// @param input the input
@@ -78,9 +77,12 @@ public final class WorkflowHandle<I, R> {
             input,
             () -> {
               var _ = transactions.codec(type.actors(), type.result());
-              return Codecs.checked(type.input().name(), transactions.codec(type.actors(), type.input()).write(input));
+              return Codecs.checked(
+                  type.input().name(),
+                  transactions.codec(type.actors(), type.input()).write(input));
             });
-    transactions.send(connection, type.keepers(), name, new Command.Launch(encoded, Optional.empty()));
+    transactions.send(
+        connection, type.keepers(), name, new Command.Launch(encoded, Optional.empty()));
     return this;
   }
 

@@ -1,23 +1,24 @@
 package dev.talma.data;
 
-import dev.talma.Actor;
-import dev.talma.ActorType;
-import dev.talma.testkit.Await;
-import dev.talma.cron.Cron;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedClass;
-import dev.talma.Request;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import dev.talma.testkit.VirtualTime;
-import java.time.ZoneId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.cron.Cron;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("setups")
@@ -25,7 +26,10 @@ class CalendarTest extends Shop {
   private static final Cron NIGHTLY = Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin"));
 
   private final ActorType<Report> reports =
-      ActorType.of("report", Report.class, this::report).withState(Runs.class).durable().withIdleTimeout(Duration.ofMinutes(1));
+      ActorType.of("report", Report.class, this::report)
+          .withState(Runs.class)
+          .durable()
+          .withIdleTimeout(Duration.ofMinutes(1));
 
   private volatile boolean fails;
 
@@ -70,7 +74,10 @@ class CalendarTest extends Shop {
   private void awaitRuns(String... expected) {
     Await.untilPasses(
         PATIENCE,
-        () -> assertEquals(Stream.of(expected).map(Instant::parse).toList(), system().actor(reports, "sales").ask(new Report.Read()).all()));
+        () ->
+            assertEquals(
+                Stream.of(expected).map(Instant::parse).toList(),
+                system().actor(reports, "sales").ask(new Report.Read()).all()));
   }
 
   @Test

@@ -1,27 +1,28 @@
 package dev.talma.data;
 
-import dev.talma.ActorSystem;
-import dev.talma.ActorType;
-import dev.talma.AskException;
-import dev.talma.AskTimeoutException;
-import dev.talma.testkit.Await;
-import org.junit.jupiter.api.BeforeEach;
-import java.time.Duration;
-import dev.talma.durable.Event;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import dev.talma.cluster.NodeId;
-import org.junit.jupiter.params.ParameterizedClass;
-import dev.talma.observation.Problem;
-import dev.talma.store.Projection;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
+import dev.talma.cluster.NodeId;
+import dev.talma.durable.Event;
+import dev.talma.observation.Problem;
+import dev.talma.store.Projection;
+import dev.talma.testkit.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("setups")
@@ -34,7 +35,9 @@ class EventsTest extends Shop {
   }
 
   private List<String> events(String name) {
-    return system().events(type(), Order.Changed.class, name, 0, 100).stream().map(EventsTest::line).toList();
+    return system().events(type(), Order.Changed.class, name, 0, 100).stream()
+        .map(EventsTest::line)
+        .toList();
   }
 
   private static String line(Event<Order.Changed> event) {
@@ -43,7 +46,10 @@ class EventsTest extends Shop {
 
   private Projection lines(String name) {
     return Projection.sql(
-        name, Order.TYPE, Order.Changed.class, source,
+        name,
+        Order.TYPE,
+        Order.Changed.class,
+        source,
         (event, connection) -> {
           sql(connection, "insert into seen values (?)", line(event));
           if (event.value().status().equals(failsAt)) {
@@ -73,7 +79,8 @@ class EventsTest extends Shop {
     change("a", "again");
     assertEquals(List.of("a4 again"), events("a"));
     assertEquals(List.of("b1 open"), events("b"));
-    assertThrows(IllegalArgumentException.class, () -> system().events(type(), String.class, "a", 0, 1));
+    assertThrows(
+        IllegalArgumentException.class, () -> system().events(type(), String.class, "a", 0, 1));
   }
 
   @Test
@@ -93,11 +100,17 @@ class EventsTest extends Shop {
       crash();
     } else {
       NodeId owner = cluster.node(0).owner(lines.actors(), "driver").orElseThrow().id();
-      cluster.crash(cluster.nodes().stream().filter(node -> node.id().equals(owner)).findFirst().orElseThrow());
+      cluster.crash(
+          cluster.nodes().stream()
+              .filter(node -> node.id().equals(owner))
+              .findFirst()
+              .orElseThrow());
       cluster.awaitMembers();
     }
     change("b", "sent");
-    Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a2 paid", "a3 sent", "b1 open", "b2 paid", "b3 sent"), seen()));
+    Await.untilPasses(
+        PATIENCE,
+        () -> assertEquals(List.of("a2 paid", "a3 sent", "b1 open", "b2 paid", "b3 sent"), seen()));
   }
 
   @Test
@@ -107,16 +120,22 @@ class EventsTest extends Shop {
     Projection lines = lines("lines");
     Projection notes =
         Projection.sending(
-            "notes", Order.TYPE, Order.Changed.class,
+            "notes",
+            Order.TYPE,
+            Order.Changed.class,
             (event, ctx) -> ctx.system().actor(type(), "log").send(new Order.Note(line(event))));
     types = List.of(Order.TYPE, lines.actors(), notes.actors());
     change("a", "open", "bad", "sent");
     notes.awaitCurrent(system(), PATIENCE);
     awaitNotes("log", "a1 open", "a2 bad", "a3 sent");
-    Await.untilPasses(PATIENCE, () -> assertContains("at the event 2 of order:a", lines.status(system()).failure()));
+    Await.untilPasses(
+        PATIENCE,
+        () -> assertContains("at the event 2 of order:a", lines.status(system()).failure()));
     assertEquals(List.of("a1 open"), seen());
     assertEquals(2, lines.status(system()).behind());
-    assertContains("no bad", assertThrows(AskTimeoutException.class, () -> lines.awaitCurrent(system(), Duration.ZERO)));
+    assertContains(
+        "no bad",
+        assertThrows(AskTimeoutException.class, () -> lines.awaitCurrent(system(), Duration.ZERO)));
     Await.untilPasses(PATIENCE, () -> assertContains("lagging_projection", problems()));
 
     long position = lines.status(system()).failure().orElseThrow().position().orElseThrow();
@@ -129,8 +148,11 @@ class EventsTest extends Shop {
   }
 
   private List<Problem> problems() {
-    Stream<? extends ActorSystem> all = cluster == null ? Stream.of(system()) : cluster.nodes().stream();
-    return all.flatMap(each -> each.problems().now().stream()).filter(each -> each.kind().equals(Problem.Kind.LAGGING_PROJECTION)).toList();
+    Stream<? extends ActorSystem> all =
+        cluster == null ? Stream.of(system()) : cluster.nodes().stream();
+    return all.flatMap(each -> each.problems().now().stream())
+        .filter(each -> each.kind().equals(Problem.Kind.LAGGING_PROJECTION))
+        .toList();
   }
 
   @Test
@@ -139,7 +161,9 @@ class EventsTest extends Shop {
     failsAt = "bad";
     Projection notes =
         Projection.sending(
-            "notes", Order.TYPE, Order.Changed.class,
+            "notes",
+            Order.TYPE,
+            Order.Changed.class,
             (event, ctx) -> {
               ctx.system().actor(type(), "log").send(new Order.Note(line(event)));
               assertNotEquals(failsAt, event.value().status());
@@ -148,7 +172,9 @@ class EventsTest extends Shop {
     crash();
     types = List.of(Order.TYPE, notes.actors());
     ActorSystem _ = system();
-    advanceUntil(Duration.ofSeconds(1), () -> assertEquals(List.of("a1 open"), order("log").ask(new Order.Read()).notes()));
+    advanceUntil(
+        Duration.ofSeconds(1),
+        () -> assertEquals(List.of("a1 open"), order("log").ask(new Order.Read()).notes()));
     crash();
     failsAt = "";
     notes.awaitCurrent(system(), PATIENCE);
@@ -165,7 +191,8 @@ class EventsTest extends Shop {
     change("a", "open", "bad", "sent");
     Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a1 open"), seen()));
     time.advance(Duration.ofDays(1));
-    advanceUntil(Duration.ofMinutes(2), () -> assertEquals(List.of("a2 bad", "a3 sent"), events("a")));
+    advanceUntil(
+        Duration.ofMinutes(2), () -> assertEquals(List.of("a2 bad", "a3 sent"), events("a")));
     crash();
     types = List.of(limited);
     Projection.unregister(system(), limited, "lines");

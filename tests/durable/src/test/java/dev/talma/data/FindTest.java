@@ -1,25 +1,25 @@
 package dev.talma.data;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
-import dev.talma.testkit.Await;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import dev.talma.testkit.Gate;
 import dev.talma.durable.Index;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedClass;
-import java.util.Set;
 import dev.talma.durable.StoreException;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("setups")
@@ -68,7 +68,10 @@ class FindTest extends Shop {
   void newIndexIsFilledAndChangesOfOlderCodeAreRepaired() {
     types = List.of(Order.PLAIN);
     List<String> names = IntStream.range(1_000, 1_250).mapToObj(String::valueOf).toList();
-    names.stream().map(name -> order(name).askAsync(new Order.Change("open"))).toList().forEach(CompletableFuture::join);
+    names.stream()
+        .map(name -> order(name).askAsync(new Order.Change("open")))
+        .toList()
+        .forEach(CompletableFuture::join);
     crash();
     types = List.of(Order.TYPE);
     assertEquals(names, find("open"));
@@ -99,11 +102,18 @@ class FindTest extends Shop {
               return Set.of(state.status());
             });
     ActorType<Order> type = Order.TYPE.withIndex(slow);
-    try (var system = ActorSystem.create("shop", s -> s.withStore(stores.get()).withTypes(type).withAskTimeout(Duration.ofMillis(100)))) {
+    try (var system =
+        ActorSystem.create(
+            "shop",
+            s ->
+                s.withStore(stores.get()).withTypes(type).withAskTimeout(Duration.ofMillis(100)))) {
       gate.awaitArrival();
-      assertContains("still being filled", assertThrows(StoreException.class, () -> system.find(type, slow, "open", "", 9)));
+      assertContains(
+          "still being filled",
+          assertThrows(StoreException.class, () -> system.find(type, slow, "open", "", 9)));
       gate.open();
-      Await.untilPasses(PATIENCE, () -> assertDoesNotThrow(() -> system.find(type, slow, "open", "", 9)));
+      Await.untilPasses(
+          PATIENCE, () -> assertDoesNotThrow(() -> system.find(type, slow, "open", "", 9)));
       assertEquals(List.of("a"), system.find(type, slow, "open", "", 9));
     }
   }
@@ -112,12 +122,18 @@ class FindTest extends Shop {
   @Tag("DA-3")
   void badCallsAndKeysAreRefused() {
     Index<Order.State> other = Index.of("other", Order.State.class, _ -> Set.of());
-    assertContains("no index \"other\"", assertThrows(IllegalArgumentException.class, () -> system().find(type(), other, "x", "", 1)));
+    assertContains(
+        "no index \"other\"",
+        assertThrows(
+            IllegalArgumentException.class, () -> system().find(type(), other, "x", "", 1)));
     assertThrows(IllegalArgumentException.class, () -> system().names(type(), "", 0));
     assertThrows(IllegalArgumentException.class, () -> Order.TYPE.withIndex(Order.STATUS));
-    assertThrows(IllegalArgumentException.class, () -> Order.TYPE.withIndex(Index.of("text", String.class, Set::of)));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> Order.TYPE.withIndex(Index.of("text", String.class, Set::of)));
     change("a", "open");
-    assertContains("more than 255", assertThrows(AskException.class, () -> change("a", "x".repeat(256))));
+    assertContains(
+        "more than 255", assertThrows(AskException.class, () -> change("a", "x".repeat(256))));
     assertEquals("open", order("a").ask(new Order.Read()).status());
     assertEquals(List.of("a"), find("open"));
   }

@@ -4,17 +4,22 @@ import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
+import dev.talma.Request;
 import dev.talma.durable.Index;
 import java.util.List;
-import dev.talma.Request;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /// The durable actor of the tests in this package.
 sealed interface Order {
-  Index<State> STATUS = Index.of("status", State.class, state -> state.status.equals("none") ? Set.of() : Set.of(state.status.split("\\+")));
+  Index<State> STATUS =
+      Index.of(
+          "status",
+          State.class,
+          state -> state.status.equals("none") ? Set.of() : Set.of(state.status.split("\\+")));
 
-  ActorType<Order> PLAIN = ActorType.of("order", Order.class, Order::handler).withState(State.class).durable();
+  ActorType<Order> PLAIN =
+      ActorType.of("order", Order.class, Order::handler).withState(State.class).durable();
 
   ActorType<Order> TYPE = PLAIN.withIndex(STATUS).withEvents(Changed.class);
 
@@ -61,9 +66,11 @@ sealed interface Order {
         ctx.reply(change);
         return new State(change.status, state.notes);
       }
-      case Note(String text) when text.equals("poison") -> throw new IllegalStateException("poisoned");
+      case Note(String text) when text.equals("poison") ->
+          throw new IllegalStateException("poisoned");
       case Note(String text) -> {
-        return new State(state.status, Stream.concat(state.notes.stream(), Stream.of(text)).toList());
+        return new State(
+            state.status, Stream.concat(state.notes.stream(), Stream.of(text)).toList());
       }
       case Crash _ -> {
         ctx.emit(new Changed("crashed"));

@@ -1,34 +1,34 @@
 package dev.talma.data;
 
-import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
-import dev.talma.ActorType;
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import dev.talma.testkit.Await;
-import org.junit.jupiter.api.BeforeEach;
-import java.sql.Connection;
-import javax.sql.DataSource;
-import dev.talma.cluster.DevelopmentCluster;
-import java.time.Duration;
-import java.util.List;
-import dev.talma.store.MemoryStore;
-import org.junit.jupiter.params.Parameter;
-import java.nio.file.Path;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import dev.talma.durable.Store;
-import dev.talma.store.Stores;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import dev.talma.SystemSettings;
-import org.junit.jupiter.api.io.TempDir;
-import dev.talma.support.TestPostgres;
-import dev.talma.testkit.VirtualTime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.SystemSettings;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Store;
+import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
 import org.sqlite.SQLiteDataSource;
 
 /// The base of tests that run on each store, alone and in a cluster, on virtual time.
@@ -86,7 +86,11 @@ abstract class Shop {
   }
 
   private SystemSettings settings(SystemSettings defaults) {
-    return defaults.withStore(stores.get()).withTimeSource(time).withAskTimeout(Duration.ofDays(1_000)).withTypes(types.toArray(ActorType<?>[]::new));
+    return defaults
+        .withStore(stores.get())
+        .withTimeSource(time)
+        .withAskTimeout(Duration.ofDays(1_000))
+        .withTypes(types.toArray(ActorType<?>[]::new));
   }
 
   /// {@return the system or its first node, started at the first call}
@@ -130,7 +134,8 @@ abstract class Shop {
   }
 
   void awaitNotes(String name, String... notes) {
-    Await.untilPasses(PATIENCE, () -> assertEquals(List.of(notes), order(name).ask(new Order.Read()).notes()));
+    Await.untilPasses(
+        PATIENCE, () -> assertEquals(List.of(notes), order(name).ask(new Order.Read()).notes()));
   }
 
   /// Moves the clock in steps until a check passes.
@@ -152,7 +157,8 @@ abstract class Shop {
     }
   }
 
-  static List<String> sql(Connection connection, String sql, Object... parameters) throws SQLException {
+  static List<String> sql(Connection connection, String sql, Object... parameters)
+      throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < parameters.length; i++) {
         statement.setObject(i + 1, parameters[i]);

@@ -1,40 +1,41 @@
 package dev.talma.data;
 
-import dev.talma.Actor;
-import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
-import dev.talma.ActorType;
-import java.util.ArrayList;
-import dev.talma.AskException;
-import dev.talma.AskInterruptedException;
-import dev.talma.testkit.Await;
-import dev.talma.Cancellable;
-import dev.talma.cluster.Cluster;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.Done;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import dev.talma.store.MemoryStore;
-import dev.talma.cluster.NodeId;
-import dev.talma.Request;
-import dev.talma.Restart;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import dev.talma.testkit.TestSettings;
-import dev.talma.testkit.TestSystem;
-import java.util.concurrent.TimeUnit;
-import dev.talma.streams.Topic;
-import dev.talma.streams.TopicType;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.AskInterruptedException;
+import dev.talma.Cancellable;
+import dev.talma.Done;
+import dev.talma.Request;
+import dev.talma.Restart;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.cluster.NodeId;
+import dev.talma.store.MemoryStore;
+import dev.talma.streams.Topic;
+import dev.talma.streams.TopicType;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.TestSettings;
+import dev.talma.testkit.TestSystem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 class TopicsTest {
   private static final Duration PATIENCE = Shop.PATIENCE;
@@ -54,7 +55,8 @@ class TopicsTest {
     system.<Seen>spawn(
         (mailbox, ctx) -> {
           for (String topic : topics) {
-            Cancellable _ = PRICES.on(ctx.system(), topic).subscribe(ctx, price -> new Seen(topic, price));
+            Cancellable _ =
+                PRICES.on(ctx.system(), topic).subscribe(ctx, price -> new Seen(topic, price));
           }
           confirmed.complete(Done.DONE);
           mailbox.forEach(seen::add);
@@ -64,12 +66,19 @@ class TopicsTest {
   }
 
   private static void awaitPrices(List<Integer> expected, List<Seen> seen) {
-    Await.untilPasses(PATIENCE, () -> assertEquals(expected, List.copyOf(seen).stream().map(each -> each.price.cents).toList()));
+    Await.untilPasses(
+        PATIENCE,
+        () ->
+            assertEquals(
+                expected, List.copyOf(seen).stream().map(each -> each.price.cents).toList()));
   }
 
   private static Cluster ownerOf(DevelopmentCluster cluster, String topic) {
     NodeId owner = cluster.node(0).owner(PRICES.actors(), topic).orElseThrow().id();
-    return cluster.nodes().stream().filter(node -> node.id().equals(owner)).findFirst().orElseThrow();
+    return cluster.nodes().stream()
+        .filter(node -> node.id().equals(owner))
+        .findFirst()
+        .orElseThrow();
   }
 
   @Test
@@ -81,13 +90,22 @@ class TopicsTest {
       var streamed = new LinkedBlockingQueue<Price>();
       Thread reader =
           Thread.startVirtualThread(
-              () -> assertThrows(AskInterruptedException.class, () -> PRICES.on(system, "gold").stream(new Price(-1)).forEach(streamed::add)));
+              () ->
+                  assertThrows(
+                      AskInterruptedException.class,
+                      () ->
+                          PRICES.on(system, "gold").stream(new Price(-1)).forEach(streamed::add)));
       assertEquals(new Price(-1), streamed.take());
       system.advance(Duration.ofDays(1));
       PRICES.on(system, "gold").publish(new Price(1));
       assertEquals(new Price(1), streamed.take());
       PRICES.on(system, "tin").publish(new Price(2));
-      Await.untilPasses(PATIENCE, () -> assertEquals(Set.of(new Seen("gold", new Price(1)), new Seen("tin", new Price(2))), Set.copyOf(List.copyOf(both))));
+      Await.untilPasses(
+          PATIENCE,
+          () ->
+              assertEquals(
+                  Set.of(new Seen("gold", new Price(1)), new Seen("tin", new Price(2))),
+                  Set.copyOf(List.copyOf(both))));
       reader.interrupt();
       reader.join();
     }
@@ -165,8 +183,10 @@ class TopicsTest {
   void messageCrossesNetworkOnceForEachNode() {
     try (var cluster = DevelopmentCluster.start(3, PRICES.actors())) {
       Cluster owner = ownerOf(cluster, "gold");
-      Cluster other = cluster.nodes().stream().filter(node -> node != owner).findFirst().orElseThrow();
-      List<List<Seen>> all = IntStream.range(0, 20).mapToObj(_ -> subscribe(other, "gold")).toList();
+      Cluster other =
+          cluster.nodes().stream().filter(node -> node != owner).findFirst().orElseThrow();
+      List<List<Seen>> all =
+          IntStream.range(0, 20).mapToObj(_ -> subscribe(other, "gold")).toList();
       long before = owner.clusterCounters().sent();
       List<Integer> prices = IntStream.range(0, 200).boxed().toList();
       prices.forEach(cents -> PRICES.on(owner, "gold").publish(new Price(cents)));

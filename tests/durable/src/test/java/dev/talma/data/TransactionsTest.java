@@ -1,30 +1,31 @@
 package dev.talma.data;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.testkit.Await;
-import java.sql.Connection;
-import javax.sql.DataSource;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedClass;
 import dev.talma.durable.ParkedWork;
-import java.sql.SQLException;
 import dev.talma.durable.StoreException;
-import dev.talma.store.Stores;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import dev.talma.support.TestPostgres;
-import dev.talma.testkit.TestWorkflows;
 import dev.talma.durable.Transactions;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.TestWorkflows;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowType;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("databases")
@@ -37,13 +38,17 @@ class TransactionsTest extends Shop {
   }
 
   private void send(Connection connection, String name, String... notes) {
-    Stream.of(notes).forEach(note -> Transactions.of(system()).send(connection, type(), name, new Order.Note(note)));
+    Stream.of(notes)
+        .forEach(
+            note -> Transactions.of(system()).send(connection, type(), name, new Order.Note(note)));
   }
 
   @Test
   @Tag("DA-4")
   void committedMessagesComeOnceInOrderAndOthersNever() throws SQLException {
-    types = List.of(ActorType.of("order", Order.class, Order::loop).withState(Order.State.class).durable());
+    types =
+        List.of(
+            ActorType.of("order", Order.class, Order::loop).withState(Order.State.class).durable());
     List<String> many = IntStream.range(0, 600).mapToObj(String::valueOf).toList();
     try (Connection connection = begin()) {
       sql(connection, "create table sales (id text)"); // SQLite's lock, before Talma's first use
@@ -73,7 +78,8 @@ class TransactionsTest extends Shop {
       connection.commit();
     }
     ActorSystem next = system();
-    Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a", "other"), next.names(type(), "", 9)));
+    Await.untilPasses(
+        PATIENCE, () -> assertEquals(List.of("a", "other"), next.names(type(), "", 9)));
     awaitNotes("a", "late");
   }
 
@@ -88,25 +94,37 @@ class TransactionsTest extends Shop {
     ParkedWork.Item item = system().parkedWork().list(1).getFirst();
     assertContains("poisoned", item.error());
     assertEquals(5, item.attempts());
-    advanceUntil(Duration.ofSeconds(2), () -> assertContains("[\"first\",\"last\"]", sql("select body from talma_state")));
+    advanceUntil(
+        Duration.ofSeconds(2),
+        () -> assertContains("[\"first\",\"last\"]", sql("select body from talma_state")));
   }
 
   @Test
   @Tag("DA-6")
   void badConnectionsAndReceiversAreRefused() throws SQLException {
     try (Connection connection = source.getConnection()) {
-      assertContains("auto-commit", assertThrows(IllegalArgumentException.class, () -> send(connection, "a", "x")));
+      assertContains(
+          "auto-commit",
+          assertThrows(IllegalArgumentException.class, () -> send(connection, "a", "x")));
       connection.setAutoCommit(false);
       ActorType<Order> plain = ActorType.of("plain", Order.class, Order::handler);
       assertContains(
           "not durable",
-          assertThrows(IllegalArgumentException.class, () -> Transactions.of(system()).send(connection, plain, "a", new Order.Note("x"))));
+          assertThrows(
+              IllegalArgumentException.class,
+              () -> Transactions.of(system()).send(connection, plain, "a", new Order.Note("x"))));
     }
     Stores.sqlite(folder.resolve("other.db")).close();
-    for (DataSource other : List.of(sqlite(folder.resolve("other.db")), sqlite(folder.resolve("empty.db")), TestPostgres.newDatabase("select 1"))) {
+    for (DataSource other :
+        List.of(
+            sqlite(folder.resolve("other.db")),
+            sqlite(folder.resolve("empty.db")),
+            TestPostgres.newDatabase("select 1"))) {
       try (Connection connection = other.getConnection()) {
         connection.setAutoCommit(false);
-        assertContains("does not lead to the database", assertThrows(IllegalArgumentException.class, () -> send(connection, "a", "x")));
+        assertContains(
+            "does not lead to the database",
+            assertThrows(IllegalArgumentException.class, () -> send(connection, "a", "x")));
       }
     }
     Connection closed = begin();
@@ -142,7 +160,9 @@ class TransactionsTest extends Shop {
       connection.commit();
     }
     WorkflowHandle<String, String> second = reserve.on(system(), "2");
-    advanceUntil(Duration.ofSeconds(1), () -> assertEquals(WorkflowStatus.Phase.DONE, second.status().phase()));
+    advanceUntil(
+        Duration.ofSeconds(1),
+        () -> assertEquals(WorkflowStatus.Phase.DONE, second.status().phase()));
     assertEquals("1", second.result(PATIENCE));
     assertEquals(List.of("tea"), sql("select item from stock"));
     assertEquals(WorkflowStatus.Phase.NOT_STARTED, reserve.on(system(), "1").status().phase());

@@ -35,6 +35,7 @@ public final class Spy {
                     throw e.getCause();
                   }
                 });
-    return type.cast(Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {type}, handler));
+    return type.cast(
+        Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 }

@@ -4,21 +4,20 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import java.util.Comparator;
-import java.sql.Connection;
 import dev.talma.Done;
-import java.time.Duration;
-import dev.talma.durable.Event;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.nio.file.Path;
-import dev.talma.store.Projection;
 import dev.talma.Request;
 import dev.talma.RequestFailedException;
-import java.sql.SQLException;
+import dev.talma.durable.Event;
+import dev.talma.store.Projection;
 import dev.talma.store.Stores;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.stream.Stream;
-
 import org.sqlite.SQLiteDataSource;
 
 /// A warehouse program with two parts. Durable actors check commands, and emit events. A projection
@@ -31,7 +30,10 @@ final class Cqrs {
 
   /// One actor for each item. Its state has only what the checks need: the stock.
   static final ActorType<Move> ITEM =
-      ActorType.of("item", Move.class, Cqrs::item).withState(Integer.class).durable().withEvents(Moved.class);
+      ActorType.of("item", Move.class, Cqrs::item)
+          .withState(Integer.class)
+          .durable()
+          .withEvents(Moved.class);
 
   static Actor<Move> item(String name) {
     return Actor.stateful(
@@ -64,7 +66,10 @@ final class Cqrs {
     database.setUrl("jdbc:sqlite:" + file);
     var sales = Projection.sql("sales-1", ITEM, Moved.class, database, Cqrs::addSale);
 
-    try (var system = ActorSystem.create("warehouse", s -> s.withStore(Stores.sqlite(file)).withTypes(ITEM, sales.actors()));
+    try (var system =
+            ActorSystem.create(
+                "warehouse",
+                s -> s.withStore(Stores.sqlite(file)).withTypes(ITEM, sales.actors()));
         var connection = database.getConnection();
         var sql = connection.createStatement()) {
       sql.execute("create table sales (item text, count integer)");

@@ -1,7 +1,6 @@
 package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
-
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
 import java.time.Duration;

@@ -1,8 +1,5 @@
 package dev.talma.internal.durable;
 
-import java.util.Map;
-import java.util.Set;
-
 import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
@@ -19,8 +16,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

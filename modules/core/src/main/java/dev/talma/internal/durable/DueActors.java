@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Regularly runs a [DueSearch] for each durable type, the [CleanUp] and the [Checkup]. The search
 /// starts the actors that have to run even if they get no message: those with a due reminder, and
-/// those whose messages are not confirmed.
-/// The [InboxPoll] and each [IndexFiller] run at the same times.
+/// those whose messages are not confirmed. The [InboxPoll] and each [IndexFiller] run at the same
+/// times.
 ///
 /// *Threading*: any thread.
 final class DueActors {

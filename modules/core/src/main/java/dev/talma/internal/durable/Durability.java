@@ -1,7 +1,5 @@
 package dev.talma.internal.durable;
 
-import dev.talma.spi.Schedule;
-
 import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.Context;
@@ -13,6 +11,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.StoredTimer;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -161,7 +160,7 @@ public final class Durability {
             new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
             new Requests(commits, handled),
             commits.type.hasJournal() ? new StoredJournal(commits, data.journal()) : null,
- data.events().map(events -> new EmittedEvents(present, events)).orElse(null));
+            data.events().map(events -> new EmittedEvents(present, events)).orElse(null));
     commits.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     commits.outbox.begin(commits, data);
     if (aside.hasChange()) {
@@ -315,14 +314,21 @@ public final class Durability {
 
   /// As [#remind], for a calendar reminder.
   public void remindOn(String key, Schedule schedule, Object message) {
-    String text = ScheduledMessages.write(schedule, commits.loaded().translator().writeMessage(message));
+    String text =
+        ScheduledMessages.write(schedule, commits.loaded().translator().writeMessage(message));
     Instant due =
         schedule
             .nextAfter(commits.system.host.time().now())
             .orElseThrow(
-                () -> new IllegalArgumentException(
-                    "The schedule \"%s\" of the reminder \"%s\" of %s is never due".formatted(schedule.text(), key, actor)));
-    parts().reminders.set(new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message), isStarting);
+                () ->
+                    new IllegalArgumentException(
+                        "The schedule \"%s\" of the reminder \"%s\" of %s is never due"
+                            .formatted(schedule.text(), key, actor)));
+    parts()
+        .reminders
+        .set(
+            new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message),
+            isStarting);
   }
 
   public void cancelReminder(String key) {
@@ -468,7 +474,14 @@ public final class Durability {
     Step aside = new Step();
     aside.put(again);
     if (again.reminder().isPresent()) {
-      parts().reminders.release(again, commits.loaded().translator().readMessage(ScheduledMessages.message(again.message())));
+      parts()
+          .reminders
+          .release(
+              again,
+              commits
+                  .loaded()
+                  .translator()
+                  .readMessage(ScheduledMessages.message(again.message())));
       aside.wake = parts().reminders.wake();
     } else {
       var message =
@@ -481,14 +494,16 @@ public final class Durability {
     return true;
   }
 
-  /// Moves the messages of transactions from the inbox into this actor's outbox, in one commit. From
-  /// there, they come with the order, the retries and the parking of all stored messages.
+  /// Moves the messages of transactions from the inbox into this actor's outbox, in one commit.
+  /// From there, they come with the order, the retries and the parking of all stored messages.
   public void takeInbox() {
     ActorId id = commits.id;
     List<StoredMessage> page;
     try {
       actor.await(Need.SETTLED); // or the messages of the last call could be read again
-      page = commits.answerTo(commits.system.writer.insist(id, store -> store.inbox().messages(id, MOST_TAKEN)));
+      page =
+          commits.answerTo(
+              commits.system.writer.insist(id, store -> store.inbox().messages(id, MOST_TAKEN)));
     } catch (ActorStoppingException | CompletionException noAnswer) {
       return; // the messages stay in the inbox
     }
@@ -526,7 +541,11 @@ public final class Durability {
     boolean changesJournal = all.journal != null && all.journal.endStep(ending);
     boolean changesEvents = all.events != null && all.events.endStep(ending);
     boolean changes =
-        changesState || changesJournal || changesEvents || !ending.sent.isEmpty() || all.reminders.hasChanged();
+        changesState
+            || changesJournal
+            || changesEvents
+            || !ending.sent.isEmpty()
+            || all.reminders.hasChanged();
     if (hasHandled && present == null) {
       commits.system.unsaved.handled(commits.id, commits.type, false);
     }

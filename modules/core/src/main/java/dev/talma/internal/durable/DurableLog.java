@@ -1,11 +1,10 @@
 package dev.talma.internal.durable;
 
-import dev.talma.durable.Index;
-
 import static java.util.stream.Collectors.joining;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Index;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
 import java.time.Duration;
@@ -163,6 +162,12 @@ final class DurableLog {
   }
 
   void notIndexed(ActorId actor, Index<?> index, Throwable failure) {
-    host.log(() -> LOG.error("The state of {} gets no keys in the {}, so find does not return it", actor, index, failure));
+    host.log(
+        () ->
+            LOG.error(
+                "The state of {} gets no keys in the {}, so find does not return it",
+                actor,
+                index,
+                failure));
   }
 }

@@ -91,7 +91,7 @@ public final class DurableSystem {
     }
   }
 
-  /// @throws IllegalStateException if the store has a lower format
+  /// Throws an exception if the store has a lower format.
   public void requireFormat(int needed, String feature) {
     if (store.format() < needed) {
       throw new IllegalStateException(

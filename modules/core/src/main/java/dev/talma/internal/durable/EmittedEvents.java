@@ -1,12 +1,12 @@
 package dev.talma.internal.durable;
 
-import java.util.ArrayList;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
+import dev.talma.durable.ValueCodec;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import dev.talma.durable.ValueCodec;
 
 /// The events of a durable actor. Only the events of the present step are in memory.
 ///

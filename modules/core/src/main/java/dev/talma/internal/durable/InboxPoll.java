@@ -1,13 +1,13 @@
 package dev.talma.internal.durable;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import dev.talma.Cancellable;
+import dev.talma.durable.InboxStore;
+import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
-import dev.talma.durable.InboxStore;
 import java.util.List;
 import java.util.Map;
-import dev.talma.spi.TimeSource;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /// Tells actors that transactions of the program have left messages for them. Each actor then moves
 /// these messages into its own outbox: see [Durability#takeInbox()].

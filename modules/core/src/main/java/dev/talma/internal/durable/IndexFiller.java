@@ -1,16 +1,16 @@
 package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.HashMap;
 import dev.talma.durable.Index;
 import dev.talma.durable.IndexStore;
+import dev.talma.durable.Translator;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.talma.durable.Translator;
+import java.util.function.Function;
 
 /// Gives their keys to the states of a type that were stored without an index: before the index
 /// existed, or by a node that runs older code.

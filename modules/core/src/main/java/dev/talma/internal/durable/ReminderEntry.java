@@ -71,12 +71,16 @@ record ReminderEntry(
       return successor;
     }
     return nextDue(now.isBefore(timer.due()) ? timer.due() : now)
-        .map(due -> new ReminderEntry(new StoredTimer(timer.key(), due, timer.period(), timer.message()), message));
+        .map(
+            due ->
+                new ReminderEntry(
+                    new StoredTimer(timer.key(), due, timer.period(), timer.message()), message));
   }
 
   private Optional<Instant> nextDue(Instant after) {
     if (timer.period().isEmpty()) {
-      return ScheduledMessages.schedule(timer.message()).flatMap(schedule -> schedule.nextAfter(after));
+      return ScheduledMessages.schedule(timer.message())
+          .flatMap(schedule -> schedule.nextAfter(after));
     }
     Duration period = timer.period().get();
     long missed = Duration.between(timer.due(), after).dividedBy(period);
@@ -86,7 +90,8 @@ record ReminderEntry(
   /// Whether both entries are calendar reminders with the same schedule.
   boolean hasScheduleOf(ReminderEntry other) {
     Optional<String> schedule = ScheduledMessages.scheduleText(timer.message());
-    return schedule.isPresent() && schedule.equals(ScheduledMessages.scheduleText(other.timer.message()));
+    return schedule.isPresent()
+        && schedule.equals(ScheduledMessages.scheduleText(other.timer.message()));
   }
 
   /// {@return the entry that results if the start of the actor sets this reminder again} A start
@@ -94,7 +99,9 @@ record ReminderEntry(
   /// [DueActors#AFTER_CRASH] early.
   ReminderEntry setAtStart(ReminderEntry wanted, Instant now) {
     StoredTimer asked = wanted.timer;
-    boolean samePeriod = hasScheduleOf(wanted) || (timer.period().isPresent() && timer.period().equals(asked.period()));
+    boolean samePeriod =
+        hasScheduleOf(wanted)
+            || (timer.period().isPresent() && timer.period().equals(asked.period()));
     if (samePeriod && timer.message().equals(asked.message())) {
       return this;
     }

@@ -1,13 +1,12 @@
 package dev.talma.internal.durable;
 
-import dev.talma.spi.Schedule;
-
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.spi.Schedule;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +71,9 @@ final class Reminders {
         parkPartlyDone(failure, failure.error(), aside);
       } else if (failure.status() == StoredFailure.Status.RELEASED) {
         loaded.add(
-            ReminderEntry.released(failure, data.translator().readMessage(ScheduledMessages.message(failure.message()))));
+            ReminderEntry.released(
+                failure,
+                data.translator().readMessage(ScheduledMessages.message(failure.message()))));
       } else if (failure.reminder().isPresent()) {
         failing.put(failure.id(), failure);
       }
@@ -123,7 +124,8 @@ final class Reminders {
     String slot = wanted.slot();
     ReminderEntry stored =
         before.getOrDefault(slot, Optional.ofNullable(entries.get(slot))).orElse(null);
-    boolean isKept = stored != null && entries.containsKey(slot) && (atStart || stored.hasScheduleOf(wanted));
+    boolean isKept =
+        stored != null && entries.containsKey(slot) && (atStart || stored.hasScheduleOf(wanted));
     change(slot, isKept && stored != null ? stored.setAtStart(wanted, time.now()) : wanted);
   }
 

@@ -1,10 +1,10 @@
 package dev.talma.internal.durable;
 
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.spi.Schedule;
 import java.util.List;
 import java.util.Optional;
-import dev.talma.spi.Schedule;
 import java.util.ServiceLoader;
-import dev.talma.durable.UnreadableStateException;
 
 /// The stored text of a calendar reminder: its schedule, around the text of its message. So each
 /// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
@@ -18,7 +18,8 @@ final class ScheduledMessages {
     String text = schedule.text();
     if (!text.matches("[^\"\\\\\\p{Cntrl}]+")) {
       throw new IllegalArgumentException(
-          "The text of a schedule has no quotes, backslashes or control characters, unlike " + text);
+          "The text of a schedule has no quotes, backslashes or control characters, unlike "
+              + text);
     }
     return BEGIN + text + MIDDLE + message + "}";
   }
@@ -55,7 +56,9 @@ final class ScheduledMessages {
           .orElseThrow(
               () ->
                   new UnreadableStateException(
-                      "No module knows the schedule \"" + text + "\". Add talma-cron to the program"));
+                      "No module knows the schedule \""
+                          + text
+                          + "\". Add talma-cron to the program"));
     }
   }
 }

@@ -1,12 +1,8 @@
 package dev.talma.internal.durable;
 
-import java.util.stream.Collectors;
+import dev.talma.durable.Change;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.Index;
-import java.util.Set;
-import java.util.stream.Stream;
-
-import dev.talma.durable.Change;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
@@ -22,6 +18,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Changes and outputs of one actor that are stored as a whole. Most steps are the handling of one
@@ -203,7 +202,9 @@ final class Step {
     return next == null || indexes.isEmpty()
         ? Map.of()
         : indexes.stream()
-            .collect(Collectors.toMap(Index::name, index -> next == DELETED ? Set.of() : index.keysOf(next)));
+            .collect(
+                Collectors.toMap(
+                    Index::name, index -> next == DELETED ? Set.of() : index.keysOf(next)));
   }
 
   /// @param storedKeys the keys that this owner has stored last
@@ -213,12 +214,24 @@ final class Step {
       changedKeys = new HashMap<>(keys);
       changedKeys.entrySet().removeAll(storedKeys.entrySet());
     }
-    if (failures.isEmpty() && receipts.isEmpty() && journal == null && events == null && taken.isEmpty() && changedKeys.isEmpty()) {
+    if (failures.isEmpty()
+        && receipts.isEmpty()
+        && journal == null
+        && events == null
+        && taken.isEmpty()
+        && changedKeys.isEmpty()) {
       return Remarks.none();
     }
     Map<String, RequestNote> notes = new HashMap<>();
     receipts.forEach((id, receipt) -> receipt.note.ifPresent(note -> notes.put(id, note)));
-    return new Remarks(present(failures), absent(failures), notes, Optional.ofNullable(journal), changedKeys, Optional.ofNullable(events), taken);
+    return new Remarks(
+        present(failures),
+        absent(failures),
+        notes,
+        Optional.ofNullable(journal),
+        changedKeys,
+        Optional.ofNullable(events),
+        taken);
   }
 
   private List<StoredReply> replies(boolean first) {

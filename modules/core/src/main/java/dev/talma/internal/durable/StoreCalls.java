@@ -1,9 +1,5 @@
 package dev.talma.internal.durable;
 
-import java.util.Objects;
-import dev.talma.durable.ValueCodec;
-import dev.talma.durable.ValueType;
-
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
@@ -18,12 +14,15 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
 import dev.talma.internal.durable.StoreWriter.Data;
 import dev.talma.internal.durable.StoreWriter.Found;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -144,7 +143,8 @@ final class StoreCalls {
             type.name(),
             _ -> {
               try {
-                type.events().ifPresent(events -> eventCodecs.put(type.name(), codecOf(type, events)));
+                type.events()
+                    .ifPresent(events -> eventCodecs.put(type.name(), codecOf(type, events)));
                 return CompletableFuture.completedFuture(
                     outage.insist(() -> store.translator(type, host.references())));
               } catch (IllegalArgumentException unstorable) {
@@ -160,7 +160,8 @@ final class StoreCalls {
   @SuppressWarnings("unchecked") // EmittedEvents checks the class of each event
   private ValueCodec<Object> codecOf(ActorType<?> type, Class<?> events) {
     return (ValueCodec<Object>)
-        outage.insist(() -> store.codec(type, DurableSystem.EVENTS, ValueType.of(events), host.references()));
+        outage.insist(
+            () -> store.codec(type, DurableSystem.EVENTS, ValueType.of(events), host.references()));
   }
 
   /// Fails the loads whose types have no translator. {@return the other loads}
@@ -260,7 +261,8 @@ final class StoreCalls {
 
   /// {@return the data of the actors whose types have events}
   private Map<ActorId, EmittedEvents.Loaded> events(List<ActorId> all) {
-    List<ActorId> actors = all.stream().filter(actor -> eventCodecs.containsKey(actor.type())).toList();
+    List<ActorId> actors =
+        all.stream().filter(actor -> eventCodecs.containsKey(actor.type())).toList();
     if (actors.isEmpty()) {
       return Map.of();
     }

@@ -1,11 +1,11 @@
 package dev.talma.cron.internal;
 
-import java.util.concurrent.ConcurrentHashMap;
 import dev.talma.cron.Cron;
-import java.util.Map;
-import java.util.Optional;
 import dev.talma.spi.Schedule;
 import java.time.ZoneId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Reads the text of a stored [Cron].
 public final class CronReader implements Schedule.Reader {

@@ -1,22 +1,21 @@
 package dev.talma.spring.test;
 
-import java.time.Instant;
-import dev.talma.testkit.VirtualTime;
-
 import dev.talma.ActorSystem;
 import dev.talma.spring.ActorSystemFactory;
 import dev.talma.spring.SystemSettingsCustomizer;
 import dev.talma.spring.TalmaAutoConfiguration;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.VirtualTime;
+import java.time.Instant;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.test.util.AopTestUtils;
 
 /// Replaces the actor system of the application: see [AutoConfigureTestSystem].
@@ -26,7 +25,10 @@ public final class TestSystemAutoConfiguration {
 
   @Bean
   ActorSystemFactory talmaTestSystemFactory(Environment environment) {
-    Instant start = Binder.get(environment).bind("talma.test.start", Instant.class).orElseGet(() -> new VirtualTime().now());
+    Instant start =
+        Binder.get(environment)
+            .bind("talma.test.start", Instant.class)
+            .orElseGet(() -> new VirtualTime().now());
     return (name, settings) ->
         TestSystem.create(name, test -> test.withVirtualTimeAt(start).withSystem(_ -> settings));
   }

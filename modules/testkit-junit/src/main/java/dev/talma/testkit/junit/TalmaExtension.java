@@ -1,7 +1,5 @@
 package dev.talma.testkit.junit;
 
-import java.time.Instant;
-
 import dev.talma.ActorSystem;
 import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.Gate;
@@ -11,6 +9,7 @@ import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.VirtualTime;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Parameter;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

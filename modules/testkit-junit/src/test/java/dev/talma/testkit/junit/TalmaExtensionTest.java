@@ -15,6 +15,7 @@ import dev.talma.testkit.VirtualTime;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -65,6 +66,12 @@ class TalmaExtensionTest {
   @Test
   void testRunsOnRealTimeByDefault(TestSystem system) {
     assertThrows(IllegalStateException.class, system::time);
+  }
+
+  @Test
+  @OnVirtualTime(start = "2030-05-01T12:00:00Z")
+  void testCanChooseItsDate(TestSystem system) {
+    assertEquals(Instant.parse("2030-05-01T12:00:00Z"), system.time().now());
   }
 
   @Test

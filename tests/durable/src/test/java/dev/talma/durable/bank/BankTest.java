@@ -1,8 +1,5 @@
 package dev.talma.durable.bank;
 
-import javax.sql.DataSource;
-import java.util.stream.Stream;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,13 +37,15 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
-import org.sqlite.SQLiteDataSource;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.sqlite.SQLiteDataSource;
 
 /// The seed determines the transfers and the faults. The threads of the runtime determine where a
 /// fault hits, so a failing seed may need several runs.
@@ -86,7 +85,8 @@ class BankTest {
     Optional<Nodes.Engine> engine = Optional.of(byTurns).filter(_ -> seed % 2 == 0);
     boolean hasHardCases = seed / 2 % 2 == 0;
     Supplier<Store> stores = stores(seed);
-    ActorType<?>[] types = Stream.concat(Stream.of(branches.types()), ledger.types()).toArray(ActorType<?>[]::new);
+    ActorType<?>[] types =
+        Stream.concat(Stream.of(branches.types()), ledger.types()).toArray(ActorType<?>[]::new);
     try (Site site = new Site(stores, types, engine);
         Store reader = stores.get()) {
       trade(site, new SplittableRandom(seed), hasHardCases);

@@ -52,7 +52,9 @@ final class Branches {
                 actor.hashCode() % 2 == 0 ? code.get() : code.get().supervised(Restart.always()))
         .withState(Book.class)
         .withIdleTimeout(Duration.ofMillis(300))
-        .durable().withIndex(Ledger.BALANCE).withEvents(Ledger.Booked.class);
+        .durable()
+        .withIndex(Ledger.BALANCE)
+        .withEvents(Ledger.Booked.class);
   }
 
   ActorType<?>[] types() {

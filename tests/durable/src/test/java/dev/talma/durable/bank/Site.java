@@ -1,15 +1,14 @@
 package dev.talma.durable.bank;
 
-import dev.talma.ActorType;
-import dev.talma.durable.EventStore;
-import dev.talma.durable.InboxStore;
-import dev.talma.durable.IndexStore;
-
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.internal.node.WrongSuspicions;
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
@@ -39,7 +38,8 @@ final class Site implements AutoCloseable {
 
   /// @param stores opens the same data for each system
   /// @param engine keeps the view of a cluster; empty for one system
-  Site(Supplier<Store> stores, ActorType<?>[] types, Optional<Nodes.Engine> engine) throws Exception {
+  Site(Supplier<Store> stores, ActorType<?>[] types, Optional<Nodes.Engine> engine)
+      throws Exception {
     this.stores = stores;
     this.types = types;
     cluster = engine.isPresent() ? new Nodes(engine.get(), this::node).start(3) : null;
@@ -69,7 +69,8 @@ final class Site implements AutoCloseable {
         throw new StoreException("an injected outage");
       }
       Object result = call.run();
-      if (method.equals("commit") && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+      if (method.equals("commit")
+          && answersToLose.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
         throw new StoreException("an injected loss of an answer");
       }
       return switch (method) {

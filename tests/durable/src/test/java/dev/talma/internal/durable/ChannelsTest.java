@@ -151,7 +151,12 @@ class ChannelsTest {
       var loaded = new Loaded(1, 1, Optional.empty(), List.of(), first);
       var data =
           new StoreWriter.Data(
-              loaded, store.isEmpty() ? 0 : store.lastKey(), List.of(), JournalHead.empty(), Optional.empty(), null);
+              loaded,
+              store.isEmpty() ? 0 : store.lastKey(),
+              List.of(),
+              JournalHead.empty(),
+              Optional.empty(),
+              null);
       known.addAll(channels.load(data, _ -> null, new Step()));
     } else if (pending == null) { // the store serves one call of an actor at a time
       undeleted.forEach(store::remove);
