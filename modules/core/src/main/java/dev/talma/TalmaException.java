@@ -1,7 +1,10 @@
 package dev.talma;
 
+import dev.talma.spi.PlainText;
+
 /// The superclass of all exceptions of Talma. The documentation of each subclass says whether the
-/// message was sent or handled.
+/// message was sent or handled. The text of an exception is one line of [plain text][PlainText],
+/// whatever the names and reasons in it contain.
 public abstract class TalmaException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -9,7 +12,7 @@ public abstract class TalmaException extends RuntimeException {
   ///
   /// @param message what happened
   protected TalmaException(String message) {
-    super(message);
+    super(PlainText.of(String.valueOf(message)));
   }
 
   /// Creates an exception with a cause.
@@ -17,6 +20,6 @@ public abstract class TalmaException extends RuntimeException {
   /// @param message what happened
   /// @param cause why
   protected TalmaException(String message, Throwable cause) {
-    super(message, cause);
+    super(PlainText.of(String.valueOf(message)), cause);
   }
 }

@@ -6,12 +6,14 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.cluster.internal.node.ClusterNode;
 import dev.talma.cluster.internal.postgres.PostgresViews;
+import dev.talma.cluster.internal.postgres.StoredMembers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import javax.sql.DataSource;
 
 /// A node of a cluster. A node is an actor system. Each named actor lives on one node of the
 /// cluster, and can be reached from all nodes.
@@ -78,6 +80,18 @@ public interface Cluster extends ActorSystem {
   /// the program may not create tables, let their owner run this script. It can run more than once.
   static String postgresSql() {
     return PostgresViews.SQL;
+  }
+
+  /// {@return the addresses of the members of a cluster that uses [ClusterSettings#withPostgres]}
+  /// This method only reads. A tool can use the result as the seeds of a
+  /// [client][ClusterSettings#withClient()]. After a crash of all nodes, the result still has them.
+  ///
+  /// @param source leads to the database of the cluster
+  /// @param clusterName the [name of the cluster][ClusterSettings#clusterName()]
+  /// @throws IllegalArgumentException if the database has no such cluster
+  /// @throws dev.talma.durable.StoreException if the database cannot be read
+  static List<Address> addressesIn(DataSource source, String clusterName) {
+    return StoredMembers.addresses(source, clusterName);
   }
 
   /// {@return the identity of this node}

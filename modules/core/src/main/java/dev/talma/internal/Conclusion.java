@@ -96,6 +96,10 @@ final class Conclusion {
     String messageType = failed == null ? "none" : failed.messageType();
     Trace trace = failed == null ? Trace.NONE : failed.trace();
     cell.system.systemCounters().crashed();
+    cell.system.observations.crashed(cell, messageType, cause);
+    if (cell.system.instruments != null) {
+      cell.system.instruments.report(recorder -> recorder.crashed(Instruments.typeOf(cell)));
+    }
     Instruments.within(cell.system, trace, () -> Log.crashed(cell, messageType, cause));
     cell.publish(
         new SystemEvent.Crashed(

@@ -22,7 +22,9 @@ public final class Inspections {
 
   /// {@return the inspection of an actor; empty if the actor has ended, or lives on another node}
   public static Optional<ActorInspection> of(ActorRef<?> actor) {
-    return AbstractActorRef.of(actor).awaited() instanceof ActorRuntime<?> cell && cell.isAlive()
+    return AbstractActorRef.here(AbstractActorRef.of(actor).awaited())
+                instanceof ActorRuntime<?> cell
+            && cell.isAlive()
         ? Optional.of(new OfActor(cell))
         : Optional.empty();
   }

@@ -171,7 +171,7 @@ final class Instruments {
     return type == null ? blueprint.code() : type;
   }
 
-  private static String typeOf(Object asked) {
+  static String typeOf(Object asked) {
     if (asked instanceof ActorCell<?> cell) {
       return typeOf(cell.givenName, cell.blueprint);
     }

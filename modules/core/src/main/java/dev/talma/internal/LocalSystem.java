@@ -18,6 +18,7 @@ import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.SystemTime;
+import dev.talma.internal.support.Texts;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
@@ -61,6 +62,7 @@ public final class LocalSystem implements ActorSystem {
   private final ActorCell<?> top;
 
   final boolean logContext;
+  final Observations observations = new Observations();
 
   /// The context class loader for all code of users that runs in this system.
   final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -309,6 +311,9 @@ public final class LocalSystem implements ActorSystem {
   }
 
   void deadLetter(AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason reason) {
+    if (envelope.message instanceof WakeUp) {
+      return; // nothing is lost: the next search for due actors sends it again
+    }
     StackReserve.require(2);
     systemCounters.dead(reason);
     DeadLetter letter =
@@ -403,7 +408,7 @@ public final class LocalSystem implements ActorSystem {
   public Optional<ActorRef<?>> find(String path) {
     if (!path.startsWith("/")) {
       throw new IllegalArgumentException(
-          "A path begins with /, as ActorRef.path() gives it; this is \"" + path + "\"");
+          "A path begins with /, as ActorRef.path() gives it; this is \"" + Texts.of(path) + "\"");
     }
     ActorCell<?> cell = top;
     for (String step : path.substring(1).split("/", -1)) {

@@ -120,13 +120,15 @@ final class Log {
             LOG.warn(
                 "{}:{} should always run, but cannot be started. The system tries again within 10 s",
                 type.name(),
-                name,
+                Texts.of(name),
                 cause));
   }
 
   static void notWoken(ActorId actor, Throwable cause) {
     SafeLog.say(
-        () -> LOG.warn("{} has a reminder that is due, and could not be started", actor, cause));
+        () ->
+            LOG.warn(
+                "{} has a reminder that is due, and could not be started", Texts.of(actor), cause));
   }
 
   static void notStarted(ActorRef<?> actor, Throwable cause) {

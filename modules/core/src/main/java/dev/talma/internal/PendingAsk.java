@@ -57,6 +57,9 @@ abstract class PendingAsk implements PendingReply {
   /// request is sent.
   private @Nullable Instruments observer;
 
+  /// Whether a tool has recorded the load when the ask began. Written before the request is sent.
+  private boolean isMeasured;
+
   private volatile @Nullable Object outcome;
 
   /// How many actors may still reply, minus one. The field begins with 0, because the constructor
@@ -98,6 +101,7 @@ abstract class PendingAsk implements PendingReply {
       trace = instruments.asks(this);
       observer = instruments;
     }
+    isMeasured = system.observations.load != null && timeoutNanos < LONGEST_NANOS;
     if (system.recordsHistory) {
       trace = History.onward(trace);
     }
@@ -128,6 +132,10 @@ abstract class PendingAsk implements PendingReply {
     }
     if (observer != null) {
       observer.asked(this, value);
+    }
+    LoadByType load = isMeasured ? system.observations.load : null;
+    if (load != null) {
+      load.asked(this, value);
     }
     completed();
     return true;

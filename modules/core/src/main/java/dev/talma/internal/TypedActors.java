@@ -10,6 +10,7 @@ import dev.talma.internal.durable.Durability;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.durable.UnnamedActorException;
 import dev.talma.internal.support.Names;
+import dev.talma.internal.support.Texts;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
@@ -160,7 +161,7 @@ final class TypedActors {
     Actor<M> made = type.factory().apply(name);
     if (made == null) {
       throw new NullPointerException(
-          "The factory of the type \"" + type.name() + "\" has returned null for " + name);
+          "The factory of the type \"" + type.name() + "\" has returned null for " + Texts.of(name));
     }
     return made;
   }
@@ -300,7 +301,7 @@ final class TypedActors {
   static IllegalStateException unknownType(ActorId actor) {
     return new IllegalStateException(
         "A stored reference leads to "
-            + actor
+            + Texts.of(actor)
             + ", and this system does not know its type yet; name it in SystemSettings.withTypes");
   }
 

@@ -42,6 +42,11 @@ public interface Metrics {
     /// @param took the time from the ask to the outcome
     void asked(String type, AskOutcome outcome, Duration took);
 
+    /// Called when the code of an actor has thrown an exception. Does nothing by default.
+    ///
+    /// @param type the type of the actor, as in [dev.talma.observation.Counters#waiting()]
+    default void crashed(String type) {}
+
     /// Called when the store has handled a commit, which contains the changes of one or more
     /// durable actors.
     ///

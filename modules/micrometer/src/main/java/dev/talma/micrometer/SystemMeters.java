@@ -43,6 +43,8 @@ final class SystemMeters implements Metrics.Recorder {
 
   private final Map<Asked, Timer> asks = new ConcurrentHashMap<>();
 
+  private final Map<String, LongAdder> crashes = new ConcurrentHashMap<>();
+
   private final Map<String, LongAdder> parked = new ConcurrentHashMap<>();
 
   private final Map<WorkflowEvent, LongAdder> workflows = new ConcurrentHashMap<>();
@@ -116,6 +118,28 @@ final class SystemMeters implements Metrics.Recorder {
   @Override
   public void typeStarted(String type, LongSupplier messages) {
     waiting.computeIfAbsent(tag(type), this::waiting).add(messages);
+    LongAdder _ = crashesOf(type); // so that the first crash is an increase
+  }
+
+  @Override
+  public void crashed(String type) {
+    crashesOf(type).increment();
+  }
+
+  private LongAdder crashesOf(String type) {
+    return crashes.computeIfAbsent(
+        tag(type),
+        tag -> {
+          LongAdder count = new LongAdder();
+          meters.counter(
+              "talma.actors.crashes.by.type",
+              "Exceptions that the code of the actors of a type has thrown",
+              count,
+              LongAdder::sum,
+              "type",
+              tag);
+          return count;
+        });
   }
 
   private List<LongSupplier> waiting(String tag) {

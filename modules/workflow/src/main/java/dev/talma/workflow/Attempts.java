@@ -8,6 +8,7 @@ import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.StoreException;
+import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import dev.talma.spi.Tracing.Span;
 import java.time.Duration;
@@ -171,7 +172,7 @@ final class Attempts {
           "An attempt of the {} of the workflow {}:{} has failed; {}",
           pending.call(),
           type.name(),
-          flow.name(),
+          PlainText.of(flow.name()),
           attempts < retry.attempts() ? "it is tried again" : "it was the last one",
           thrown);
     }

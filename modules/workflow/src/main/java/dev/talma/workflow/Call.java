@@ -1,5 +1,7 @@
 package dev.talma.workflow;
 
+import dev.talma.spi.PlainText;
+
 /// A place in a journal: a call of the function, or something that has arrived for it.
 record Call(Kind kind, String name) {
   static final int LONGEST_NAME = 255;
@@ -48,6 +50,6 @@ record Call(Kind kind, String name) {
 
   @Override
   public String toString() {
-    return kind.words + " \"" + name + "\"";
+    return kind.words + " \"" + PlainText.of(name) + "\"";
   }
 }

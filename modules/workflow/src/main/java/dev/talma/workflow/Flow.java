@@ -143,7 +143,7 @@ final class Flow implements Workflow {
   public <I> void start(WorkflowType<I, ?> type, String name, I input) {
     WorkflowHandle<I, ?> other = type.on(system(), name);
     perform(
-        call(Kind.START, other.toString()),
+        call(Kind.START, other.id().toString()),
         Retry.standard(),
         _ ->
             other
@@ -223,8 +223,8 @@ final class Flow implements Workflow {
   @Override
   public <R> R await(WorkflowType<?, R> type, String name) {
     WorkflowHandle<?, R> other = type.on(system(), name);
-    Call call = call(Kind.AWAIT, other.toString());
-    if (call.name().equals(self.toString())) {
+    Call call = call(Kind.AWAIT, other.id().toString());
+    if (call.name().equals(self.id().toString())) {
       throw link.fault(new IllegalArgumentException("It awaits itself, and would wait for ever"));
     }
     var _ = link.converted(() -> translatorOf(type.actors(), name)); // the keeper sends to it

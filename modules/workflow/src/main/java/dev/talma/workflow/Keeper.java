@@ -7,6 +7,7 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.spi.BehaviourContext;
+import dev.talma.spi.PlainText;
 import dev.talma.workflow.Command.Answer;
 import dev.talma.workflow.Progress.Restarts;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -166,7 +167,7 @@ final class Keeper {
     if (!progress.isOpen() || notebook.size() >= self.type().maxEntries()) {
       String why =
           progress.isOpen() ? self.type().journalIsFull(self) : progress.end().explain(self);
-      return Optional.of("The message \"" + deliver.id() + "\" was not delivered. " + why);
+      return Optional.of(PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why));
     }
     arrive(Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message()));
     Call receive = new Call(Call.Kind.RECEIVE, deliver.messageClass());
@@ -402,7 +403,7 @@ final class Keeper {
         LOG.error(
             "The outcome of the workflow {} cannot be sent to {}, and is tried again each minute",
             self,
-            recipient.actor(),
+            PlainText.of(recipient.actor().toString()),
             refused);
         left.add(recipient);
         ctx.remind(TELL, TRY_AGAIN, new Command.TellAgain());

@@ -14,6 +14,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.Transactions;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
+import dev.talma.spi.PlainText;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
@@ -151,7 +152,7 @@ public final class WorkflowHandle<I, R> {
   /// {@return the name of the type and the name of the workflow, with a colon between them}
   @Override
   public String toString() {
-    return type.name() + ":" + name;
+    return type.name() + ":" + PlainText.of(name);
   }
 
   private static void require(Optional<String> refusal) {

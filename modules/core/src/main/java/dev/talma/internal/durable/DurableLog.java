@@ -7,6 +7,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +33,7 @@ final class DurableLog {
   }
 
   void storeFailsActor(Store store, ActorId actor, Throwable cause) {
-    host.log(() -> LOG.error("A call to the store {} failed for {}", store, actor, cause));
+    host.log(() -> LOG.error("A call to the store {} failed for {}", store, plain(actor), cause));
   }
 
   void storeWasSlow(Store store, Duration time, List<ActorId> actors) {
@@ -51,15 +52,20 @@ final class DurableLog {
             LOG.warn(
                 "The store cannot serve {} now. Other actors go on. {}",
                 named(actors),
-                cause.getMessage()));
+                plain(cause.getMessage())));
   }
 
   void actorsGoOn(List<ActorId> actors) {
     host.log(() -> LOG.info("The store serves {} again", named(actors)));
   }
 
+  /// The names of actors, and the texts of exceptions, may have line breaks and escape codes.
+  private static String plain(@Nullable Object text) {
+    return PlainText.of(String.valueOf(text));
+  }
+
   private static String named(List<ActorId> actors) {
-    String first = actors.stream().limit(MOST_NAMED).map(ActorId::toString).collect(joining(", "));
+    String first = actors.stream().limit(MOST_NAMED).map(DurableLog::plain).collect(joining(", "));
     int more = actors.size() - MOST_NAMED;
     return more > 0 ? first + " and " + more + " more actors" : first;
   }
@@ -81,7 +87,7 @@ final class DurableLog {
   }
 
   void messagesNotRead(ActorId sender, Throwable cause) {
-    host.log(() -> LOG.error("The next stored messages of {} cannot be read", sender, cause));
+    host.log(() -> LOG.error("The next stored messages of {} cannot be read", plain(sender), cause));
   }
 
   void storeNotClosed(Store store, Throwable cause) {
@@ -106,7 +112,7 @@ final class DurableLog {
         () ->
             LOG.warn(
                 "A reply of {} cannot be stored. If the request comes again, its asker gets no reply",
-                actor,
+                plain(actor),
                 cause));
   }
 
@@ -116,12 +122,12 @@ final class DurableLog {
             LOG.warn(
                 "{} has a stored message to {}, whose type this system does not know yet. The message"
                     + " is sent once it does. Name the type in SystemSettings.withTypes",
-                sender,
-                target));
+                plain(sender),
+                plain(target)));
   }
 
   void notStored(ActorId actor, Throwable cause) {
-    host.log(() -> LOG.error("The last changes of {} are not stored", actor, cause));
+    host.log(() -> LOG.error("The last changes of {} are not stored", plain(actor), cause));
   }
 
   void neverSaved(ActorId actor) {
@@ -132,7 +138,7 @@ final class DurableLog {
                     + " ctx.save. Local variables and fields are not stored: begin with ctx.saved,"
                     + " and call ctx.save after each change. If the type needs no state, declare"
                     + " withConstantInitialState()",
-                actor));
+                plain(actor)));
   }
 
   void neverRead(ActorId actor) {
@@ -141,7 +147,7 @@ final class DurableLog {
             LOG.warn(
                 "{} replaces a stored state that it has not read. Begin with ctx.saved, or each"
                     + " start of the actor loses its state",
-                actor));
+                plain(actor)));
   }
 
   /// @param advice how the work can come again
@@ -154,10 +160,10 @@ final class DurableLog {
         () ->
             LOG.error(
                 "{} is parked with the id {}, because {} has not finished it: {}. {}",
-                what,
+                plain(what),
                 work.id(),
-                work.receiver(),
-                work.error(),
+                plain(work.receiver()),
+                plain(work.error()),
                 advice));
   }
 

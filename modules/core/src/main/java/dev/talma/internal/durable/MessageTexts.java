@@ -3,6 +3,7 @@ package dev.talma.internal.durable;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
+import dev.talma.spi.PlainText;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -36,7 +37,8 @@ final class MessageTexts {
       }
       throw new IllegalArgumentException(
           "%s cannot send %s to %s; nothing was sent. %s"
-              .formatted(sender.actor, message.getClass().getName(), to, unwritable.getMessage()),
+              .formatted(sender.actor, message.getClass().getName(), to, unwritable.getMessage())
+              .transform(PlainText::of),
           unwritable);
     }
   }

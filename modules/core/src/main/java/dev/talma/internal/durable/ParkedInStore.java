@@ -3,6 +3,7 @@ package dev.talma.internal.durable;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
+import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -62,7 +63,7 @@ record ParkedInStore(Store store, SystemHost host) implements ParkedWork {
     if (work.isPresent() && host.type(work.get().owner().type()) == null) {
       throw new IllegalStateException(
           "The parked work %s belongs to %s, and this system does not know its type. If the type is not that of another program, name it in SystemSettings.withTypes"
-              .formatted(id, work.get().owner()));
+              .formatted(id, PlainText.of(work.get().owner().toString())));
     }
     return store.discard(id);
   }

@@ -5,6 +5,7 @@ import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.PlainText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -114,7 +115,8 @@ final class Requests {
   private AskFailure refusal(Work.Request again, String why, @Nullable Throwable cause) {
     String text =
         "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id"
-            .formatted(commits.actor, again.id(), why, again.request.getClass().getName());
+            .formatted(commits.actor, again.id(), why, again.request.getClass().getName())
+            .transform(PlainText::of);
     return new AskFailure.Failed(new IllegalArgumentException(text, cause));
   }
 

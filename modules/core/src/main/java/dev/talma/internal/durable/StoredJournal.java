@@ -4,6 +4,7 @@ import dev.talma.durable.Journal;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
+import dev.talma.spi.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -58,7 +59,7 @@ final class StoredJournal implements Journal {
     if (Objects.requireNonNull(text, what).isEmpty() || text.length() > longest) {
       throw new IllegalArgumentException(
           "A %s in the journal of %s has 1 to %d characters, and this one has %d"
-              .formatted(what, commits.id, longest, text.length()));
+              .formatted(what, PlainText.of(commits.id.toString()), longest, text.length()));
     }
   }
 
@@ -76,7 +77,7 @@ final class StoredJournal implements Journal {
     if (after < 0 || limit < 1) {
       throw new IllegalArgumentException(
           "A page of the journal of %s begins after 0 or later, and has at least 1 entry; not after %d with %d"
-              .formatted(commits.id, after, limit));
+              .formatted(PlainText.of(commits.id.toString()), after, limit));
     }
     List<JournalEntry> stored = List.of();
     if (after < sizeBeforeStep()) {

@@ -25,16 +25,16 @@ public final class Names {
     requireLength(name);
     if (name.charAt(0) == '$') {
       throw new IllegalArgumentException(
-          "The name \"" + name + "\" begins with $, which only names made by the system may do");
+          "The name \"" + Texts.of(name) + "\" begins with $, which only names made by the system may do");
     }
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);
       if (!Character.isLetterOrDigit(c) && "-_.+@$~".indexOf(c) < 0) {
         throw new IllegalArgumentException(
             "The name \""
-                + name
+                + Texts.of(name)
                 + "\" has the character '"
-                + c
+                + Texts.of(c)
                 + "' at index "
                 + i
                 + "; letters, digits and -_.+@$~ are legal");

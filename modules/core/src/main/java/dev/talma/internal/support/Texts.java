@@ -1,6 +1,7 @@
 package dev.talma.internal.support;
 
 import dev.talma.ExitReason;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
@@ -20,12 +21,12 @@ public final class Texts {
 
   private Texts() {}
 
-  /// {@return the text of an object, cut after about 1,000 characters; its class name if `toString`
-  /// fails}
+  /// {@return the text of an object on one line, cut after about 1,000 characters; its class name if
+  /// `toString` fails}
   public static String of(Object said) {
     try {
       String text = String.valueOf(said);
-      return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…";
+      return PlainText.of(text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH) + "…");
     } catch (Throwable itself) { // a log line must not fail because of a `toString`
       return said.getClass().getName() + " (its toString failed)";
     }

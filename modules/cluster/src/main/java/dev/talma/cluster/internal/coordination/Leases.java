@@ -7,6 +7,7 @@ import dev.talma.cluster.LeaderTask;
 import dev.talma.cluster.Lease;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Grant;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -244,7 +245,7 @@ public final class Leases {
         failure = lost ? null : failure;
       }
       if (failure != null) { // wait as actors do before a restart
-        LOG.error("The task of the leader \"{}\" has failed. It runs again", name, failure);
+        LOG.error("The task of the leader \"{}\" has failed. It runs again", PlainText.of(name), failure);
         boolean isLong = System.nanoTime() - start >= BACKOFF.forgetAfter().toNanos();
         failures = isLong ? 0 : failures;
         Thread.sleep(BACKOFF.delay(failures++, ThreadLocalRandom.current()));

@@ -2,8 +2,10 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
+import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +25,7 @@ public final class NodeLog {
     events.happened(
         more -> {
           String others = more == 0 ? "" : " (and " + more + " more like this since the last line)";
-          LOG.warn(text + others, arguments);
+          LOG.warn(text + others, Stream.of(arguments).map(it -> PlainText.of(it.toString())).toArray());
         });
   }
 

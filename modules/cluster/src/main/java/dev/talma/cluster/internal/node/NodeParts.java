@@ -439,17 +439,32 @@ final class NodeParts {
     }
   }
 
-  private static void logLeaveTimeout(List<String> busy) {
+  /// @param busy the paths of the actors that still handle a message
+  private void logLeaveTimeout(List<String> busy) {
+    List<String> inMemory = busy.stream().filter(path -> !isInSharedStore(path)).toList();
     if (busy.isEmpty()) {
       LOG.warn(
           "This node leaves, although the other nodes have not confirmed that they go on alone");
+    } else if (inMemory.isEmpty()) {
+      LOG.info(
+          "This node leaves while {} durable actors handle a message, such as {}. They go on with"
+              + " their stored states on other nodes, and their stored work comes again",
+          busy.size(),
+          busy.getFirst());
     } else {
       LOG.warn(
           "This node leaves, although {} named actors have not finished their last message, such as"
               + " {}. These actors start on other nodes without their states",
-          busy.size(),
-          busy.getFirst());
+          inMemory.size(),
+          inMemory.getFirst());
     }
+  }
+
+  private boolean isInSharedStore(String path) {
+    ActorType<?> type = types.get(path.substring(1, path.indexOf(':')));
+    return type != null
+        && type.isDurable()
+        && settings.system().store().filter(Store::isShared).isPresent();
   }
 
   private String closedNow() {

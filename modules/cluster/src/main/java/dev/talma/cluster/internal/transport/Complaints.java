@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.transport;
 
+import dev.talma.spi.PlainText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,9 +44,9 @@ final class Complaints {
   void about(Object whom, String kind, String sentence) {
     long leftOut = admit(List.of(whom, kind));
     if (leftOut == 0) {
-      LOG.warn("{} [{}]", sentence, whom);
+      LOG.warn("{} [{}]", PlainText.of(sentence), whom);
     } else if (leftOut > 0) {
-      LOG.warn("{} [{}], and {} more like this since the last line", sentence, whom, leftOut);
+      LOG.warn("{} [{}], and {} more like this since the last line", PlainText.of(sentence), whom, leftOut);
     }
   }
 
