@@ -33,6 +33,7 @@
     <module>modules/micrometer</module>
     <module>modules/opentelemetry</module>
     <module>modules/observer</module>
+    <module>modules/cli</module>
     <module>modules/spring-boot-starter</module>
     <module>modules/spring-boot-starter-test</module>
     <module>examples/gallery</module>
@@ -103,6 +104,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <spring-boot.version>4.2.0</spring-boot.version>
     <sqlite.version>3.54.1.0</sqlite.version>
+    <picocli.version>4.7.7</picocli.version>
     <selenium.version>4.35.0</selenium.version>
     <!-- The JavaScript libraries of the observer's page. -->
     <preact.version>10.28.0</preact.version>

@@ -86,6 +86,11 @@
       </dependency>
       <dependency>
         <groupId>dev.talma</groupId>
+        <artifactId>talma-cli</artifactId>
+        <version>${talma.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.talma</groupId>
         <artifactId>talma-observer</artifactId>
         <version>${talma.version}</version>
       </dependency>

@@ -85,6 +85,14 @@
          build these first. The type pom keeps them off the class path. -->
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-cli</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>compile</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-observer</artifactId>
       <version>${project.version}</version>
       <type>pom</type>

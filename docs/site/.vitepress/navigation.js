@@ -45,7 +45,9 @@ const TOPICS = {
   'In production': {
     Checklist: 'docs/production.md',
     Upgrading: 'docs/upgrading.md',
+    Problems: 'docs/problems.md',
     'A live web page': 'docs/observer.md',
+    'The command line': 'docs/cli.md',
     Metrics: 'docs/metrics.md',
     Tracing: 'docs/tracing.md',
     Performance: 'docs/performance.md',

@@ -5,6 +5,7 @@ module dev.talma.observer {
   requires static dev.talma.cluster; // only for programs that use a cluster
   requires jdk.httpserver;
   requires org.slf4j;
+  requires tools.jackson.core;
   requires static org.jspecify;
 
   exports dev.talma.observer;

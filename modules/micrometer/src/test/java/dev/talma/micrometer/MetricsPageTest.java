@@ -1,6 +1,7 @@
 package dev.talma.micrometer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -8,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.observation.Gauge;
 import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
@@ -73,8 +75,9 @@ class MetricsPageTest {
                         s ->
                             s.withStore(new MemoryStore())
                                 .withMetrics(new TalmaMetrics(registry))))) {
-      int _ = cluster.actor(SAVED, "1").ask(new Save());
-      String _ = JOB.on(cluster.node(0), "1").start("in").result(Duration.ofMinutes(1));
+      int _ = cluster.actor(SAVED, "ada").ask(new Save());
+      String _ = JOB.on(cluster.node(0), "ada").start("in").result(Duration.ofMinutes(1));
+      cluster.node(0).problems().publish(Gauge.PROJECTION_LAG, "sales", 0);
       Await.until(
           "the store is checked", () -> registry.find("talma.workflows.stuck").gauge() != null);
       assertEquals(
@@ -91,10 +94,11 @@ class MetricsPageTest {
       Set<String> unknown =
           all(
               IN_PROMETHEUS,
-              page,
+              page + Files.readString(AlertRulesTest.RULES),
               name -> name.group().replaceFirst("_seconds_(count|bucket)$", "_seconds"));
       unknown.removeAll(Scrape.of(registry).names());
       assertEquals(Set.of(), unknown, "names that Prometheus does not get");
+      assertFalse(registry.scrape().contains("\"ada") || registry.scrape().contains(":ada"), "a name");
     }
   }
 

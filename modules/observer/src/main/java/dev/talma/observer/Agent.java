@@ -1,23 +1,23 @@
 package dev.talma.observer;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.ExitReason;
 import dev.talma.Handler;
+import dev.talma.ReplyTo;
 import dev.talma.Request;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
-import dev.talma.durable.StoredTimer;
+import dev.talma.durable.StoreException;
 import dev.talma.observation.ActorInspection;
 import dev.talma.observation.ActorInspection.Handled;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
+import dev.talma.observation.LoadRecording;
+import dev.talma.observation.RecentCrash;
 import dev.talma.observation.SystemEvent;
 import dev.talma.observer.Look.Busy;
 import dev.talma.observer.Reply.Alarm;
@@ -25,9 +25,8 @@ import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;
 import dev.talma.observer.Reply.Stored;
 import dev.talma.observer.Reply.Work;
-import java.net.URLDecoder;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,13 +34,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Answers the questions of pages about the node on which it runs. The first question starts the
 /// agent. If nobody asks for half a minute, the agent ends. So a node does no work while nobody
@@ -54,6 +56,7 @@ final class Agent implements Handler<Question> {
   /// The name of the agent of the node to which a page belongs.
   static final String OWN = TYPE.name() + "-page";
 
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma.observer");
   private static final String HIDDEN = "/" + TYPE.name();
   private static final Duration QUIET = Duration.ofSeconds(30);
 
@@ -68,7 +71,11 @@ final class Agent implements Handler<Question> {
   /// The node that the page asks; empty if it is the node of the page.
   private final Optional<String> node;
 
+  /// Limits the threads that wait for a store that does not answer.
+  private final Semaphore storeCalls = new Semaphore(4);
+
   private @Nullable Look last;
+  private @Nullable Rates rates;
 
   private Agent(Optional<String> node) {
     this.node = node;
@@ -102,7 +109,16 @@ final class Agent implements Handler<Question> {
     var _ = system.onEvent(SystemEvent.DeadLettered.class, failures::deadLettered);
     var _ = system.onEvent(SystemEvent.Deadlocked.class, failures::deadlocked);
     var _ = system.recordHistory();
+    RecentCrash.of(system).reversed().forEach(crash -> failures.crashedBefore(crash, system));
+    rates = new Rates(LoadRecording.start(system), system.settings().timeSource().nanoTime());
     wait(ctx);
+  }
+
+  @Override
+  public void terminate(ExitReason reason, Context<Question> ctx) {
+    if (rates != null) {
+      rates.close();
+    }
   }
 
   private static void wait(Context<Question> ctx) {
@@ -119,7 +135,32 @@ final class Agent implements Handler<Question> {
       case Question.Details ask ->
           reply(ask, ctx, () -> details(look(ctx), ctx.system(), ask.path()));
       case Question.Stop ask -> reply(ask, ctx, () -> stop(ctx.system(), ask));
+      case Question.Inventory ask -> askStore(ask, ctx, store -> store.inventory(ask));
+      case Question.StoredActors ask -> askStore(ask, ctx, store -> store.entries(ask));
+      case Question.Intervene ask -> askStore(ask, ctx, store -> store.intervene(ask));
     }
+  }
+
+  /// Answers on another thread, because the page must show the other problems while the store is
+  /// slow.
+  private void askStore(
+      Request<Question, Reply> ask, Context<Question> ctx, Function<StoreReader, Reply> answer) {
+    if (isOnOtherNode(ctx) || !storeCalls.tryAcquire()) {
+      reply(ask, ctx, () -> new Reply.Failed("The store does not answer"));
+      return;
+    }
+    ReplyTo<Reply> asker = ctx.deferReply(ask);
+    StoreReader store = new StoreReader(ctx.system());
+    Runnable call =
+        () -> {
+          try {
+            asker.reply(answer(() -> answer.apply(store)));
+          } finally {
+            storeCalls.release();
+          }
+        };
+    Thread _ = Thread.ofVirtual().name("talma-observer-store").start(call);
+    wait(ctx);
   }
 
   private void reply(Request<Question, Reply> ask, Context<Question> ctx, Supplier<Reply> answer) {
@@ -138,6 +179,8 @@ final class Agent implements Handler<Question> {
   private static Reply answer(Supplier<Reply> answer) {
     try {
       return answer.get();
+    } catch (StoreException e) {
+      return new Reply.Failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       return new Reply.Failed(Texts.of(e));
     }
@@ -182,11 +225,17 @@ final class Agent implements Handler<Question> {
         runtime.maxMemory(),
         ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
         runtime.availableProcessors(),
-        troubles.after(look, failures, system.name()),
+        troubles.after(look, failures, system.name(), system.problems().now()),
         most(look, Comparator.comparing((Busy each) -> each.age(look)), each -> isLong(each, look)),
         most(look, Comparator.comparingInt(Busy::waiting), each -> each.waiting() > 0),
         failures.crashes(),
-        failures.letters());
+        failures.letters(),
+        Objects.requireNonNull(rates).at(look.nanos()),
+        system.settings().store().flatMap(Store::admin).isPresent(),
+        system.settings().types().stream()
+            .filter(ActorType::isDurable)
+            .map(ActorType::name)
+            .toList());
   }
 
   private static boolean isLong(Busy actor, Look look) {
@@ -267,31 +316,30 @@ final class Agent implements Handler<Question> {
 
   // --- one actor
 
+  /// An actor that does not run has details, too: a link may lead to it after its crash, and the
+  /// store may have its data.
   private static Reply details(Look look, ActorSystem system, String path) {
-    ActorRef<?> actor = system.find(path).orElse(null);
-    ActorInspection inspection = actor == null ? null : ActorInspection.of(actor).orElse(null);
-    Optional<Stored> stored = stored(system, path);
+    ActorInspection inspection = system.find(path).flatMap(ActorInspection::of).orElse(null);
+    Optional<Stored> stored = new StoreReader(system).stored(path);
     if (inspection == null) {
-      Optional<String> failure = stored.flatMap(Stored::failure);
-      return stored.isEmpty() || failure.isPresent()
-          ? new Reply.Failed(
-              "There is no actor " + path + failure.map(why -> ". " + why).orElse(""))
-          : new Reply.Details(
-              Optional.empty(),
-              Optional.empty(),
-              "",
-              Optional.empty(),
-              List.of(),
-              Map.of(),
-              List.of(),
-              List.of(),
-              List.of(),
-              stored);
+      return new Reply.Details(
+          Optional.empty(),
+          Optional.empty(),
+          "",
+          Optional.empty(),
+          List.of(),
+          Map.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          stored);
     }
+    Optional<ActorSnapshot> seen =
+        look.find(path).or(() -> Look.find(system.snapshot(), path)); // it may have just started
     Optional<Handled> handled = inspection.handling();
     return new Reply.Details(
-        look.find(path).map(Agent::row),
-        Optional.ofNullable(look.busy().get(actor)).map(each -> work(each, look)),
+        seen.map(Agent::row),
+        Optional.ofNullable(look.busy().get(path)).map(each -> work(each, look)),
         handled.map(each -> Texts.of(each.message())).orElse(""),
         handled.flatMap(Handled::sender).map(Texts::name),
         inspection.stack().stream().map(StackTraceElement::toString).toList(),
@@ -320,62 +368,16 @@ final class Agent implements Handler<Question> {
         timer.period().map(Duration::toMillis));
   }
 
-  private static Optional<Stored> stored(ActorSystem system, String path) {
-    Store store = system.settings().store().orElse(null);
-    ActorId actor = named(path).orElse(null);
-    if (store == null || actor == null) {
-      return Optional.empty();
-    }
-    try {
-      return ForeignCode.call(store, () -> store.read(actor)).map(Agent::stored);
-    } catch (ExecutionException e) {
-      return Optional.of(unreadable("The store cannot be read: " + e.getMessage()));
-    } catch (TimeoutException e) {
-      return Optional.of(unreadable("The store does not answer"));
-    }
-  }
-
-  private static Stored unreadable(String why) {
-    return new Stored(Optional.empty(), 0, List.of(), 0, Optional.of(why));
-  }
-
-  /// {@return the type and the name in the path of a named actor} A path contains some characters
-  /// of the name as in a URL.
-  private static Optional<ActorId> named(String path) {
-    int colon = path.indexOf(':');
-    if (path.lastIndexOf('/') != 0 || colon < 0) {
-      return Optional.empty();
-    }
-    try {
-      String name = URLDecoder.decode(path.substring(colon + 1).replace("+", "%2B"), UTF_8);
-      return Optional.of(new ActorId(path.substring(1, colon), name));
-    } catch (IllegalArgumentException e) { // somebody has changed the path
-      return Optional.empty();
-    }
-  }
-
-  private static Stored stored(Loaded data) {
-    return new Stored(
-        data.state(),
-        data.revision(),
-        data.timers().stream().map(Agent::reminder).toList(),
-        data.outbox().size(),
-        Optional.empty());
-  }
-
-  private static Alarm reminder(StoredTimer timer) {
-    return new Alarm(
-        timer.key(),
-        timer.message(),
-        Math.max(0, Duration.between(Instant.now(), timer.due()).toMillis()),
-        timer.period().map(Duration::toMillis));
-  }
-
   private static Reply stop(ActorSystem system, Question.Stop ask) {
     Optional<ActorRef<?>> actor = system.find(ask.path());
     if (actor.isEmpty()) {
       return new Reply.Failed("There is no actor " + ask.path());
     }
+    LOG.info(
+        "An operator ({}) has asked to {} {}",
+        PlainText.of(ask.by().orElse("the observer")),
+        ask.kill() ? "kill" : "stop",
+        actor.get());
     if (ask.kill()) {
       actor.get().kill();
     } else {

@@ -58,6 +58,9 @@ final class ClusterNodes implements Nodes {
             .ifPresent(name -> agents.put(member.name(), cluster.actor(Agent.TYPE, name)));
       }
     }
+    if (!cluster.isReady()) {
+      agents.put(cluster.name(), own); // a client is no member, but knows why it reaches none
+    }
     return agents;
   }
 

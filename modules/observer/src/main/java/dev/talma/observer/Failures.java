@@ -1,7 +1,10 @@
 package dev.talma.observer;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.observation.DeadLetter;
+import dev.talma.observation.HandledMessage;
+import dev.talma.observation.RecentCrash;
 import dev.talma.observation.SystemEvent.Crashed;
 import dev.talma.observation.SystemEvent.DeadLettered;
 import dev.talma.observation.SystemEvent.Deadlocked;
@@ -10,6 +13,7 @@ import dev.talma.observer.Reply.Letters;
 import dev.talma.observer.Reply.Step;
 import dev.talma.observer.Texts.Thrown;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers the last crashes and dead letters of a system.
@@ -33,19 +38,28 @@ final class Failures {
   /// this object is locked: the events of crashing actors need the lock.
   private static final class Entry {
     final long number;
-    final long time = System.currentTimeMillis();
-    final Crashed event;
+    final String path;
+    final long time;
+    final String messageType;
+    final Throwable cause;
+    final List<HandledMessage> history;
+    final BooleanSupplier runs;
     private volatile @Nullable Thrown texts;
 
-    Entry(long number, Crashed event) {
+    Entry(long number, RecentCrash crash, List<HandledMessage> history, BooleanSupplier runs) {
       this.number = number;
-      this.event = event;
+      this.path = crash.path();
+      this.time = crash.time().toEpochMilli();
+      this.messageType = crash.messageType();
+      this.cause = crash.cause();
+      this.history = history;
+      this.runs = runs;
     }
 
     Thrown texts() {
       Thrown made = texts;
       if (made == null) {
-        made = Texts.thrown(event.cause());
+        made = Texts.thrown(cause);
         texts = made;
       }
       return made;
@@ -64,9 +78,21 @@ final class Failures {
   private long number;
 
   synchronized void crashed(Crashed event) {
-    crashes.addFirst(new Entry(++number, event));
+    var crash =
+        new RecentCrash(event.ref().path(), Instant.now(), event.messageType(), event.cause());
+    // the system may have remembered this crash just before its event
+    crashes.removeIf(each -> each.number < 0 && each.cause == event.cause() && each.path.equals(crash.path()));
+    crashes.addFirst(new Entry(++number, crash, event.history(), event.ref()::isAlive));
     if (crashes.size() > CRASHES) {
       crashes.removeLast();
+    }
+  }
+
+  /// Adds a crash from before the first event. Called for the latest crash first.
+  synchronized void crashedBefore(RecentCrash crash, ActorSystem system) {
+    if (crashes.stream().noneMatch(each -> each.number > 0 && each.cause == crash.cause())) {
+      BooleanSupplier runs = () -> system.find(crash.path()).isPresent();
+      crashes.addLast(new Entry(-1L - crashes.size(), crash, List.of(), runs));
     }
   }
 
@@ -98,16 +124,15 @@ final class Failures {
   }
 
   private static Crash shown(Entry entry) {
-    Crashed event = entry.event;
     return new Crash(
         entry.number,
-        event.ref().path(),
+        entry.path,
         entry.time,
-        event.messageType(),
+        entry.messageType,
         entry.texts().line(),
         entry.texts().stack(),
-        event.history().stream().map(each -> new Step(each.actor(), each.messageType())).toList(),
-        event.ref().isAlive());
+        entry.history.stream().map(each -> new Step(each.actor(), each.messageType())).toList(),
+        entry.runs.getAsBoolean());
   }
 
   /// {@return the last dead letters in groups, the latest first}
@@ -133,7 +158,7 @@ final class Failures {
     for (Entry each : entries()) {
       if (each.time >= since) {
         causes
-            .computeIfAbsent(each.event.ref().path(), _ -> new ArrayList<>())
+            .computeIfAbsent(each.path, _ -> new ArrayList<>())
             .add(each.texts().line());
       }
     }

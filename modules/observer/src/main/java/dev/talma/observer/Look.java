@@ -24,14 +24,14 @@ import org.jspecify.annotations.Nullable;
 /// @param actors the number of actors
 /// @param running the number of actors that are handling a message
 /// @param waiting the number of waiting messages
-/// @param busy the actors that are handling a message, or have waiting messages
+/// @param busy the actors that are handling a message, or have waiting messages, by their paths
 record Look(
     ActorSnapshot top,
     long nanos,
     int actors,
     int running,
     long waiting,
-    Map<ActorRef<?>, Busy> busy) {
+    Map<String, Busy> busy) {
 
   /// A snapshot counts up to this number of waiting messages.
   private static final int COUNTED_BY_SNAPSHOT = 1_000;
@@ -72,7 +72,7 @@ record Look(
   /// @param hidden whether the page does not show an actor
   static Look at(
       ActorSnapshot top, long nanos, @Nullable Look before, Predicate<ActorRef<?>> hidden) {
-    Map<ActorRef<?>, Busy> busy = new HashMap<>();
+    Map<String, Busy> busy = new HashMap<>();
     int actors = 0;
     int running = 0;
     int counted = 0;
@@ -88,7 +88,8 @@ record Look(
       if (each.state() == State.IDLE && each.waiting() == 0) {
         continue;
       }
-      Busy was = before == null ? null : before.busy.get(ref);
+      String path = ref.path();
+      Busy was = before == null ? null : before.busy.get(path);
       boolean isLong = each.waiting() == COUNTED_BY_SNAPSHOT && counted < MOST_COUNTED;
       counted += isLong ? 1 : 0;
       Busy is = busy(ref, each, nanos, isLong, was, before);
@@ -96,7 +97,7 @@ record Look(
         running++;
       }
       waiting += is.waiting;
-      busy.put(ref, is);
+      busy.put(path, is);
     }
     return new Look(top, nanos, actors, running, waiting, busy);
   }
@@ -139,6 +140,15 @@ record Look(
   ///
   /// @param path the path of the actor
   Optional<ActorSnapshot> find(String path) {
+    return find(top, path);
+  }
+
+  /// {@return the asked actor of an ask, if it runs on this node and has work}
+  Optional<Busy> asked(Ask ask) {
+    return ActorInspection.of(ask.target()).map(_ -> busy.get(ask.target().path()));
+  }
+
+  static Optional<ActorSnapshot> find(ActorSnapshot top, String path) {
     ActorSnapshot at = top;
     String way = path.equals("/") ? "" : path;
     for (int end = way.indexOf('/', 1); !way.isEmpty(); end = way.indexOf('/', end + 1)) {

@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /// IO.println(observer.address()); // http://127.0.0.1:49152/
 /// }
 ///
-/// The page shows which actors are stuck, which mailboxes grow, which actors crash and why, and
-/// much more. If the system is a node of a cluster, the page shows all nodes that have this module.
+/// The page shows the problems of the system, which actors are stuck or crash, and the work in the
+/// store. If the system is a node of a cluster, the page shows all nodes that have this module.
 ///
 /// *Cost*: while no browser shows the page, the observer does no work. While a browser shows it,
 /// each node looks at its actors every two seconds.

@@ -22,7 +22,7 @@ import java.util.Optional;
 /// @param port the port; 0 for a free port that the system chooses
 /// @param password the password of the page; empty if there is none
 /// @param tls the certificate of the page; empty if there is none
-/// @param control whether the page can stop and kill actors
+/// @param control whether the page can change anything: see [#withControl()]
 public record ObserverSettings(
     String host, int port, Optional<String> password, Optional<KeyStoreFile> tls, boolean control) {
   private static final int SHORTEST_PASSWORD = 12;
@@ -90,8 +90,9 @@ public record ObserverSettings(
         host, port, password, Optional.of(new KeyStoreFile(keyStore, keyPassword)), control);
   }
 
-  /// {@return these settings with a page that can stop and kill actors} Without this setting, the
-  /// page changes nothing in the system.
+  /// {@return these settings with a page that can change the system} Such a page stops and kills
+  /// actors, retries and discards parked work, and cancels workflows. The log has each change.
+  /// Without this setting, the page changes nothing.
   public ObserverSettings withControl() {
     return new ObserverSettings(host, port, password, tls, true);
   }

@@ -1,6 +1,8 @@
 package dev.talma.observer;
 
 import dev.talma.Request;
+import dev.talma.durable.Intervention;
+import java.util.Optional;
 
 /// What the page asks a node. The browser sends a question as JSON, and the [Agent] of the node
 /// replies.
@@ -32,7 +34,32 @@ sealed interface Question {
   ///
   /// @param path the path of the actor
   /// @param kill whether to kill the actor
-  record Stop(String path, boolean kill) implements Question, Request<Question, Reply> {}
+  /// @param by the operator, for the log; the [WebServer] sets it
+  record Stop(String path, boolean kill, Optional<String> by)
+      implements Question, Request<Question, Reply> {}
+
+  /// Asks for an outline of the store.
+  ///
+  /// @param parked the greatest number of parked items in the reply
+  record Inventory(int parked) implements Question, Request<Question, Reply> {}
+
+  /// Asks for a page of the stored actors of a type.
+  ///
+  /// @param actorType the name of the type
+  /// @param label the label of the actors; empty for all actors
+  /// @param after the page begins after this name
+  /// @param count the greatest number of actors in the reply
+  record StoredActors(String actorType, Optional<String> label, String after, int count)
+      implements Question, Request<Question, Reply> {}
+
+  /// Carries out an [Intervention]. As for [Stop], the page needs control.
+  ///
+  /// @param action see [Intervention#action()]
+  /// @param actorType see [Intervention#type()]
+  /// @param name see [Intervention#name()]
+  /// @param by the operator, for the log; the [WebServer] sets it
+  record Intervene(Intervention.Action action, String actorType, String name, Optional<String> by)
+      implements Question, Request<Question, Reply> {}
 
   /// A timer of the agent sends this message if nobody has asked a question for a while.
   record Quiet() implements Question {}

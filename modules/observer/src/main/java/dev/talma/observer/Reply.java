@@ -36,6 +36,9 @@ sealed interface Reply {
   /// @param fullest the actors with the most waiting messages
   /// @param crashed the last crashes, the latest first
   /// @param letters the last dead letters in groups, the latest first
+  /// @param loads the rates and latencies of each type of actors
+  /// @param hasStore whether the node can answer questions about a store
+  /// @param durableTypes the durable types in the settings of the node
   record Pulse(
       String system,
       long time,
@@ -55,7 +58,10 @@ sealed interface Reply {
       List<Work> longest,
       List<Work> fullest,
       List<Crash> crashed,
-      List<Letters> letters)
+      List<Letters> letters,
+      List<Rates.OfType> loads,
+      boolean hasStore,
+      List<String> durableTypes)
       implements Reply {}
 
   /// Something that needs attention.
@@ -66,16 +72,22 @@ sealed interface Reply {
   /// @param detail what is known about the cause
   /// @param advice what a programmer can do
   /// @param ended how long ago it ended; empty if it has not ended
+  /// @param problem the problem that the system has reported; empty if the observer has found it
   record Trouble(
       Kind kind,
       List<String> actors,
       String title,
       String detail,
       String advice,
-      Optional<Long> ended) {
+      Optional<Long> ended,
+      Optional<Reported> problem) {
 
     /// The kinds of trouble, the worst first.
     enum Kind {
+      /// The system has reported that it cannot serve requests.
+      OUTAGE,
+      /// The system has reported work that is late, or waits for an operator.
+      DEGRADED,
       /// Actors wait for each other's replies.
       CYCLE,
       /// An actor has been in one message for long.
@@ -86,6 +98,12 @@ sealed interface Reply {
       CRASHING
     }
   }
+
+  /// Identifies a [dev.talma.observation.Problem]. Several nodes can report the same one.
+  ///
+  /// @param kind the name of its kind
+  /// @param subject its subject
+  record Reported(String kind, String subject) {}
 
   /// An actor that has work.
   ///
@@ -107,7 +125,7 @@ sealed interface Reply {
 
   /// A crash.
   ///
-  /// @param number the number of the crash on this node
+  /// @param number the number of the crash on this node; negative if it came before the page opened
   /// @param path the path of the actor
   /// @param time the time of the crash, on the clock of the node
   /// @param message the class of the message that the actor was handling, or `none`
@@ -203,7 +221,7 @@ sealed interface Reply {
   ///
   /// @param key the key of the timer; an empty text if it has none
   /// @param message the text of its message
-  /// @param left the time until the next message
+  /// @param left the time until the next message; negative if a reminder is late
   /// @param period the time between two messages; empty if there is only one message
   record Alarm(String key, String message, long left, Optional<Long> period) {}
 
@@ -213,13 +231,41 @@ sealed interface Reply {
   /// @param revision how often the data have changed
   /// @param reminders the stored timers
   /// @param outbox how many messages still wait for their receivers
+  /// @param workflow the workflow; empty for another actor
   /// @param failure why the data could not be read; empty if they were read
   record Stored(
       Optional<String> state,
       long revision,
       List<Alarm> reminders,
       int outbox,
+      Optional<Workflow> workflow,
       Optional<String> failure) {}
+
+  /// A workflow with its timeline.
+  ///
+  /// @param actorType the name of its type
+  /// @param name its name
+  /// @param stored its status and its journal
+  record Workflow(String actorType, String name, StoredWorkflow stored) {}
+
+  /// An outline of the store.
+  ///
+  /// @param groups the numbers of stored actors
+  /// @param parked the work that was parked first
+  /// @param hasMoreParked whether further work is parked
+  /// @param reminders the next reminders
+  record Inventory(
+      List<StoreReader.Group> groups,
+      List<StoreReader.Parked> parked,
+      boolean hasMoreParked,
+      List<StoreReader.Due> reminders)
+      implements Reply {}
+
+  /// A page of stored actors.
+  ///
+  /// @param entries the actors
+  /// @param hasMore whether there is a next page
+  record Entries(List<StoreReader.Entry> entries, boolean hasMore) implements Reply {}
 
   /// The cluster, as the node of the page knows it.
   ///
@@ -273,6 +319,6 @@ sealed interface Reply {
   ///
   /// @param nodes the reply of each node, by the name of the node
   /// @param cluster the cluster; empty if there is none
-  /// @param control whether the page may stop actors
+  /// @param control whether the page may change anything
   record Replies(Map<String, Reply> nodes, Optional<Neighbours> cluster, boolean control) {}
 }

@@ -1,6 +1,7 @@
 package dev.talma.observer;
 
 import dev.talma.ActorRef;
+import dev.talma.observation.Problem;
 import dev.talma.observer.Look.Busy;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.observer.Reply.Trouble.Kind;
@@ -15,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Finds what slows a system down, and says it in plain words: actors that have been in one message
-/// for long, actors that wait for each other, full mailboxes, and actors that crash again and
+/// Lists the [problems][Problem] of a system. Also finds what slows it down, and says it in plain
+/// words: actors that have been in one message for long, actors that wait for each other, full mailboxes, and actors that crash again and
 /// again.
 ///
 /// Some trouble ends by itself, and comes again. For example, actors that wait for each other go on
@@ -45,10 +46,11 @@ final class Troubles {
   /// @param look the last look at the actors
   /// @param failures the last crashes and deadlocks
   /// @param system the name of the system
-  List<Trouble> after(Look look, Failures failures, String system) {
-    List<Trouble> now = new ArrayList<>();
+  /// @param problems the present problems of the system
+  List<Trouble> after(Look look, Failures failures, String system, List<Problem> problems) {
+    List<Trouble> now = new ArrayList<>(problems.stream().map(Troubles::reported).toList());
     failures.deadlocks().forEach((actors, times) -> now.add(cycle(actors, times, system)));
-    Map<ActorRef<?>, Integer> victims = victims(look.busy());
+    Map<ActorRef<?>, Integer> victims = victims(look);
     for (Busy each : look.busy().values()) {
       if (each.age(look).compareTo(LONG) >= 0 && !isVictim(each, look)) {
         now.add(stuck(each, look, victims.getOrDefault(each.actor(), 0)));
@@ -83,7 +85,8 @@ final class Troubles {
   }
 
   private static String key(Trouble trouble) {
-    return trouble.kind() + " " + String.join(" ", trouble.actors().stream().sorted().toList());
+    return "%s %s %s"
+        .formatted(trouble.kind(), trouble.problem(), trouble.actors().stream().sorted().toList());
   }
 
   private static Trouble shown(Seen seen, long now) {
@@ -96,7 +99,20 @@ final class Troubles {
             was.title(),
             was.detail(),
             was.advice(),
-            Optional.of((now - seen.nanos) / 1_000_000));
+            Optional.of((now - seen.nanos) / 1_000_000),
+            was.problem());
+  }
+
+  private static Trouble reported(Problem problem) {
+    Problem.Kind kind = problem.kind();
+    return new Trouble(
+        kind.severity() == Problem.Severity.OUTAGE ? Kind.OUTAGE : Kind.DEGRADED,
+        List.of(),
+        kind.title(),
+        problem.detail(),
+        kind.advice(),
+        Optional.empty(),
+        Optional.of(new Reply.Reported(kind.name(), problem.subject())));
   }
 
   // --- actors that wait for each other
@@ -121,16 +137,17 @@ final class Troubles {
             .collect(Collectors.joining(" asks ")),
         "None of them can reply, so the last ask fails. Let one of them ask with ctx.ask, which does"
             + " not block the actor, or send a message instead.",
+        Optional.empty(),
         Optional.empty());
   }
 
   // --- actors that have been in one message for long
 
   /// {@return for each actor, how many actors wait for its reply}
-  private static Map<ActorRef<?>, Integer> victims(Map<ActorRef<?>, Busy> busy) {
+  private static Map<ActorRef<?>, Integer> victims(Look look) {
     Map<ActorRef<?>, Integer> victims = new HashMap<>();
-    for (Busy each : busy.values()) {
-      each.awaits().ifPresent(ask -> victims.merge(ask.target(), 1, Integer::sum));
+    for (Busy each : look.busy().values()) {
+      each.awaits().flatMap(look::asked).ifPresent(asked -> victims.merge(asked.actor(), 1, Integer::sum));
     }
     return victims;
   }
@@ -138,7 +155,7 @@ final class Troubles {
   /// {@return whether an actor only waits for the reply of another actor that has been in one
   /// message for long}
   private static boolean isVictim(Busy actor, Look look) {
-    Busy asked = actor.awaits().map(ask -> look.busy().get(ask.target())).orElse(null);
+    Busy asked = actor.awaits().flatMap(look::asked).orElse(null);
     return asked != null && asked.age(look).compareTo(LONG) >= 0;
   }
 
@@ -168,6 +185,7 @@ final class Troubles {
         detail.append('.').toString(),
         "Its other messages wait until this one is handled. Do slow work in ctx.async, and give"
             + " calls to other systems a timeout. If such a call must survive a crash, start a workflow for it.",
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -188,6 +206,7 @@ final class Troubles {
         growth + Texts.most(actor.actor()),
         "It gets more messages than it can handle. Spread the work over several actors with a"
             + " router, or let the senders wait with a bounded mailbox.",
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -200,6 +219,7 @@ final class Troubles {
         path + " has crashed " + causes.size() + " times in the last minute",
         "The last exception: " + Texts.cut(causes.getFirst(), SHORT),
         "The list of crashes shows the messages that led to each crash.",
+        Optional.empty(),
         Optional.empty());
   }
 }

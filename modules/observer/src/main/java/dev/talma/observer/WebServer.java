@@ -197,16 +197,32 @@ final class WebServer implements AutoCloseable {
       send(exchange, 400, "text/plain", String.valueOf(e.getMessage()).getBytes(UTF_8));
       return;
     }
-    Map<String, ActorRef<Question>> asked = new TreeMap<>(nodes.agents());
     Optional<String> node = node(exchange.getRequestURI());
+    if (question instanceof Question.Intervene && node.isEmpty()) {
+      send(exchange, 400, "text/plain", "Name the node that makes the change".getBytes(UTF_8));
+      return;
+    }
+    Map<String, ActorRef<Question>> asked = new TreeMap<>(nodes.agents());
     Map<String, Reply> answers = new TreeMap<>();
     nodes.without(asked.keySet()).forEach(name -> answers.put(name, new Reply.Failed(NO_OBSERVER)));
     Predicate<String> isOther = name -> !node.orElse(name).equals(name);
     answers.keySet().removeIf(isOther);
     asked.keySet().removeIf(isOther);
-    answers.putAll(ask(asked, question));
+    answers.putAll(ask(asked, signed(question, exchange)));
     Replies replies = new Replies(answers, nodes.neighbours(), settings.control());
     send(exchange, 200, "application/json", JSON.writeState(replies).getBytes(UTF_8));
+  }
+
+  /// {@return the question; for a change, with the address of the browser for the log}
+  private static Object signed(Object question, HttpExchange exchange) {
+    String browser = exchange.getRemoteAddress().getAddress().getHostAddress();
+    Optional<String> by = Optional.of("the observer, from " + browser);
+    return switch (question) {
+      case Question.Stop stop -> new Question.Stop(stop.path(), stop.kill(), by);
+      case Question.Intervene it ->
+          new Question.Intervene(it.action(), it.actorType(), it.name(), by);
+      default -> question;
+    };
   }
 
   private static Optional<String> node(URI uri) {
@@ -230,6 +246,9 @@ final class WebServer implements AutoCloseable {
   private Reply ask(ActorRef<Question> agent, Object question) {
     if (question instanceof Question.Stop && !settings.control()) {
       return new Reply.Failed("This page may not stop actors. Open it with withControl()");
+    }
+    if (question instanceof Question.Intervene && !settings.control()) {
+      return new Reply.Failed("This page may not change stored work. Open it with withControl()");
     }
     if (!(question instanceof Request<?, ?> request)) {
       return new Reply.Failed("This is no question");

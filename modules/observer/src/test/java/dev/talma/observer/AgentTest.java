@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
@@ -48,6 +49,25 @@ class AgentTest {
               () -> Actor.stateful(() -> 0, (length, text, _) -> length + text.text().length()))
           .withState(Integer.class)
           .durable();
+
+  /// Replies after a second.
+  private static final ActorType<Object> SLOW =
+      ActorType.of(
+          "slow",
+          Object.class,
+          () ->
+              Actor.handler(
+                  () ->
+                      (message, ctx) -> {
+                        if (message instanceof Runnable reply) {
+                          reply.run();
+                          return;
+                        }
+                        ReplyTo<Integer> asker = ctx.deferReply((Wait) message);
+                        var _ = ctx.schedule((Runnable) () -> asker.reply(1), SECOND);
+                      }));
+
+  record Wait() implements Request<Object, Integer> {}
 
   private final AtomicBoolean isStoreDown = new AtomicBoolean();
 
@@ -122,7 +142,7 @@ class AgentTest {
     gate.awaitArrival();
     Look first = look(Duration.ZERO, null);
     system.await(
-        "the ask is visible", () -> look(SECOND, first).busy().get(asker).awaits().isPresent());
+        "the ask is visible", () -> look(SECOND, first).busy().get("/asker").awaits().isPresent());
     List<Trouble> troubles = troubles(look(Duration.ofSeconds(9), first));
     assertEquals(List.of("/asked"), troubles.stream().flatMap(t -> t.actors().stream()).toList());
     assertTrue(troubles.getFirst().detail().contains("1 actor waits for its reply"));
@@ -152,7 +172,7 @@ class AgentTest {
   }
 
   private static List<Trouble> troubles(Look look) {
-    return new Troubles().after(look, new Failures(), "shop");
+    return new Troubles().after(look, new Failures(), "shop", List.of());
   }
 
   @Test
@@ -177,6 +197,42 @@ class AgentTest {
     assertEquals(List.of(new Step("shop:/before", Text.class.getName())), crash.history());
     assertEquals("CRASHED", pulse.letters().getFirst().reason());
     assertEquals(1, pulse.deadLetters().get("CRASHED"));
+  }
+
+  @Test
+  void crashBeforeFirstQuestionIsShownAndItsActorHasDetails() {
+    agent.stop();
+    system.awaitStopped(agent);
+    Actor<Text> broken =
+        Actor.handler(
+            () ->
+                (text, _) -> {
+                  throw new IllegalStateException(text.text());
+                });
+    system.spawn("broken", broken).send(new Text("early"));
+    system.settle();
+    ActorRef<Question> later = system.spawn(Agent.OWN, Agent.create());
+    Pulse pulse = assertInstanceOf(Pulse.class, later.ask(new Question.Pulse(), AGES));
+    assertEquals(
+        List.of("java.lang.IllegalStateException: early"),
+        pulse.crashed().stream().map(Crash::cause).toList());
+    assertInstanceOf(Details.class, later.ask(new Question.Details("/broken"), AGES));
+  }
+
+  @Test
+  void pulseHasRatesAndLatenciesOfEachType() {
+    Pulse _ = pulse();
+    ActorRef<Object> slow = system.actor(SLOW, "a");
+    for (int i = 0; i < 10; i++) {
+      var _ = slow.askAsync(new Wait(), AGES);
+    }
+    system.advance(Duration.ofSeconds(5));
+    Rates.OfType load =
+        pulse().loads().stream().filter(it -> it.actorType().equals("slow")).findAny().orElseThrow();
+    assertEquals(2, load.asks());
+    assertEquals(2, load.handled());
+    assertEquals(0, load.failed());
+    assertEquals(1_100, load.median().orElseThrow(), 100);
   }
 
   @Test

@@ -1,5 +1,9 @@
 package dev.talma.observer;
 
+import static dev.talma.observer.Browsers.all;
+import static dev.talma.observer.Browsers.browser;
+import static dev.talma.observer.Browsers.errors;
+import static dev.talma.observer.Browsers.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,8 +58,6 @@ class BrowserTest {
   /// This name becomes code if the page does not escape it.
   private static final String NAME = "<img src=x onerror=\"document.title='harmed'\">";
 
-  private static final Logger LOG = Logger.getLogger("org.openqa.selenium");
-
   record Work() implements Request<Work, Integer> {}
 
   private static final ActorType<Work> LEFT =
@@ -70,44 +72,6 @@ class BrowserTest {
             (work, ctx) ->
                 ctx.reply(
                     work, ctx.system().actor(other.equals("left") ? LEFT : RIGHT, "x").ask(work)));
-  }
-
-  private static Optional<Path> find(String program) {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(folder -> Path.of(folder, program))
-        .filter(Files::isExecutable)
-        .findFirst();
-  }
-
-  private static ChromeDriver browser() {
-    LOG.setLevel(Level.SEVERE); // the driver warns that it does not know the newest browsers
-    Optional<Path> driver = find("chromedriver");
-    Optional<Path> chromium = find("chromium");
-    assumeTrue(
-        driver.isPresent() && chromium.isPresent(),
-        "Chromium and its driver are missing; install them with"
-            + " apt install chromium chromium-driver");
-    ChromeOptions options = new ChromeOptions();
-    options.setBinary(chromium.orElseThrow().toFile());
-    options.addArguments(
-        "--headless=new",
-        "--disable-gpu",
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--disable-sync",
-        "--no-first-run",
-        "--window-size=1400,1200");
-    if (System.getProperty("user.name").equals("root")) {
-      options.addArguments("--no-sandbox"); // Chromium refuses to run as root with its sandbox
-    }
-    LoggingPreferences logs = new LoggingPreferences();
-    logs.enable(LogType.BROWSER, Level.ALL);
-    options.setCapability("goog:loggingPrefs", logs);
-    return new ChromeDriver(
-        new ChromeDriverService.Builder()
-            .usingDriverExecutable(driver.orElseThrow().toFile())
-            .build(),
-        options);
   }
 
   @Test
@@ -222,23 +186,5 @@ class BrowserTest {
         "the search has found an actor on each node",
         SOON,
         () -> text(browser, "main").contains("3 actors with “LAMP 4711” in the path"));
-  }
-
-  private static String text(ChromeDriver browser, String selector) {
-    return String.valueOf(
-        browser.executeScript(
-            "return document.querySelector(arguments[0])?.innerText ?? ''", selector));
-  }
-
-  private static List<WebElement> all(ChromeDriver browser, String selector) {
-    return browser.findElements(By.cssSelector(selector));
-  }
-
-  /// {@return what the browser has complained about, such as code that the page may not run}
-  private static List<String> errors(ChromeDriver browser) {
-    return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
-        .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
-        .map(LogEntry::getMessage)
-        .toList();
   }
 }

@@ -11,6 +11,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.durable.Intervention.Action;
+import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import dev.talma.observation.Problem.Kind;
 import dev.talma.store.MemoryStore;
@@ -19,17 +20,20 @@ import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -207,17 +211,54 @@ class ProblemsTest {
     await(Kind.STORE_SLOW, false);
   }
 
+  static final Problem.Kind LATE_ORDERS =
+      new Problem.Kind(
+          "late_orders", Problem.Severity.DEGRADED, "Orders are late", "Call the warehouse.");
+  static final Gauge LATE = new Gauge("shop.orders.late", "warehouse", "Orders that are late");
+
+  static void check(ActorSystem system, String warehouse, int late) {
+    system.problems().publish(LATE, warehouse, late);
+    if (late > 0) {
+      system.problems().report(LATE_ORDERS, warehouse, late + " orders are late in " + warehouse);
+    } else {
+      system.problems().clear(LATE_ORDERS, warehouse);
+    }
+  }
+
   @Test
   void problemOfProgramIsLoggedOnceAndOnOneLine() {
     system = ActorSystem.create("shop");
-    var kind = new Kind("bank_down", Problem.Severity.DEGRADED, "The bank is down", "Call it.");
-    system.problems().report(kind, "north", "No answer\nINFO forged");
-    system.problems().report(kind, "north", "Still no answer");
-    assertEquals("Still no answer", find(kind).orElseThrow().detail());
+    check(system, "north\nINFO", 2);
+    check(system, "north\nINFO", 3);
+    assertEquals("3 orders are late in north\\nINFO", find(LATE_ORDERS).orElseThrow().detail());
     assertEquals(
-        List.of("No answer\\nINFO forged [problem bank_down]"),
-        log.messages().stream().filter(line -> line.contains("bank_down")).toList());
-    system.problems().clear(kind, "north");
+        List.of("2 orders are late in north\\nINFO [problem late_orders]"),
+        log.messages().stream().filter(line -> line.contains("late_orders")).toList());
+    check(system, "north\nINFO", 0);
     assertEquals(List.of(), system.problems().now());
+  }
+
+  @Test
+  void namesAndReasonsStayTextInExceptionsAndInTheLog() {
+    String name = "47\n11\u001b[2J";
+    system =
+        ActorSystem.create("shop", s -> s.withStore(new MemoryStore()).withTypes(trips.actors()));
+    var trip = trips.on(system, name);
+    List<Executable> refused =
+        List.of(
+            trip::cancel,
+            () -> trip.start("Rome").start("Oslo"),
+            () -> system.find(name),
+            () -> ActorSystem.create(name),
+            () -> new Intervention(Action.CANCEL, name, name, name).carryOut(system),
+            () -> {
+              throw new WorkflowFailedException(name);
+            });
+    List<String> texts = new ArrayList<>();
+    refused.forEach(call -> texts.add(assertThrows(RuntimeException.class, call).getMessage()));
+    texts.forEach(text -> assertTrue(text.contains("47\\n11"), text));
+    awaitLine("crashed");
+    texts.addAll(log.messages());
+    texts.forEach(text -> assertTrue(text.chars().noneMatch(Character::isISOControl), text));
   }
 }

@@ -31,10 +31,11 @@ final class Modules {
           entry("opentelemetry", Set.of("core")),
           entry("cluster", Set.of("core", "codec")),
           entry("micrometer", Set.of("core", "cluster")),
+          entry("cli", Set.of("core", "cluster", "store", "observer")),
           entry("observer", Set.of("core", "codec", "cluster")),
           entry(
               "spring",
-              Set.of("core", "cluster", "store", "micrometer", "opentelemetry", "workflow")),
+              Set.of("core", "cluster", "store", "micrometer", "observer", "opentelemetry", "workflow")),
           entry("spring.test", Set.of("core", "spring", "store", "testkit")),
           entry("sample", Set.of("core", "spring", "cron")),
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),

@@ -8,12 +8,7 @@ import java.util.Map;
 /// failure, and 2 if the command line is wrong.
 public final class Tools {
   private static final Map<String, Tool> TOOLS =
-      Map.of(
-          "cert", CertTool::run,
-          "node", NodeTool::run,
-          "members", MembersTool::run,
-          "observe", ObserveTool::run,
-          "ask", AskTool::run);
+      Map.of("node", NodeTool::run, "ask", AskTool::run);
 
   private Tools() {}
 

@@ -4,13 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.cluster.Address;
 import dev.talma.cluster.Cluster;
-import dev.talma.cluster.Member;
-import dev.talma.cluster.NodeId;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,23 +50,5 @@ class QuestionsTest {
     assertTrue(
         e.getMessage()
             .matches(".*(needs a number, and not .*|an ask needs a type, .*|is no question)"));
-  }
-
-  @Test
-  void membersAreShownAsTable() {
-    var id = new NodeId("node-1", "7");
-    var member =
-        new Member(
-            id,
-            new Address("127.0.0.1", 8001),
-            Set.of("node", "db"),
-            1,
-            Member.Status.UP,
-            Map.of());
-    assertEquals(
-        List.of(
-            "NAME    ADDRESS         STATUS  SHARE  ROLES",
-            "node-1  127.0.0.1:8001  up      34 %   db,node"),
-        MembersTool.print(List.of(member), Map.of(id, 0.339)));
   }
 }

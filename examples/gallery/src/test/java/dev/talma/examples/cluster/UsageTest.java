@@ -18,7 +18,7 @@ class UsageTest {
   /// Tests `--help` in a folder that contains only the script and the help texts, so that the
   /// script cannot build the program.
   @ParameterizedTest
-  @ValueSource(strings = {"node", "members", "observe", "ask", "cert", "demo"})
+  @ValueSource(strings = {"node", "ask", "demo"})
   void scriptShowsUsageWithoutBuild(String command, @TempDir Path empty) throws Exception {
     Path text = TEXTS.resolve(command + ".txt");
     Files.createDirectories(empty.resolve(TEXTS));

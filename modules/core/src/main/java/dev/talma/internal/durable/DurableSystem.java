@@ -257,7 +257,7 @@ public final class DurableSystem {
 
   /// Called when the store has parked work.
   void reportParked(StoredFailure work) {
-    String advice = "Retry or discard it with ActorSystem.parkedWork()";
+    String advice = "Retry or discard it with talma-cli, the observer or ActorSystem.parkedWork()";
     if (!hasFormat2()) {
       advice = "The store has format 1, so the work is only set aside until the system ends";
     } else if (work.status() == StoredFailure.Status.PARTLY_DONE) {

@@ -39,7 +39,7 @@ final class StoreHealth {
     fails = true;
     String detail =
         "The store %s does not work. Durable actors keep their messages and replies until it works again: %s"
-            .formatted(store, cause);
+            .formatted(store, cause.getMessage());
     host.problems().report(Kind.STORE_DOWN, "", detail, cause);
     host.problems().clear(Kind.STORE_SLOW, "");
   }

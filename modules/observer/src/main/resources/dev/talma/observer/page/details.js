@@ -1,6 +1,9 @@
 // Everything about one actor.
 
-import { duration, list, number, simple, tag } from "/parts.js";
+import { crashed } from "/failures.js";
+import { count, duration, list, number, simple, tag } from "/parts.js";
+import { due } from "/store.js";
+import { workflow } from "/workflow.js";
 
 const { a, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
 
@@ -13,7 +16,7 @@ export function details(state, act) {
     { class: "details", "aria-label": path },
     header(
       null,
-      h2(null, path, Object.keys(state.nodes).length > 1 ? span({ class: "node" }, node) : null),
+      h2(null, path, Object.keys(state.nodes).length > 1 && (reply?.row || !isNamed(path)) ? span({ class: "node" }, node) : null),
       a({ class: "close", href: `#${state.view}`, "aria-label": "Close", title: "Close (Esc)" }, "×"),
     ),
     reply === null
@@ -25,10 +28,16 @@ export function details(state, act) {
 }
 
 function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored }) {
+  const { node, path } = state.shown;
+  const crashes = state
+    .pulses()
+    .flatMap(([where, pulse]) => pulse.crashed.map((crash) => ({ where, crash })))
+    .filter(({ where, crash }) => (isNamed(path) || where === node) && (crash.path === path || (stored?.workflow && crash.path.startsWith(`${path}/`))))
+    .slice(0, 3);
   return div(
     null,
     row === null
-      ? p({ class: "soft" }, "This actor does not run here. The store keeps its data.")
+      ? p({ class: "soft" }, absence(path, stored))
       : p(
           { class: "facts" },
           span({ class: `state ${row.state.toLowerCase()}` }, row.state.toLowerCase()),
@@ -59,9 +68,19 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
           ),
         ),
     timers.length === 0 ? null : part("Timers", alarms(timers)),
-    stored === null ? null : part("Stored state", state_(stored)),
-    state.control && row !== null ? control(act) : null,
+    stored?.workflow ? workflow(state, act, stored.workflow) : null,
+    stored === null || stored.workflow ? null : part("Stored state", state_(stored)),
+    crashes.length === 0 ? null : part("Last crashes", div({ class: "crashes" }, crashes.map(({ where, crash }) => crashed(state, where, crash)))),
+    state.control && row !== null && !stored?.workflow ? control(act) : null,
   );
+}
+
+const isNamed = (path) => /^\/[^/]*:[^/]*$/.test(path);
+
+function absence(path, stored) {
+  if (stored?.workflow) return "This workflow needs no actor now. The store keeps its journal.";
+  if (!isNamed(path)) return "No actor runs at this path now.";
+  return `This actor does not run now. Its next message starts it${stored?.state ? ", with its stored state" : ""}.`;
 }
 
 const requests = (asks) =>
@@ -75,10 +94,10 @@ const requests = (asks) =>
 
 const alarms = (timers) =>
   list(
-    [["In", "number"], ["Key", ""], ["Message", "main"], ["Every", "number minor"]],
+    [["Key", ""], ["Message", "main"], ["Every", "number minor"], ["Due", "number"]],
     timers.map((timer, i) => ({
       key: i,
-      cells: [duration(timer.left), timer.key, timer.message, timer.period === null ? "" : duration(timer.period)],
+      cells: [timer.key, code(null, timer.message), timer.period === null ? "" : duration(timer.period), due(timer)],
     })),
   );
 
@@ -86,14 +105,15 @@ function state_(stored) {
   if (stored.failure) return p(null, stored.failure);
   let text = stored.state ?? "There is no state.";
   try {
-    text = JSON.stringify(JSON.parse(text), null, 2);
+    // a number of JavaScript would change a long of 16 digits or more
+    if (!/\d{16}/.test(text)) text = JSON.stringify(JSON.parse(text), null, 2);
   } catch {
     // the text is no JSON: show it as it is
   }
   return [
     pre(null, text),
-    p({ class: "soft" }, `Change ${number(stored.revision)}. ${number(stored.outbox)} messages wait for their receivers.`),
-    stored.reminders.length === 0 ? null : alarms(stored.reminders),
+    p({ class: "soft" }, `After ${count(stored.revision, "change", "changes")}`, stored.outbox === 0 ? null : ` · ${count(stored.outbox, "message waits for its receiver", "messages wait for their receivers")}`),
+    stored.reminders.length === 0 ? null : [h3(null, "Reminders"), alarms(stored.reminders)],
   ];
 }
 

@@ -1,6 +1,6 @@
 // Crashes with their causes, and dead letters.
 
-import { actor, card, clock, count, list, nothing, number, place, simple, tag } from "/parts.js";
+import { actor, brief, card, clock, count, list, nothing, number, place, simple, tag } from "/parts.js";
 
 const { code, details, div, li, ol, pre, span, strong, summary } = tag;
 
@@ -29,8 +29,8 @@ export function failures(state) {
       "Crashes",
       before > 0 ? `${count(before, "earlier crash is", "earlier crashes are")} only in the log` : null,
       crashes.length === 0
-        ? nothing("No actor has crashed since somebody opened this page.")
-        : div({ class: "crashes" }, crashes.slice(0, 100).map(({ node, crash }) => one(state, node, crash))),
+        ? nothing("No actor has crashed.")
+        : div({ class: "crashes" }, crashes.slice(0, 100).map(({ node, crash }) => crashed(state, node, crash))),
     ),
     card(
       "Dead letters",
@@ -72,7 +72,7 @@ function totals(nodes) {
       );
 }
 
-const one = (state, node, crash) =>
+export const crashed = (state, node, crash) =>
   details(
     { key: `${node} ${crash.number}` },
     summary(
@@ -80,7 +80,7 @@ const one = (state, node, crash) =>
       span({ class: "time" }, clock(crash.time)),
       actor(state, node, crash.path),
       place(state, node),
-      span({ class: "cause" }, crash.cause.split("\n")[0]),
+      span({ class: "cause" }, brief(crash.cause.split("\n")[0])),
       span({ class: "note" }, crash.runs ? "runs again" : "has ended"),
     ),
     div(

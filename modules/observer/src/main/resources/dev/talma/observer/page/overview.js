@@ -2,8 +2,9 @@
 
 import { h } from "/preact.js";
 import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, simple, tag } from "/parts.js";
+import { types } from "/types.js";
 
-const { article, div, h1, p, span, strong } = tag;
+const { a, article, div, h1, p, span, strong } = tag;
 
 const LOOKING = "Looking at the actors…";
 const WELL = "All actors keep up";
@@ -18,6 +19,7 @@ export function overview(state) {
     null,
     attention(state, nodes),
     load(state),
+    types(nodes),
     div(
       { class: "columns" },
       card(
@@ -69,10 +71,26 @@ function work(state, nodes, field, order, none, columns) {
 
 // --- attention
 
-const SIGNS = { CYCLE: "bad", STUCK: "bad", FLOODED: "warn", CRASHING: "bad" };
+/** The problems whose causes the view of the store shows. */
+const IN_STORE = { parked_work: "Show the parked work", stuck_workflows: "Show the workflows", overdue_reminders: "Show the reminders" };
 
-export const troubles = (nodes) =>
-  nodes.flatMap(([node, pulse]) => pulse.troubles.map((trouble) => ({ node, trouble })));
+const RANKS = { OUTAGE: 0, DEGRADED: 1 };
+
+const SIGNS = { OUTAGE: "bad", DEGRADED: "warn", CYCLE: "bad", STUCK: "bad", FLOODED: "warn", CRASHING: "bad" };
+
+/** The troubles of all nodes, the worst first. A problem that several nodes report is listed once. */
+export function troubles(nodes) {
+  const all = new Map();
+  for (const [node, pulse] of nodes) {
+    for (const trouble of pulse.troubles) {
+      const { problem, kind, actors, ended } = trouble;
+      const key = problem === null ? `${node} ${kind} ${actors.join()}` : `${problem.kind} ${problem.subject} ${ended === null}`;
+      all.set(key, { key, node, trouble, nodes: [...(all.get(key)?.nodes ?? []), node] });
+    }
+  }
+  const rank = ({ trouble }) => (trouble.ended === null ? (RANKS[trouble.kind] ?? 2) : 3);
+  return [...all.values()].sort((one, other) => rank(one) - rank(other));
+}
 
 function attention(state, nodes) {
   const all = troubles(nodes);
@@ -89,24 +107,24 @@ function attention(state, nodes) {
   return div(
     { class: "attention" },
     h1({ class: present > 0 ? "bad" : title === WELL ? "good" : "" }, title),
-    silent.map(([node, reply]) =>
-      article({ key: node, class: "trouble warn" }, p(null, strong(null, `${node} does not answer`)), p(null, reply.reason))),
-    all.map(({ node, trouble }) =>
+    all.map(({ key, node, nodes: affected, trouble }) =>
       article(
         {
-          key: `${node} ${trouble.kind} ${trouble.actors.join()}`,
+          key,
           class: `trouble ${trouble.ended === null ? SIGNS[trouble.kind] : "over"}`,
         },
         p(
           null,
           strong(null, linked(state, node, trouble.title, trouble.actors)),
           " ",
-          place(state, node),
+          trouble.problem?.kind in IN_STORE ? null : affected.map((each) => place(state, each)),
           trouble.ended === null ? null : span({ class: "note" }, ` until ${duration(trouble.ended)} ago`),
         ),
         p(null, linked(state, node, trouble.detail, trouble.actors)),
-        p({ class: "advice" }, trouble.advice),
+        p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", href: "#store" }, IN_STORE[trouble.problem.kind]) : null),
       )),
+    silent.map(([node, reply]) =>
+      article({ key: node, class: "trouble warn" }, p(null, strong(null, `${node} does not answer`)), p(null, reply.reason))),
   );
 }
 

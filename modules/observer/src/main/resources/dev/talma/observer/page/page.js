@@ -7,6 +7,7 @@ import { details } from "/details.js";
 import { failures } from "/failures.js";
 import { overview, troubles } from "/overview.js";
 import { tag } from "/parts.js";
+import { lookAtStore, store, storeNode } from "/store.js";
 
 const { a, button, div, header, img, input, main, nav, span } = tag;
 
@@ -16,7 +17,7 @@ const POINTS = 300;
 /** After this time, the page no longer waits for a reply: the program is paused, or has ended. */
 const PATIENCE = 10_000;
 
-const VIEWS = { overview: "Overview", actors: "Actors", failures: "Failures", cluster: "Cluster" };
+const VIEWS = { overview: "Overview", actors: "Actors", store: "Store", failures: "Failures", cluster: "Cluster" };
 
 const state = {
   view: "overview",
@@ -126,15 +127,24 @@ async function search() {
 
 async function lookAtActor() {
   const { shown } = state;
-  const reply = await askOne({ type: "Details", path: shown.path }, shown.node);
-  if (shown === state.shown) state.details = reply;
+  const question = { type: "Details", path: shown.path };
+  let [node, reply] = [shown.node, await askOne(question, shown.node)];
+  if (!reply.row && /^\/[^/]*:/.test(shown.path)) {
+    // a named actor may run on any node
+    const all = Object.entries((await ask(question)).nodes);
+    [node, reply] = all.find(([, each]) => each.row) ?? all.find(([, each]) => each.stored) ?? [node, reply];
+  }
+  if (shown === state.shown) {
+    shown.node = node;
+    state.details = reply;
+  }
 }
 
 /** Asks everything that the page shows now. */
 async function refresh() {
   try {
     await Promise.all([
-      look().then(() => (state.view === "actors" && state.text === "" ? lookAtTree() : null)),
+      look().then(() => (state.view === "actors" && state.text === "" ? lookAtTree() : state.view === "store" ? lookAtStore(state, askOne) : null)),
       state.view === "actors" && state.text !== "" ? search().then(show) : null,
       state.shown === null ? null : lookAtActor().then(show),
     ]);
@@ -160,6 +170,17 @@ async function tick() {
 // --- actions
 
 const act = {
+  refresh() {
+    show();
+    return refresh();
+  },
+  async intervene(action, actorType, name, what) {
+    if (confirm(`${action[0]}${action.slice(1).toLowerCase()} ${what}?`)) {
+      const reply = await askOne({ type: "Intervene", action, actorType, name }, storeNode(state, actorType));
+      if (reply.type === "Failed") alert(reply.reason);
+      await refresh();
+    }
+  },
   async toggle(node, path) {
     const key = `${node} ${path}`;
     if (!state.open.delete(key)) state.open.add(key);
@@ -232,7 +253,7 @@ function theme(next) {
 
 // --- the page
 
-const CONTENT = { overview, actors, failures, cluster };
+const CONTENT = { overview, actors, store, failures, cluster };
 
 function badge(view) {
   const nodes = state.pulses();
@@ -252,6 +273,7 @@ function page() {
         null,
         Object.entries(VIEWS)
           .filter(([each]) => each !== "cluster" || state.cluster !== null)
+          .filter(([each]) => each !== "store" || view === "store" || storeNode(state) !== undefined)
           .map(([each, title]) =>
             a({ key: each, href: `#${each}`, "aria-current": each === view ? "page" : undefined }, title, badge(each))),
       ),

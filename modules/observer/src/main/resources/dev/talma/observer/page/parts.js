@@ -5,6 +5,7 @@ import { h, Component } from "/preact.js";
 import uPlot from "/uplot.js";
 
 /** Makes elements: `tag.div({ class: "card" }, "text")`. */
+/** @type {Record<string, (props: object | null, ...children: unknown[]) => unknown>} */
 export const tag = new Proxy({}, {
   get: (_, name) => (props, ...children) => h(name, props, ...children),
 });
@@ -28,13 +29,17 @@ export function duration(millis) {
   if (seconds < 10) return `${seconds.toFixed(1)} s`;
   if (seconds < 100) return `${Math.round(seconds)} s`;
   const minutes = Math.round(seconds / 60);
-  return minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 60)} h`;
+  if (minutes < 120) return `${minutes} min`;
+  return minutes < 48 * 60 ? `${Math.round(minutes / 60)} h` : `${Math.round(minutes / 60 / 24)} days`;
 }
 
 export const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
 
 /** The name of a class without its package. */
 export const simple = (name) => name.slice(name.lastIndexOf(".") + 1).replaceAll("$", ".");
+
+/** The text of an exception without the package of its class. */
+export const brief = (text) => text.replace(/^(?:[a-z]\w*\.)+(?=[A-Z])/, "");
 
 // --- parts
 

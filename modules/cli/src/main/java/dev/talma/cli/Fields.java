@@ -1,0 +1,21 @@
+package dev.talma.cli;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// The named values of a result, in order. A value is a text, a number, a boolean, an instant, a
+/// [Json], further fields, or an optional or a list of these.
+record Fields(Map<String, Object> values) {
+
+  /// A text that is JSON already, such as a stored state.
+  record Json(String text) {}
+
+  Fields() {
+    this(new LinkedHashMap<>());
+  }
+
+  Fields and(String name, Object value) {
+    values.put(name, value);
+    return this;
+  }
+}

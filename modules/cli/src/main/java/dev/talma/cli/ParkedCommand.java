@@ -1,0 +1,122 @@
+package dev.talma.cli;
+
+import dev.talma.durable.Intervention.Action;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoredFailure;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "parked", description = "Lists, retries and discards parked work.")
+final class ParkedCommand {
+
+  @Command(description = "Lists the parked messages and reminders, the oldest first.")
+  void list(
+      @Mixin Database database,
+      @Option(names = "--after", paramLabel = "ID", defaultValue = "", description = "Begins after this id.")
+          String after,
+      @Mixin Limit limit,
+      @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      String last = after.isEmpty() ? "" : find(store, after).id();
+      List<StoredFailure> found = limit.read(n -> store.parkedAfter(last, n), output, "--after");
+      output.table(
+          found.stream().map(ParkedCommand::fields).toList(),
+          "No work is parked.",
+          "id",
+          "receiver",
+          "since",
+          "error");
+    }
+  }
+
+  @Command(description = "Shows parked work with its message and its whole error.")
+  void show(@Parameters(paramLabel = "ID") String id, @Mixin Database database, @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      output.details(fields(find(store, id)));
+    }
+  }
+
+  @Command(description = "Lets the running program try parked work again.")
+  int retry(
+      @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
+      @Mixin Database database,
+      @Option(names = "--force", description = "Also retries work that is partly done.")
+          boolean isForced,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    try (StoreAdmin store = database.open()) {
+      List<StoredFailure> all = findAll(store, ids);
+      for (StoredFailure work : all) {
+        if (isPartlyDone(work) && !isForced) {
+          throw CommandFailure.failed(
+              "The work %s is partly done, so a retry repeats the changes that %s has stored. Look at its state, and then use --force"
+                  .formatted(work.id(), work.receiver()));
+        }
+      }
+      return requests.make(changes(Action.RETRY, all, store), store, output);
+    }
+  }
+
+  @Command(description = "Lets the running program delete parked work for good.")
+  int discard(
+      @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    try (StoreAdmin store = database.open()) {
+      return requests.make(changes(Action.DISCARD, findAll(store, ids), store), store, output);
+    }
+  }
+
+  /// Work that fails again at once is parked with the same id, but with one more retry.
+  private static List<Requests.Change> changes(
+      Action action, List<StoredFailure> all, StoreAdmin store) {
+    return all.stream()
+        .map(
+            work ->
+                new Requests.Change(
+                    action,
+                    work.owner().type(),
+                    work.id(),
+                    () ->
+                        store
+                            .parked(work.id())
+                            .map(now -> action == Action.RETRY && now.retries() > work.retries())
+                            .orElse(true)))
+        .toList();
+  }
+
+  private static List<StoredFailure> findAll(StoreAdmin store, List<String> ids) {
+    return ids.stream().distinct().map(id -> find(store, id)).toList();
+  }
+
+  private static StoredFailure find(StoreAdmin store, String id) {
+    return store
+        .parked(id)
+        .orElseThrow(() -> CommandFailure.notFound("No work with the id " + id + " is parked"));
+  }
+
+  private static boolean isPartlyDone(StoredFailure work) {
+    return work.status() == StoredFailure.Status.PARTLY_DONE;
+  }
+
+  private static Fields fields(StoredFailure work) {
+    return new Fields()
+        .and("id", work.id())
+        .and("receiver", work.receiver())
+        .and("sender", Optional.of(work.owner()).filter(_ -> work.reminder().isEmpty()))
+        .and("reminder", work.reminder())
+        .and("since", work.time())
+        .and("attempts", work.attempts())
+        .and("retries", work.retries())
+        .and("partlyDone", isPartlyDone(work))
+        .and("message", new Fields.Json(work.message()))
+        .and("error", work.error());
+  }
+}

@@ -1,0 +1,115 @@
+package dev.talma.cli;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredTimer;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "state", description = "Shows the stored data of durable actors.")
+final class StateCommand {
+
+  @Command(description = "Counts the stored actors of each type.")
+  void types(@Mixin Database database, @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      output.table(
+          store.groups(Integer.MAX_VALUE).stream()
+              .map(it -> new Fields().and("type", it.type()).and("label", it.label()).and("count", it.count()))
+              .toList(),
+          "The store has no actors.",
+          "type",
+          "label",
+          "count");
+    }
+  }
+
+  @Command(description = "Lists the stored actors of a type, with the beginning of their states.")
+  void list(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Mixin Database database,
+      @Option(names = "--after", paramLabel = "NAME", defaultValue = "", description = "Begins after this name.")
+          String after,
+      @Mixin Limit limit,
+      @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      List<StoreAdmin.Row> rows =
+          limit.read(n -> store.actors(type, Optional.empty(), after, n), output, "--after");
+      if (rows.isEmpty() && after.isEmpty()) {
+        throw CommandFailure.notFound(
+            "The store has no actor of the type %s. Its types are %s"
+                .formatted(type, store.groups(1).stream().map(StoreAdmin.Group::type).distinct().toList()));
+      }
+      output.table(
+          rows.stream().map(StateCommand::fields).toList(),
+          "There are no further actors.",
+          "name",
+          "changed",
+          "state");
+    }
+  }
+
+  @Command(description = "Shows the state, the reminders and the unconfirmed messages of an actor.")
+  void show(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Mixin Database database,
+      @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      ActorId actor = new ActorId(type, name);
+      Loaded data =
+          store.read(actor).orElseThrow(() -> CommandFailure.notFound("The store has no actor " + actor));
+      output.details(
+          new Fields()
+              .and("type", type)
+              .and("name", name)
+              .and("revision", data.revision())
+              .and("state", data.state().map(Fields.Json::new))
+              .and("reminders", data.timers().stream().map(it -> with(it, new Fields())).toList())
+              .and("outbox", data.outbox().stream().map(StateCommand::fields).toList()));
+    }
+  }
+
+  @Command(description = "Lists the next reminders of all actors.")
+  void reminders(@Mixin Database database, @Mixin Limit limit, @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      output.table(
+          limit.read(store::reminders, output, "--limit").stream()
+              .map(it -> with(it.timer(), new Fields().and("actor", it.actor())))
+              .toList(),
+          "No actor has a reminder.",
+          "actor",
+          "key",
+          "due",
+          "period",
+          "message");
+    }
+  }
+
+  private static Fields fields(StoreAdmin.Row row) {
+    return new Fields()
+        .and("name", row.actor().name())
+        .and("changed", row.changed())
+        .and("state", row.state().map(Fields.Json::new));
+  }
+
+  private static Fields fields(StoredMessage message) {
+    return new Fields()
+        .and("receiver", message.target())
+        .and("sent", message.sent())
+        .and("message", new Fields.Json(message.message()));
+  }
+
+  private static Fields with(StoredTimer timer, Fields fields) {
+    return fields
+        .and("key", timer.key())
+        .and("due", timer.due())
+        .and("period", timer.period())
+        .and("message", new Fields.Json(timer.message()));
+  }
+}

@@ -1,0 +1,92 @@
+package dev.talma.cli;
+
+import dev.talma.TalmaException;
+import dev.talma.spi.PlainText;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/// The main class of `talma-cli.jar`. The commands work on the cluster and the database of any
+/// program, and need none of its classes.
+@Command(
+    name = "talma",
+    description = "Looks at a cluster of Talma and at its database.",
+    scope = ScopeType.INHERIT,
+    mixinStandardHelpOptions = true,
+    versionProvider = TalmaCli.Version.class,
+    usageHelpWidth = 100,
+    sortOptions = false,
+    subcommands = {
+      MembersCommand.class,
+      ObserveCommand.class,
+      CertCommand.class,
+      StateCommand.class,
+      ParkedCommand.class,
+      WorkflowsCommand.class,
+      SqlCommand.class
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:success",
+      "1:the command has failed",
+      "2:the command line is wrong",
+      "3:there is no such actor, workflow or parked work"
+    })
+public final class TalmaCli {
+  private TalmaCli() {}
+
+  /// Runs a command, and ends the JVM with its exit code.
+  ///
+  /// @param args the command line
+  public static void main(String[] args) {
+    System.exit(commandLine().execute(args));
+  }
+
+  static CommandLine commandLine() {
+    return new CommandLine(new TalmaCli())
+        .setExpandAtFiles(false) // a name may begin with @
+        .setCaseInsensitiveEnumValuesAllowed(true)
+        .setParameterExceptionHandler((wrong, _) -> refuse(wrong))
+        .setExecutionExceptionHandler((failure, command, _) -> fail(failure, command));
+  }
+
+  private static int refuse(ParameterException wrong) {
+    CommandLine command = wrong.getCommandLine();
+    PrintWriter err = command.getErr();
+    say(command, String.valueOf(wrong.getMessage()));
+    if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
+      command.usage(err);
+    }
+    return ExitCode.USAGE;
+  }
+
+  /// Other exceptions are bugs, and picocli prints their stacks.
+  private static int fail(Exception failure, CommandLine command) throws Exception {
+    switch (failure) {
+      case CommandFailure _, TalmaException _, IllegalArgumentException _ ->
+          say(command, String.valueOf(failure.getMessage()));
+      case UncheckedIOException e -> say(command, e.getMessage() + ": " + e.getCause());
+      default -> throw failure;
+    }
+    return failure instanceof CommandFailure known ? known.exitCode : ExitCode.SOFTWARE;
+  }
+
+  private static void say(CommandLine command, String text) {
+    command.getErr().println(command.getCommandSpec().qualifiedName() + ": " + PlainText.of(text));
+    command.getErr().flush();
+  }
+
+  static final class Version implements CommandLine.IVersionProvider {
+    @Override
+    public String[] getVersion() {
+      String version = TalmaCli.class.getPackage().getImplementationVersion();
+      return new String[] {"talma-cli " + Objects.requireNonNullElse(version, "(not from a jar)")};
+    }
+  }
+}

@@ -1,0 +1,67 @@
+# Alert rules for the metrics of Talma. Name this file in rule_files of prometheus.yml.
+# "page" needs a person now; "ticket" can wait for the working hours.
+#
+# Each node reports the parked, overdue and stuck work of the whole store, so these rules take the
+# maximum over the nodes of a job.
+groups:
+  - name: talma
+    rules:
+      - alert: StoreIsDown
+        expr: talma_problems{kind="store_down"} > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.system }} cannot use its store, so durable actors send no replies"
+      - alert: NodeHasNoQuorum
+        expr: talma_problems{kind="no_quorum"} > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.system }} cannot run or reach named actors"
+      - alert: StoreIsSlow
+        expr: avg_over_time(talma_problems{kind="store_slow"}[5m]) > 0.5
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The store of {{ $labels.system }} takes more than a second for its calls"
+      - alert: WorkIsParked
+        expr: max by (job, type) (talma_work_parked_now) > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "Parked work for {{ $labels.type }} waits for a retry: {{ $value }}"
+      - alert: RemindersAreOverdue
+        expr: max by (job, type) (talma_reminders_overdue) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Reminders of {{ $labels.type }} are late: {{ $value }}"
+      - alert: WorkflowIsStuck
+        expr: max by (job, type) (talma_workflows_stuck) > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Workflows of {{ $labels.type }} wait for mended code: {{ $value }}"
+      - alert: ProjectionLags
+        expr: max by (job, projection) (talma_projection_lag_seconds) > 60
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The projection {{ $labels.projection }} is {{ $value }} s behind"
+      - alert: AsksFail
+        expr: |
+          sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled"}[5m]))
+            / sum by (job, type) (rate(talma_asks_seconds_count[5m])) > 0.01
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "More than 1 % of the asks to {{ $labels.type }} fail"
+      - alert: MessagesPileUp
+        expr: min_over_time(talma_messages_waiting[5m]) > 1000
+        labels: {severity: ticket}
+        annotations:
+          summary: "The actors of {{ $labels.type }} on {{ $labels.system }} do not keep up"
+      - alert: ActorsCrashAgainAndAgain
+        expr: sum by (job, type) (increase(talma_actors_crashes_by_type_total[10m])) > 10
+        labels: {severity: ticket}
+        annotations:
+          summary: "The actors of {{ $labels.type }} have crashed more than 10 times in 10 minutes"

@@ -1,0 +1,54 @@
+package dev.talma.micrometer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Tests the alert rules with Prometheus's own tool. [MetricsPageTest] checks that their metrics
+/// exist.
+class AlertRulesTest {
+  static final Path RULES = Path.of("src/main/resources/talma-alerts.yml");
+  private static final Path CASES = Path.of("src/test/resources/talma-alerts-test.yml");
+
+  @Test
+  void alertsFireOnBadDaysAndEndAfterwards() throws Exception {
+    Optional<Path> promtool =
+        Stream.of(System.getenv("PATH").split(File.pathSeparator))
+            .map(folder -> Path.of(folder, "promtool"))
+            .filter(Files::isExecutable)
+            .findFirst();
+    assumeTrue(promtool.isPresent(), "promtool is missing; it is a part of Prometheus");
+    Process process =
+        new ProcessBuilder(promtool.orElseThrow().toString(), "test", "rules", CASES.toString())
+            .redirectErrorStream(true)
+            .start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertEquals(0, process.waitFor(), output);
+  }
+
+  @Test
+  void eachAlertHasCasesAndIsInTheManual() throws IOException {
+    Set<String> alerts = names(RULES, "- alert: (\\w+)");
+    assertEquals(alerts, names(CASES, "- alertname: (\\w+)"));
+    assertEquals(alerts, names(Path.of("../../docs/metrics.md"), "(?m)^\\| `([A-Z]\\w+)` \\|"));
+  }
+
+  private static Set<String> names(Path file, String pattern) throws IOException {
+    return Pattern.compile(pattern)
+        .matcher(Files.readString(file))
+        .results()
+        .map(found -> found.group(1))
+        .collect(Collectors.toSet());
+  }
+}

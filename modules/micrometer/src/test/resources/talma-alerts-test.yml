@@ -1,0 +1,140 @@
+# For promtool. Each alert stays silent on a good day, fires on a bad one, and ends afterwards.
+rule_files: [../../main/resources/talma-alerts.yml]
+evaluation_interval: 1m
+tests:
+  - name: "StoreIsDown: a blip of one sample, then an outage"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="store_down",system="a"}'
+        values: '0 1 0x2 1x5 0x20'
+    alert_rule_test:
+      - {alertname: StoreIsDown, eval_time: 1m}
+      - alertname: StoreIsDown
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {kind: store_down, system: a, severity: page}
+            exp_annotations: {summary: "a cannot use its store, so durable actors send no replies"}
+      - {alertname: StoreIsDown, eval_time: 28m}
+  - name: "NodeHasNoQuorum: a blip of one sample, then an outage"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="no_quorum",system="a"}'
+        values: '0 1 0x2 1x5 0x20'
+    alert_rule_test:
+      - {alertname: NodeHasNoQuorum, eval_time: 1m}
+      - alertname: NodeHasNoQuorum
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {kind: no_quorum, system: a, severity: page}
+            exp_annotations: {summary: "a cannot run or reach named actors"}
+      - {alertname: NodeHasNoQuorum, eval_time: 28m}
+  - name: "StoreIsSlow: slow most of the time"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="store_slow",system="a"}'
+        values: '0x4 1 1 0 1 1 1 0 1 1 0x20'
+    alert_rule_test:
+      - {alertname: StoreIsSlow, eval_time: 6m}
+      - alertname: StoreIsSlow
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {kind: store_slow, system: a, severity: ticket}
+            exp_annotations: {summary: "The store of a takes more than a second for its calls"}
+      - {alertname: StoreIsSlow, eval_time: 28m}
+  - name: "WorkIsParked: two nodes report the same work"
+    interval: 1m
+    input_series:
+      - series: 'talma_work_parked_now{job="shop",type="payment",system="a"}'
+        values: '0x2 2x15 0x20'
+      - series: 'talma_work_parked_now{job="shop",type="payment",system="b"}'
+        values: '0x2 2x15 0x20'
+    alert_rule_test:
+      - {alertname: WorkIsParked, eval_time: 1m}
+      - alertname: WorkIsParked
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {job: shop, type: payment, severity: ticket}
+            exp_annotations: {summary: "Parked work for payment waits for a retry: 2"}
+      - {alertname: WorkIsParked, eval_time: 28m}
+  - name: "RemindersAreOverdue: late for more than a restart"
+    interval: 1m
+    input_series:
+      - series: 'talma_reminders_overdue{job="shop",type="cart",system="a"}'
+        values: '7x10 0x20'
+    alert_rule_test:
+      - {alertname: RemindersAreOverdue, eval_time: 3m}
+      - alertname: RemindersAreOverdue
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {job: shop, type: cart, severity: ticket}
+            exp_annotations: {summary: "Reminders of cart are late: 7"}
+      - {alertname: RemindersAreOverdue, eval_time: 28m}
+  - name: "WorkflowIsStuck: stuck for longer than a rolling deploy"
+    interval: 1m
+    input_series:
+      - series: 'talma_workflows_stuck{job="shop",type="trip",system="a"}'
+        values: '1x10 0x20'
+    alert_rule_test:
+      - {alertname: WorkflowIsStuck, eval_time: 3m}
+      - alertname: WorkflowIsStuck
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {job: shop, type: trip, severity: ticket}
+            exp_annotations: {summary: "Workflows of trip wait for mended code: 1"}
+      - {alertname: WorkflowIsStuck, eval_time: 28m}
+  - name: "ProjectionLags: a small lag, then a large one"
+    interval: 1m
+    input_series:
+      - series: 'talma_projection_lag_seconds{job="shop",projection="sales",system="a"}'
+        values: '5x6 90x8 0x20'
+    alert_rule_test:
+      - {alertname: ProjectionLags, eval_time: 6m}
+      - alertname: ProjectionLags
+        eval_time: 14m
+        exp_alerts:
+          - exp_labels: {job: shop, projection: sales, severity: ticket}
+            exp_annotations: {summary: "The projection sales is 90 s behind"}
+      - {alertname: ProjectionLags, eval_time: 28m}
+  - name: "AsksFail: cancelled asks do not count"
+    interval: 1m
+    input_series:
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="answered"}'
+        values: '0+100x40'
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="cancelled"}'
+        values: '0+50x40'
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="timed_out"}'
+        values: '0x7 10+10x9 100x22'
+    alert_rule_test:
+      - {alertname: AsksFail, eval_time: 7m}
+      - alertname: AsksFail
+        eval_time: 16m
+        exp_alerts:
+          - exp_labels: {job: shop, type: cart, severity: page}
+            exp_annotations: {summary: "More than 1 % of the asks to cart fail"}
+      - {alertname: AsksFail, eval_time: 28m}
+  - name: "MessagesPileUp: a burst, then a pile"
+    interval: 1m
+    input_series:
+      - series: 'talma_messages_waiting{type="cart",system="a"}'
+        values: '0 5000 0 2000x10 0x20'
+    alert_rule_test:
+      - {alertname: MessagesPileUp, eval_time: 2m}
+      - alertname: MessagesPileUp
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {type: cart, system: a, severity: ticket}
+            exp_annotations: {summary: "The actors of cart on a do not keep up"}
+      - {alertname: MessagesPileUp, eval_time: 28m}
+  - name: "ActorsCrashAgainAndAgain: one crash, then many"
+    interval: 1m
+    input_series:
+      - series: 'talma_actors_crashes_by_type_total{job="shop",type="cart",system="a"}'
+        values: '0 1x4 5+5x5 30x22'
+    alert_rule_test:
+      - {alertname: ActorsCrashAgainAndAgain, eval_time: 4m}
+      - alertname: ActorsCrashAgainAndAgain
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {job: shop, type: cart, severity: ticket}
+            exp_annotations: {summary: "The actors of cart have crashed more than 10 times in 10 minutes"}
+      - {alertname: ActorsCrashAgainAndAgain, eval_time: 28m}

@@ -1,0 +1,87 @@
+package dev.talma.observer;
+
+import dev.talma.observation.LoadRecording;
+import dev.talma.observation.LoadRecording.Load;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Turns the totals of a [LoadRecording] into the rates and latencies of the last ten seconds.
+final class Rates {
+  private static final long WINDOW = Duration.ofSeconds(10).toNanos();
+
+  /// The asks of the page itself go through a reference by lookup, whose type is not known.
+  private static final String UNKNOWN = "remote";
+
+  private final LoadRecording recording;
+  private final Deque<Sample> samples = new ArrayDeque<>();
+
+  private record Sample(long nanos, Map<String, Load> totals) {}
+
+  /// The load of one type of actors on one node.
+  ///
+  /// @param handled the messages per second that its actors have handled
+  /// @param asks the asks per second to its actors
+  /// @param failed the asks per second that got no reply
+  /// @param median the time in which half of the asks have ended, in milliseconds
+  /// @param slowest the same for 99 % of the asks
+  record OfType(
+      String actorType,
+      double handled,
+      double asks,
+      double failed,
+      Optional<Double> median,
+      Optional<Double> slowest) {}
+
+  Rates(LoadRecording recording, long nanos) {
+    this.recording = recording;
+    samples.add(new Sample(nanos, recording.totals()));
+  }
+
+  /// {@return the types that have had work since the recording began, sorted by name}
+  List<OfType> at(long nanos) {
+    Sample first = samples.getFirst();
+    if (nanos > samples.getLast().nanos) {
+      samples.add(new Sample(nanos, recording.totals()));
+    }
+    while (samples.size() > 1 && nanos - samples.getFirst().nanos > WINDOW) {
+      samples.removeFirst();
+    }
+    double seconds = Math.max(1, (double) (nanos - first.nanos) / 1e9);
+    return samples.getLast().totals.entrySet().stream()
+        .filter(each -> isShown(each.getKey()))
+        .map(each -> rates(each.getKey(), each.getValue(), first, seconds))
+        .sorted(Comparator.comparing(OfType::actorType))
+        .toList();
+  }
+
+  private static boolean isShown(String type) {
+    return !type.equals(UNKNOWN)
+        && !type.equals(Agent.TYPE.name())
+        && !type.matches("dev\\.talma\\.(observer\\.Agent|(internal|workflow|cluster)\\..*)");
+  }
+
+  private static OfType rates(String type, Load total, Sample first, double seconds) {
+    Load earlier = first.totals.get(type);
+    Load load = earlier == null ? total : total.minus(earlier);
+    return new OfType(
+        type,
+        (double) load.handled() / seconds,
+        (double) load.asks() / seconds,
+        (double) load.failedAsks() / seconds,
+        load.askTime(0.5).map(Rates::millis),
+        load.askTime(0.99).map(Rates::millis));
+  }
+
+  private static double millis(Duration time) {
+    return (double) time.toNanos() / 1e6;
+  }
+
+  void close() {
+    recording.close();
+  }
+}

@@ -1,0 +1,129 @@
+package dev.talma.observer;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.StoreAdmin;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// A workflow as its store has it. A tool can read it without the classes of the program, and
+/// without starting it.
+///
+/// @param status where the workflow stands
+/// @param timeline what has happened, in order; the journal has no times
+/// @param hasMore whether the journal has further entries after the timeline
+/// @param result the result as JSON; empty unless the workflow is done
+public record StoredWorkflow(
+    Status status, List<Event> timeline, boolean hasMore, Optional<String> result) {
+  private static final JsonFactory JSON = new JsonFactory();
+
+  /// Where a workflow stands.
+  ///
+  /// @param phase the name of the phase, such as `WAITING`
+  /// @param detail the present wait, or why the workflow is stuck or has failed
+  /// @param until when a waiting or stuck workflow goes on at the latest
+  /// @param isCancelled whether the workflow was asked to cancel
+  public record Status(String phase, String detail, Optional<Instant> until, boolean isCancelled) {
+
+    /// {@return the status in a stored state; empty if it is not the state of a workflow}
+    ///
+    /// @param state the state as JSON; its end may be cut off
+    public static Optional<Status> of(String state) {
+      Map<String, String> values = values(state);
+      String phase = values.get("/status/phase");
+      return phase == null || !values.containsKey("/id")
+          ? Optional.empty()
+          : Optional.of(
+              new Status(
+                  phase,
+                  values.getOrDefault("/status/detail", ""),
+                  Optional.ofNullable(values.get("/status/until")).map(Instant::parse),
+                  Boolean.parseBoolean(values.get("/isCancelled"))));
+    }
+
+    /// {@return whether the workflow has not ended}
+    public boolean isOpen() {
+      return List.of("RUNNING", "WAITING", StoreAdmin.STUCK).contains(phase);
+    }
+  }
+
+  /// An entry of the journal.
+  ///
+  /// @param number its place, from 1
+  /// @param kind such as `input`, `step`, `sleep`, `message` or `undo`
+  /// @param name the name of the step, wait or message
+  /// @param outcome `ok`, `failed`, `timeout` or `cancelled`
+  /// @param value the result or message as JSON, or the exception of a failure; may be an empty text
+  public record Event(long number, String kind, String name, String outcome, String value) {
+
+    /// The tag of an entry has the kind, the type of the value or a mark, and the name.
+    private static Event of(JournalEntry entry) {
+      String[] tag = entry.tag().split(" ", 3);
+      String type = tag.length == 3 ? tag[1] : "";
+      String value =
+          switch (type) {
+            case "!failed" -> exception(values(entry.json()));
+            case "-", "!timeout", "!cancelled" -> "";
+            default -> entry.json();
+          };
+      boolean isOk = !type.startsWith("!") || (tag[0].equals("SLEEP") && type.equals("!timeout"));
+      return new Event(
+          entry.number(),
+          tag[0].toLowerCase(Locale.ROOT).replace('_', ' '),
+          tag[tag.length - 1],
+          isOk ? "ok" : type.substring(1),
+          value);
+    }
+
+    private static String exception(Map<String, String> failure) {
+      return failure.getOrDefault("/exception", "") + ": " + failure.getOrDefault("/message", "");
+    }
+  }
+
+  /// {@return a workflow; empty if the store has no workflow with this name}
+  ///
+  /// @param store the store
+  /// @param workflow the type and the name of the workflow
+  /// @param limit the greatest number of events; below [Integer#MAX_VALUE]
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached
+  public static Optional<StoredWorkflow> read(StoreAdmin store, ActorId workflow, int limit) {
+    String state = store.read(workflow).flatMap(Loaded::state).orElse("");
+    Optional<Status> status = Status.of(state);
+    List<JournalEntry> entries =
+        status.isEmpty() ? List.of() : store.entries(workflow, 0, limit + 1);
+    if (entries.isEmpty() || !entries.getFirst().tag().startsWith("INPUT ")) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new StoredWorkflow(
+            status.orElseThrow(),
+            entries.stream().limit(limit).map(Event::of).toList(),
+            entries.size() > limit,
+            Optional.ofNullable(values(state).get("/result/json"))));
+  }
+
+  /// {@return the texts, numbers and booleans in a JSON text, by their paths}
+  private static Map<String, String> values(String json) {
+    Map<String, String> values = new HashMap<>();
+    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
+          values.put(parser.streamReadContext().pathAsPointer().toString(), parser.getString());
+        }
+      }
+    } catch (JacksonException _) {
+      // a list has only the beginning of a long state
+    }
+    return values;
+  }
+}

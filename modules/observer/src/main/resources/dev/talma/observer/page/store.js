@@ -1,0 +1,234 @@
+// @ts-check
+// What the store keeps: parked work, workflows, stored actors and reminders.
+
+import { actor, brief, card, duration, list, nothing, number, tag } from "/parts.js";
+
+const { article, button, code, div, p, pre, span, strong } = tag;
+
+/**
+ * @typedef {{ actorType: string, label: string | null, count: number }} Group
+ * @typedef {{ key: string, message: string, left: number, period: number | null }} Alarm
+ * @typedef {{ id: string, actorType: string, receiver: string, sender: string | null, reminder: string | null,
+ *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number }} Parked
+ * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null }} Entry
+ * @typedef {{ type: "Failed", reason: string }} Failed
+ * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
+ *   reminders: { path: string, reminder: Alarm }[] }} Inventory
+ * @typedef {{ type: "Entries", entries: Entry[], hasMore: boolean }} Entries
+ * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[] }} Pulse
+ * @typedef {{ view: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
+ * @typedef {"RETRY" | "DISCARD" | "CANCEL" | "ABANDON"} Action
+ * @typedef {{ refresh: () => Promise<void>,
+ *   intervene: (action: Action, actorType: string, name: string, what: string) => Promise<void> }} Act
+ */
+
+const PAGE = 25;
+const MOST_COUNTED = 10_000;
+
+/** What this view shows. */
+const shown = {
+  node: "",
+  /** @type {Inventory | Failed | null} */
+  inventory: null,
+  parked: PAGE,
+  /** @type {Group | null} The group whose actors are listed. */
+  group: null,
+  /** The list begins after the last of these names. The others lead back. */
+  after: [""],
+  /** @type {Entries | Failed | null} */
+  entries: null,
+};
+
+/**
+ * The node that answers for the store: if possible, one that knows a type, and the node of the page.
+ * @param {State} state
+ * @param {string} [actorType]
+ * @returns {string | undefined}
+ */
+export function storeNode(state, actorType = "") {
+  const rank = (/** @type {string} */ node) =>
+    (state.nodes[node].durableTypes?.includes(actorType) ? 2 : 0) + (node === state.cluster?.self ? 1 : 0);
+  return Object.keys(state.nodes)
+    .filter((node) => state.nodes[node].hasStore)
+    .sort((one, other) => rank(other) - rank(one))[0];
+}
+
+/**
+ * Asks for everything that this view shows.
+ * @param {State} state
+ * @param {(question: object, node: string) => Promise<any>} ask
+ */
+export async function lookAtStore(state, ask) {
+  const node = storeNode(state);
+  if (node === undefined) {
+    shown.inventory = { type: "Failed", reason: "No node with a store answers." };
+    return;
+  }
+  /** @type {Inventory | Failed} */
+  const inventory = await ask({ type: "Inventory", parked: shown.parked }, node);
+  Object.assign(shown, { node, inventory });
+  if (inventory.type === "Failed") return;
+  shown.group ??= inventory.groups.find((group) => group.label === "STUCK") ?? inventory.groups[0] ?? null;
+  const { group, after } = shown;
+  if (group !== null) {
+    const question = { type: "StoredActors", actorType: group.actorType, label: group.label, after: after.at(-1), count: PAGE };
+    const entries = await ask(question, node);
+    if (group === shown.group && after === shown.after) shown.entries = entries;
+  }
+}
+
+/**
+ * @param {State} state
+ * @param {Act} act
+ */
+export function store(state, act) {
+  const { inventory } = shown;
+  if (inventory === null) return card("Store", null, nothing("Asking…"));
+  if (inventory.type === "Failed") {
+    return article({ class: "trouble bad" }, p(null, strong(null, "The store cannot be read")), p(null, inventory.reason));
+  }
+  return div(null, parkedWork(state, act, inventory), storedActors(state, act, inventory.groups), reminders(state, inventory));
+}
+
+// --- parked work
+
+/**
+ * @param {State} state
+ * @param {Act} act
+ * @param {Inventory} inventory
+ */
+function parkedWork(state, act, { parked, hasMoreParked }) {
+  const more = () => {
+    shown.parked += PAGE;
+    return act.refresh();
+  };
+  return card(
+    "Parked work",
+    parked.length > 0 && !state.control ? "This page only looks. To retry, open it with control, or use talma-cli" : null,
+    parked.length === 0 ? nothing("No message and no reminder is parked.") : parked.map((work) => parkedItem(state, act, work)),
+    hasMoreParked ? button({ class: "plain", onClick: more }, "Show more") : null,
+  );
+}
+
+/**
+ * @param {State} state
+ * @param {Act} act
+ * @param {Parked} work
+ */
+function parkedItem(state, act, work) {
+  const change = (/** @type {Action} */ action) => () =>
+    act.intervene(action, work.actorType, work.id, `the parked work of ${work.receiver}`);
+  return article(
+    { key: work.id, class: "parked" },
+    div(
+      { class: "about" },
+      p(
+        null,
+        actor(state, shown.node, work.receiver),
+        span(
+          { class: "note" },
+          work.sender === null ? ["reminder ", code(null, work.reminder)] : ["message from ", actor(state, shown.node, work.sender)],
+          ` · parked ${duration(work.age)} ago, after ${work.attempts} ${work.attempts === 1 ? "attempt" : "attempts"}`,
+        ),
+      ),
+      p({ class: "cause error" }, work.error),
+      work.isPartlyDone ? p({ class: "caution" }, "Partly done: a retry repeats the changes that the actor has stored.") : null,
+      pre(null, work.message),
+      p({ class: "soft id" }, work.id),
+    ),
+    state.control
+      ? div({ class: "actions" }, button({ onClick: change("RETRY") }, "Retry"), button({ class: "danger", onClick: change("DISCARD") }, "Discard"))
+      : null,
+  );
+}
+
+// --- stored actors and workflows
+
+/**
+ * @param {State} state
+ * @param {Act} act
+ * @param {Group[]} groups
+ */
+function storedActors(state, act, groups) {
+  /**
+   * @param {Group | null} group
+   * @param {string[]} after
+   */
+  const choose = (group, after) => () => {
+    Object.assign(shown, { group, after, entries: null });
+    return act.refresh();
+  };
+  const chip = (/** @type {Group} */ group) =>
+    button(
+      {
+        key: `${group.actorType} ${group.label}`,
+        class: "chip",
+        "aria-pressed": group.actorType === shown.group?.actorType && group.label === shown.group.label,
+        onClick: choose(group, [""]),
+      },
+      group.actorType,
+      group.label === null ? null : span({ class: `state ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
+      strong(null, `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`),
+    );
+  const { entries, after, group } = shown;
+  const last = entries?.type === "Entries" && entries.hasMore ? entries.entries.at(-1) : undefined;
+  return card(
+    "Stored actors and workflows",
+    "whether or not they run",
+    groups.length === 0 ? nothing("The store has no actors.") : [div({ class: "chips" }, groups.map(chip)), rows(state)],
+    after.length > 1 ? button({ class: "plain", onClick: choose(group, after.slice(0, -1)) }, "← Back") : null,
+    last === undefined ? null : button({ class: "plain", onClick: choose(group, [...after, last.name]) }, "Next →"),
+  );
+}
+
+/** @param {State} state */
+function rows(state) {
+  const { entries } = shown;
+  if (entries === null) return nothing("Asking…");
+  if (entries.type === "Failed") return nothing(entries.reason);
+  if (entries.entries.length === 0) return nothing("This list is empty now.");
+  return list(
+    [["Actor", "main"], [shown.group?.label === null ? "State" : "Where it stands", "wide"], ["Changed", "number minor"]],
+    entries.entries.map((entry) => ({
+      key: entry.path,
+      cells: [
+        actor(state, shown.node, entry.path),
+        entry.label === null ? code(null, entry.summary) : span({ class: "cause" }, brief(entry.summary)),
+        entry.age === null ? "" : `${duration(entry.age)} ago`,
+      ],
+    })),
+  );
+}
+
+// --- reminders
+
+/**
+ * When a timer or a reminder is due.
+ * @param {Alarm} alarm
+ */
+export const due = ({ left }) => (left < -1000 ? span({ class: "error" }, `${duration(-left)} late`) : `in ${duration(Math.max(0, left))}`);
+
+/**
+ * @param {State} state
+ * @param {Inventory} inventory
+ */
+const reminders = (state, inventory) =>
+  card(
+    "Next reminders",
+    null,
+    inventory.reminders.length === 0
+      ? nothing("No actor has a reminder.")
+      : list(
+          [["Actor", "main"], ["Key", ""], ["Message", "wide minor"], ["Every", "number minor"], ["Due", "number"]],
+          inventory.reminders.map(({ path, reminder }) => ({
+            key: `${path} ${reminder.key}`,
+            cells: [
+              actor(state, shown.node, path),
+              code(null, reminder.key),
+              code(null, reminder.message),
+              reminder.period === null ? "" : duration(reminder.period),
+              due(reminder),
+            ],
+          })),
+        ),
+  );

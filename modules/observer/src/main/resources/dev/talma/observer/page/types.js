@@ -1,0 +1,73 @@
+// @ts-check
+// The rates and latencies of each type of actors.
+
+import { card, list, nothing, number, simple, tag } from "/parts.js";
+
+const { span } = tag;
+
+/**
+ * @typedef {{ actorType: string, handled: number, asks: number, failed: number, median: number | null,
+ *   slowest: number | null }} Load
+ */
+
+/** @param {number} value */
+const rate = (value) => (value === 0 ? "–" : value < 10 ? value.toFixed(1) : number(value));
+
+/** @param {number | null} millis */
+function latency(millis) {
+  if (millis === null) return "–";
+  if (millis >= 1000) return `${(millis / 1000).toFixed(1)} s`;
+  return `${millis < 10 ? Number(millis.toPrecision(2)) : Math.round(millis)} ms`;
+}
+
+/**
+ * Percentiles cannot be added, so the slowest node counts.
+ * @param {number | null} one
+ * @param {number | null} other
+ */
+const longer = (one, other) => (one === null || other === null ? (one ?? other) : Math.max(one, other));
+
+/**
+ * @param {Load} one
+ * @param {Load} other
+ * @returns {Load}
+ */
+const sum = (one, other) => ({
+  actorType: one.actorType,
+  handled: one.handled + other.handled,
+  asks: one.asks + other.asks,
+  failed: one.failed + other.failed,
+  median: longer(one.median, other.median),
+  slowest: longer(one.slowest, other.slowest),
+});
+
+/** @param {[string, { loads: Load[] }][]} nodes */
+export function types(nodes) {
+  /** @type {Map<string, Load>} */
+  const all = new Map();
+  for (const load of nodes.flatMap(([, pulse]) => pulse.loads)) {
+    const known = all.get(load.actorType);
+    all.set(load.actorType, known === undefined ? load : sum(known, load));
+  }
+  const busiest = [...all.values()].sort((one, other) => other.handled + other.asks - one.handled - one.asks).slice(0, 20);
+  return card(
+    "Types of actors",
+    nodes.length > 1 ? "in the last 10 s; the times are those of the slowest node" : "in the last 10 s",
+    busiest.length === 0
+      ? nothing("No actor has had a message since this page was opened.")
+      : list(
+          [["Type", "main"], ["Messages/s", "number"], ["Asks/s", "number"], ["Failed asks/s", "number minor"], ["Median ask", "number minor"], ["99 % of asks", "number"]],
+          busiest.map((load) => ({
+            key: load.actorType,
+            cells: [
+              span({ title: load.actorType }, /\.[A-Z]/.test(load.actorType) ? simple(load.actorType) : load.actorType),
+              rate(load.handled),
+              rate(load.asks),
+              span({ class: load.failed > 0 ? "error" : "" }, rate(load.failed)),
+              latency(load.median),
+              latency(load.slowest),
+            ],
+          })),
+        ),
+  );
+}
