@@ -84,17 +84,17 @@ final class Catalogue {
         standard(
             "ask-partners",
             "25 actors each ask a partner 25,000 times (Pekko: plain messages); ns per ask",
-            jmh("25 actors ask partners", AskingActors.class, Map.of("shape", "PARTNERS"))
+            asks("25 actors ask partners", AskingActors.class, Map.of("shape", "PARTNERS"))
                 .target(EVENTS, ofPekko(1.5))),
         standard(
             "ask-random",
             "1,000 actors ask 1,000 others at random (Pekko: plain messages); ns per ask",
-            jmh("1,000 actors ask at random", AskingActors.class, Map.of("shape", "RANDOM"))
+            asks("1,000 actors ask at random", AskingActors.class, Map.of("shape", "RANDOM"))
                 .target(EVENTS, ofPekko(1))),
         standard(
             "ask-named",
             "200 virtual threads ask named actors, as in a web server; ns per ask",
-            jmh("200 virtual threads ask named actors", AskingThreads.class, Map.of())
+            asks("200 virtual threads ask named actors", AskingThreads.class, Map.of())
                 .target(EVENTS, ofPekko(0.5))),
         genServer(),
         heap(),
@@ -131,29 +131,41 @@ final class Catalogue {
   private static Row ask() {
     var fromThread =
         Line.of("ask-thread", "ask, from a thread", "ns")
-            .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
-            .with(EVENTS, benchmark(Ask.class, "eventsFromThread"))
-            .with(LOOP, benchmark(Ask.class, "loopFromThread"))
+            .with(PEKKO, ask(Ask.class, "pekkoFromThread", Map.of()))
+            .with(EVENTS, ask(Ask.class, "eventsFromThread", Map.of()))
+            .with(LOOP, ask(Ask.class, "loopFromThread", Map.of()))
             .target(EVENTS, ofPekko(0.4));
     // Pekko's ask returns a future, and an actor must not wait for a future. So Pekko's actors use
     // context.ask, which is slower than an ask from a thread. The target compares Talma's ask with
     // Pekko's faster ask.
     var fromActor =
         Line.of("ask-actor", "ask, from an actor (Pekko: from a thread)", "ns")
-            .with(PEKKO, benchmark(Ask.class, "pekkoFromThread"))
-            .with(EVENTS, benchmark(Ask.class, "eventsFromActor"))
-            .with(LOOP, benchmark(Ask.class, "loopFromActor"))
+            .with(PEKKO, ask(Ask.class, "pekkoFromThread", Map.of()))
+            .with(EVENTS, ask(Ask.class, "eventsFromActor", Map.of()))
+            .with(LOOP, ask(Ask.class, "loopFromActor", Map.of()))
             .with(BEAM, new Job.Beam("ask"))
             .target(EVENTS, ofPekko(0.25), ofBeam(1.5))
             .target(LOOP, ofPekko(0.25), ofBeam(1.5));
     var inFull =
         Line.of("ask-watching", "  (Pekko: context.ask; BEAM: with a monitor)", "ns")
-            .with(PEKKO, benchmark(Ask.class, "pekkoFromActor"))
-            .with(EVENTS, benchmark(Ask.class, "eventsFromActor"))
-            .with(LOOP, benchmark(Ask.class, "loopFromActor"))
+            .with(PEKKO, ask(Ask.class, "pekkoFromActor", Map.of()))
+            .with(EVENTS, ask(Ask.class, "eventsFromActor", Map.of()))
+            .with(LOOP, ask(Ask.class, "loopFromActor", Map.of()))
             .with(BEAM, new Job.Beam("ask"), "monitored");
     return standard(
         "ask", "one ask after the other to one actor; ns per ask", fromThread, fromActor, inFull);
+  }
+
+  /// As [#jmh(String, Class, Map)], for asks.
+  private static Line asks(String title, Class<?> benchmark, Map<String, String> parameters) {
+    return line(title, side -> ask(benchmark, side.key(), parameters));
+  }
+
+  /// The JVM touches its whole heap at the start. Asks fill the heap so slowly that they would
+  /// still use new pages after the warm-up. In a virtual machine, these page faults can take more
+  /// time than the asks.
+  private static Job ask(Class<?> benchmark, String method, Map<String, String> parameters) {
+    return jmh(benchmark, method, parameters, "-XX:+AlwaysPreTouch");
   }
 
   private static Row genServer() {
