@@ -6,17 +6,19 @@ import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.mailbox.BoundedInbox;
 import dev.talma.internal.support.Deadline;
 import dev.talma.internal.support.RuntimeTimers;
+import dev.talma.internal.support.Spinner;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An ask that blocks the asking thread until the outcome is known.
-final class BlockingAsk extends PendingAsk {
-  /// How many times the asking thread yields and checks for the outcome before it parks. If both
+final class BlockingAsk extends PendingAsk implements BooleanSupplier {
+  /// How many times a virtual thread yields and checks for the outcome before it parks. If both
   /// sides are actors, the reply usually comes before the park. An ask without a park needs no
   /// timer and no unpark.
   private static final int LOOKS = 2;
@@ -28,6 +30,10 @@ final class BlockingAsk extends PendingAsk {
   private static final Cancellable NOT_ANNOUNCED = () -> {};
 
   private final Thread waiter = Thread.currentThread();
+
+  /// Whether the asking thread uses the [Spinner] before it parks. Only a platform thread does, and
+  /// only if the reply needs neither the store nor the network.
+  private final boolean spins;
 
   /// Whether the asking thread may be parked. [#block()] first writes this field, then reads the
   /// outcome, and then parks. [#completed()] reads this field after the outcome is set. This field
@@ -57,6 +63,8 @@ final class BlockingAsk extends PendingAsk {
       long timeoutNanos) {
     super(system, asker, request, asked, timeoutNanos);
     this.asker = asker;
+    ActorCell<?> here = waiter.isVirtual() ? null : AbstractActorRef.here(asked);
+    this.spins = here != null && !here.isDurable;
     observe();
   }
 
@@ -130,12 +138,8 @@ final class BlockingAsk extends PendingAsk {
 
   private Object block() {
     Dispatcher.passLane();
-    for (int i = 0; i < LOOKS && waiter.isVirtual(); i++) {
-      Thread.yield();
-      Object result = outcome();
-      if (result != null) {
-        return result;
-      }
+    if (waiter.isVirtual() ? yieldsUntilOutcome() : spins && Spinner.SHARED.await(this)) {
+      return Objects.requireNonNull(outcome());
     }
     parks = true;
     try {
@@ -152,6 +156,23 @@ final class BlockingAsk extends PendingAsk {
     } finally {
       LockSupport.setCurrentBlocker(null);
     }
+  }
+
+  private boolean yieldsUntilOutcome() {
+    for (int i = 0; i < LOOKS; i++) {
+      Thread.yield();
+      if (outcome() != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /// Whether the ask has an outcome. A lambda in its place could overflow the stack at its first
+  /// use, after the request was sent.
+  @Override
+  public boolean getAsBoolean() {
+    return outcome() != null;
   }
 
   /// Parks until there is an outcome. Returns false if there is no outcome in time.

@@ -88,6 +88,7 @@ final class ClassInitializer implements Runnable {
       internal.support.Nanos
       internal.support.RuntimeTimers
       internal.support.SafeLog
+      internal.support.Spinner
       internal.support.StackReserve
       internal.support.SystemTime
       internal.support.Texts

@@ -240,7 +240,7 @@ public class Dispatcher {
     return false;
   }
 
-  /// Whether an actor waits in this lane or in the shared queue. The lane then needs an owner that
+  /// Whether an actor waits in this lane or in the global queue. The lane then needs an owner that
   /// is not blocked, because the owners of all other lanes may be blocked, too.
   boolean hasWorkFor(Lane lane) {
     return lane.hasWork() || !globalQueue.isEmpty();
@@ -249,10 +249,10 @@ public class Dispatcher {
   /// Finds an actor that the calling worker can run.
   ///
   /// @param mine the lane of the worker
-  /// @param sharedFirst whether to search the shared queue before the other queues
+  /// @param globalFirst whether to search the global queue before the other queues
   /// @return null if no actor is ready
-  @Nullable Task find(Lane mine, boolean sharedFirst) {
-    Task task = sharedFirst ? globalQueue.poll() : null;
+  @Nullable Task find(Lane mine, boolean globalFirst) {
+    Task task = globalFirst ? globalQueue.poll() : null;
     if (task == null) {
       task = mine.runQueue.poll();
     }
@@ -278,7 +278,7 @@ public class Dispatcher {
   }
 
   /// Makes the lane idle, if the worker still has it. The actor in [Lane#runNext] goes to the
-  /// shared queue, so that all workers can find it.
+  /// global queue, so that all workers can find it.
   boolean release(Lane lane, Worker worker) {
     if (!lane.owner.compareAndSet(worker, null)) {
       return false;

@@ -19,11 +19,18 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   /// The number of actors after which the worker yields to other virtual threads.
   private static final int YIELD_EVERY = 64;
 
-  /// The number of actors after which the worker looks once at the shared queue before its own
-  /// queue. Threads that are not workers put actors into the shared queue.
-  private static final int LOOK_AT_SHARED_EVERY = 16;
+  /// While actors wait in the global queue, the worker puts its yield off until it has run for this
+  /// time. The senders of these actors have had their turn, and may yield for a reply. If the
+  /// worker yielded before it has run the actors, these askers would find no reply, and would park.
+  private static final long CATCH_UP_NANOS = 500_000;
 
-  /// How often the worker yields and looks for an actor again, before it gives its lane back.
+  /// The number of actors after which the worker looks once at the global queue before its own
+  /// queue. Threads that are not workers put actors into the global queue.
+  private static final int LOOK_AT_GLOBAL_EVERY = 16;
+
+  /// How often the worker yields and looks for an actor again, before it gives its lane back. Each
+  /// worker does this, not only the searching one: the askers that run during its yield bring new
+  /// work.
   private static final int LOOKS = 4;
 
   private static final String NAME = "talma-worker";
@@ -48,6 +55,9 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   private boolean searching;
   private int nextRuns;
   private int turns;
+
+  /// The time since which the worker has run without a yield.
+  private long runsSince;
 
   /// The actor that the worker runs now; null between two actors. Only the worker writes this
   /// field, in opaque mode. Other threads may see an older value.
@@ -146,6 +156,7 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   /// Runs actors until the worker loses its lane or finds no actor.
   private void work() {
     int looks = 0;
+    runsSince = System.nanoTime();
     while (true) {
       Lane held = lane;
       if (held == null || held.owner.get() != this) {
@@ -161,9 +172,10 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
           dispatcher.signalIfWork(); // more actors may be ready: wake another worker
         }
         execute(task);
-      } else if (looks < LOOKS && startSearching()) {
+      } else if (looks < LOOKS) {
         looks++;
-        Thread.yield();
+        startSearching();
+        yieldCarrier();
       } else {
         looks = 0;
         stopSearching();
@@ -176,8 +188,16 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   private void giveOthersATurn() {
     if (turns >= YIELD_EVERY) {
       turns = 0;
-      Thread.yield();
+      if (dispatcher.globalQueue.isEmpty() || System.nanoTime() - runsSince > CATCH_UP_NANOS) {
+        yieldCarrier();
+      }
     }
+  }
+
+  private void yieldCarrier() {
+    turns = 0;
+    Thread.yield();
+    runsSince = System.nanoTime();
   }
 
   private @Nullable Task find(Lane held) {
@@ -189,7 +209,7 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
       }
     }
     nextRuns = 0;
-    return dispatcher.find(held, turns % LOOK_AT_SHARED_EVERY == 0);
+    return dispatcher.find(held, turns % LOOK_AT_GLOBAL_EVERY == 0);
   }
 
   private void execute(Task task) {
@@ -274,11 +294,10 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
     dispatcher.retire(held, this);
   }
 
-  private boolean startSearching() {
+  private void startSearching() {
     if (!searching) {
       searching = dispatcher.startSearching();
     }
-    return searching;
   }
 
   /// Ends the search of the worker for an actor. If the worker could not be started, another thread

@@ -10,6 +10,7 @@ import org.openjdk.jcstress.annotations.Description;
 import org.openjdk.jcstress.annotations.JCStressTest;
 import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
+import org.openjdk.jcstress.infra.results.LI_Result;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 import org.openjdk.jcstress.infra.results.Z_Result;
 
@@ -177,6 +178,38 @@ public final class DispatcherStress {
     @Arbiter
     public void rest(Z_Result r) {
       r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+    }
+  }
+
+  @JCStressTest
+  @State
+  @Description("The monitor takes the lane of a blocked worker, whose actor wakes two actors.")
+  @Outcome(id = "true, 2", expect = ACCEPTABLE, desc = "Another worker will run both actors.")
+  @Outcome(expect = FORBIDDEN, desc = "An actor is lost, is queued twice, or has no worker.")
+  public static class DisplacingWorkerAndMonitor {
+    private final Still dispatcher = new Still();
+    private final Worker worker = dispatcher.owner();
+    private final Task second = new Ready();
+
+    @Actor
+    public void worker() {
+      worker.schedule(READY);
+      worker.schedule(second);
+    }
+
+    @Actor
+    public void monitor() {
+      boolean _ = dispatcher.takeOver(dispatcher.lane(), worker);
+    }
+
+    @Arbiter
+    public void rest(LI_Result r) {
+      r.r1 = dispatcher.isServed() && dispatcher.lane().owner.get() != worker;
+      int found = 0;
+      while (dispatcher.find(dispatcher.lane(), false) != null) {
+        found++;
+      }
+      r.r2 = found;
     }
   }
 
