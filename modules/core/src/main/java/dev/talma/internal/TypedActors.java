@@ -161,7 +161,10 @@ final class TypedActors {
     Actor<M> made = type.factory().apply(name);
     if (made == null) {
       throw new NullPointerException(
-          "The factory of the type \"" + type.name() + "\" has returned null for " + Texts.of(name));
+          "The factory of the type \""
+              + type.name()
+              + "\" has returned null for "
+              + Texts.of(name));
     }
     return made;
   }

@@ -29,12 +29,6 @@ final class AdminRows {
       "select min(label) from talma_state where type = ? and label > ?";
   private static final String COUNT =
       "select count(*) from (select 1 from talma_state where type = ? and %s limit ?) as counted";
-  private static final String PAGE =
-      """
-      select type, name, label, changed,
-        case when expires <= ? then null else substr(cast(body as text), 1, %d) end
-      from talma_state where type = ? and %s and name > ? order by name limit ?\
-      """;
   private static final String REMINDERS =
       """
       select t.type, t.name, t.key, t.due, t.period, t.message
@@ -110,7 +104,12 @@ final class AdminRows {
     parameters.addAll(List.of(Texts.write(after), limit));
     List<Row> rows = new ArrayList<>();
     session.read(
-        PAGE.formatted(LONGEST_STATE, label.isPresent() ? "label = ?" : HAS_DATA),
+        """
+        select type, name, label, changed,
+          case when expires <= ? then null else substr(cast(body as text), 1, %d) end
+        from talma_state where type = ? and %s and name > ? order by name limit ?\
+        """
+            .formatted(LONGEST_STATE, label.isPresent() ? "label = ?" : HAS_DATA),
         row ->
             rows.add(
                 new Row(
@@ -128,7 +127,8 @@ final class AdminRows {
     for (String type : distinct(session, NEXT_TYPE)) {
       session.read(
           REMINDERS,
-          row -> all.add(new Reminder(ActorRows.actor(row), ActorRows.timer(session.database, row))),
+          row ->
+              all.add(new Reminder(ActorRows.actor(row), ActorRows.timer(session.database, row))),
           type,
           limit,
           limit);

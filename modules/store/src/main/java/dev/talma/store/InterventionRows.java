@@ -25,7 +25,12 @@ final class InterventionRows {
 
   static int add(Session session, Intervention wanted) throws SQLException {
     return session.write(
-        ADD, TYPE, Texts.write(wanted.name()), key(wanted), Instant.now(), Texts.write(wanted.by()));
+        ADD,
+        TYPE,
+        Texts.write(wanted.name()),
+        key(wanted),
+        Instant.now(),
+        Texts.write(wanted.by()));
   }
 
   /// Skips the actions that only a later version of Talma knows.

@@ -56,7 +56,8 @@ final class MemoryAdmin implements StoreAdmin {
                         groupingBy(
                             row -> new Group(row.actor().type(), row.label(), 0), counting())));
     return counts.entrySet().stream()
-        .map(it -> new Group(it.getKey().type(), it.getKey().label(), Math.min(most, it.getValue())))
+        .map(
+            it -> new Group(it.getKey().type(), it.getKey().label(), Math.min(most, it.getValue())))
         .sorted(Comparator.comparing(Group::type).thenComparing(it -> it.label().orElse("")))
         .toList();
   }

@@ -167,7 +167,8 @@ final class Keeper {
     if (!progress.isOpen() || notebook.size() >= self.type().maxEntries()) {
       String why =
           progress.isOpen() ? self.type().journalIsFull(self) : progress.end().explain(self);
-      return Optional.of(PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why));
+      return Optional.of(
+          PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why));
     }
     arrive(Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message()));
     Call receive = new Call(Call.Kind.RECEIVE, deliver.messageClass());

@@ -42,6 +42,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProblemsTest {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
+  /// The tests move the clock quickly, and the ask of a retry must not time out meanwhile.
+  private static final Duration AGES = Duration.ofDays(1);
+
   sealed interface Payment {
     record Place() implements Payment {}
 
@@ -90,7 +93,7 @@ class ProblemsTest {
     system =
         ActorSystem.create(
             "shop",
-            s -> s.withTimeSource(time).withStore(store).withTypes(payments, trips.actors()));
+            s -> s.withTimeSource(time).withAskTimeout(AGES).withStore(store).withTypes(payments, trips.actors()));
     return store.admin().orElseThrow();
   }
 

@@ -87,7 +87,8 @@ final class DurableLog {
   }
 
   void messagesNotRead(ActorId sender, Throwable cause) {
-    host.log(() -> LOG.error("The next stored messages of {} cannot be read", plain(sender), cause));
+    host.log(
+        () -> LOG.error("The next stored messages of {} cannot be read", plain(sender), cause));
   }
 
   void storeNotClosed(Store store, Throwable cause) {
@@ -172,7 +173,7 @@ final class DurableLog {
         () ->
             LOG.error(
                 "The state of {} gets no keys in the {}, so find does not return it",
-                actor,
+                plain(actor),
                 index,
                 failure));
   }

@@ -25,7 +25,9 @@ public final class Names {
     requireLength(name);
     if (name.charAt(0) == '$') {
       throw new IllegalArgumentException(
-          "The name \"" + Texts.of(name) + "\" begins with $, which only names made by the system may do");
+          "The name \""
+              + Texts.of(name)
+              + "\" begins with $, which only names made by the system may do");
     }
     for (int i = 0; i < name.length(); i++) {
       char c = name.charAt(i);

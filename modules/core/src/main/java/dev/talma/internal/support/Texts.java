@@ -21,8 +21,8 @@ public final class Texts {
 
   private Texts() {}
 
-  /// {@return the text of an object on one line, cut after about 1,000 characters; its class name if
-  /// `toString` fails}
+  /// {@return the text of an object on one line, cut after about 1,000 characters; its class name
+  /// if `toString` fails}
   public static String of(Object said) {
     try {
       String text = String.valueOf(said);

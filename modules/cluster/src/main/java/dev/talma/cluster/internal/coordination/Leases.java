@@ -245,7 +245,8 @@ public final class Leases {
         failure = lost ? null : failure;
       }
       if (failure != null) { // wait as actors do before a restart
-        LOG.error("The task of the leader \"{}\" has failed. It runs again", PlainText.of(name), failure);
+        LOG.error(
+            "The task of the leader \"{}\" has failed. It runs again", PlainText.of(name), failure);
         boolean isLong = System.nanoTime() - start >= BACKOFF.forgetAfter().toNanos();
         failures = isLong ? 0 : failures;
         Thread.sleep(BACKOFF.delay(failures++, ThreadLocalRandom.current()));

@@ -25,7 +25,8 @@ public final class NodeLog {
     events.happened(
         more -> {
           String others = more == 0 ? "" : " (and " + more + " more like this since the last line)";
-          LOG.warn(text + others, Stream.of(arguments).map(it -> PlainText.of(it.toString())).toArray());
+          LOG.warn(
+              text + others, Stream.of(arguments).map(it -> PlainText.of(it.toString())).toArray());
         });
   }
 

@@ -46,7 +46,11 @@ final class Complaints {
     if (leftOut == 0) {
       LOG.warn("{} [{}]", PlainText.of(sentence), whom);
     } else if (leftOut > 0) {
-      LOG.warn("{} [{}], and {} more like this since the last line", PlainText.of(sentence), whom, leftOut);
+      LOG.warn(
+          "{} [{}], and {} more like this since the last line",
+          PlainText.of(sentence),
+          whom,
+          leftOut);
     }
   }
 
