@@ -91,7 +91,9 @@ final class Client {
     DataSource database =
         Database.postgres(postgres)
             .orElseThrow(
-                () -> CommandFailure.wrongUse("Name the cluster: --seed HOST:PORT or --postgres URL"));
+                () ->
+                    CommandFailure.wrongUse(
+                        "Name the cluster: --seed HOST:PORT or --postgres URL"));
     List<Address> stored = Cluster.addressesIn(database, name);
     if (stored.isEmpty()) {
       throw CommandFailure.failed("The cluster \"" + name + "\" has no members");

@@ -16,7 +16,11 @@ final class ParkedCommand {
   @Command(description = "Lists the parked messages and reminders, the oldest first.")
   void list(
       @Mixin Database database,
-      @Option(names = "--after", paramLabel = "ID", defaultValue = "", description = "Begins after this id.")
+      @Option(
+              names = "--after",
+              paramLabel = "ID",
+              defaultValue = "",
+              description = "Begins after this id.")
           String after,
       @Mixin Limit limit,
       @Mixin Output output) {
@@ -34,7 +38,8 @@ final class ParkedCommand {
   }
 
   @Command(description = "Shows parked work with its message and its whole error.")
-  void show(@Parameters(paramLabel = "ID") String id, @Mixin Database database, @Mixin Output output) {
+  void show(
+      @Parameters(paramLabel = "ID") String id, @Mixin Database database, @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
       output.details(fields(find(store, id)));
     }

@@ -45,7 +45,8 @@ final class Requests {
       Intervention wanted = change.intervention();
       boolean isWithdrawn = store.remove(wanted);
       String outcome = !open.contains(change) ? "done" : isWithdrawn ? "withdrawn" : "unknown";
-      results.add(new Fields().and("type", change.type).and("name", change.name).and("outcome", outcome));
+      results.add(
+          new Fields().and("type", change.type).and("name", change.name).and("outcome", outcome));
       switch (outcome) {
         case "done" -> lines.add("Done: " + wanted);
         case "withdrawn" ->

@@ -20,7 +20,12 @@ final class StateCommand {
     try (StoreAdmin store = database.open()) {
       output.table(
           store.groups(Integer.MAX_VALUE).stream()
-              .map(it -> new Fields().and("type", it.type()).and("label", it.label()).and("count", it.count()))
+              .map(
+                  it ->
+                      new Fields()
+                          .and("type", it.type())
+                          .and("label", it.label())
+                          .and("count", it.count()))
               .toList(),
           "The store has no actors.",
           "type",
@@ -33,7 +38,11 @@ final class StateCommand {
   void list(
       @Parameters(paramLabel = "TYPE") String type,
       @Mixin Database database,
-      @Option(names = "--after", paramLabel = "NAME", defaultValue = "", description = "Begins after this name.")
+      @Option(
+              names = "--after",
+              paramLabel = "NAME",
+              defaultValue = "",
+              description = "Begins after this name.")
           String after,
       @Mixin Limit limit,
       @Mixin Output output) {
@@ -43,7 +52,9 @@ final class StateCommand {
       if (rows.isEmpty() && after.isEmpty()) {
         throw CommandFailure.notFound(
             "The store has no actor of the type %s. Its types are %s"
-                .formatted(type, store.groups(1).stream().map(StoreAdmin.Group::type).distinct().toList()));
+                .formatted(
+                    type,
+                    store.groups(1).stream().map(StoreAdmin.Group::type).distinct().toList()));
       }
       output.table(
           rows.stream().map(StateCommand::fields).toList(),
@@ -63,7 +74,9 @@ final class StateCommand {
     try (StoreAdmin store = database.open()) {
       ActorId actor = new ActorId(type, name);
       Loaded data =
-          store.read(actor).orElseThrow(() -> CommandFailure.notFound("The store has no actor " + actor));
+          store
+              .read(actor)
+              .orElseThrow(() -> CommandFailure.notFound("The store has no actor " + actor));
       output.details(
           new Fields()
               .and("type", type)

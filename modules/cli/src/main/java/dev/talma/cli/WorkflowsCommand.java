@@ -35,9 +35,16 @@ final class WorkflowsCommand {
       @Parameters(paramLabel = "TYPE", arity = "0..1", description = "By default, all types.")
           Optional<String> type,
       @Mixin Database database,
-      @Option(names = "--phase", paramLabel = "PHASE", description = "One of ${COMPLETION-CANDIDATES}.")
+      @Option(
+              names = "--phase",
+              paramLabel = "PHASE",
+              description = "One of ${COMPLETION-CANDIDATES}.")
           Optional<Phase> phase,
-      @Option(names = "--after", paramLabel = "NAME", defaultValue = "", description = "Begins after this name.")
+      @Option(
+              names = "--after",
+              paramLabel = "NAME",
+              defaultValue = "",
+              description = "Begins after this name.")
           String after,
       @Mixin Limit limit,
       @Mixin Output output) {
@@ -48,7 +55,8 @@ final class WorkflowsCommand {
       List<String> known = types(store);
       if (type.isPresent() && !known.contains(type.get())) {
         throw CommandFailure.notFound(
-            "The store has no workflow of the type %s. Its types are %s".formatted(type.get(), known));
+            "The store has no workflow of the type %s. Its types are %s"
+                .formatted(type.get(), known));
       }
       List<String> types = type.map(List::of).orElse(known);
       Optional<String> label = phase.map(Phase::name);
@@ -107,7 +115,8 @@ final class WorkflowsCommand {
               .and("until", status.until())
               .and("cancelled", status.isCancelled())
               .and("result", workflow.result().map(Fields.Json::new))
-              .and("timeline", workflow.timeline().stream().map(WorkflowsCommand::fields).toList()));
+              .and(
+                  "timeline", workflow.timeline().stream().map(WorkflowsCommand::fields).toList()));
     }
   }
 

@@ -35,7 +35,17 @@ class ClusterCommandsTest {
       assertTrue(node.awaitReady(Duration.ofSeconds(30)));
       Run.of("members", "--seed", node.address(), "--cluster", "shop", "--tls", folder)
           .prints("NAME   ADDRESS", "north  " + node.address() + "  up      100 %  web");
-      Run.of("members", database, "--cluster=shop", "--json", "--cert", certificate, "--key", key, "--ca", authority)
+      Run.of(
+              "members",
+              database,
+              "--cluster=shop",
+              "--json",
+              "--cert",
+              certificate,
+              "--key",
+              key,
+              "--ca",
+              authority)
           .prints("[{\"name\":\"north\"", "\"status\":\"up\",\"share\":1.0,\"roles\":[\"web\"]}]");
       Run.of("members", database, "--tls", folder).fails(1, "It has [shop]");
     }

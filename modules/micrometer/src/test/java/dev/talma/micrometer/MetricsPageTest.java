@@ -98,7 +98,8 @@ class MetricsPageTest {
               name -> name.group().replaceFirst("_seconds_(count|bucket)$", "_seconds"));
       unknown.removeAll(Scrape.of(registry).names());
       assertEquals(Set.of(), unknown, "names that Prometheus does not get");
-      assertFalse(registry.scrape().contains("\"ada") || registry.scrape().contains(":ada"), "a name");
+      assertFalse(
+          registry.scrape().contains("\"ada") || registry.scrape().contains(":ada"), "a name");
     }
   }
 

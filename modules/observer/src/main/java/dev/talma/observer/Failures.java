@@ -81,7 +81,8 @@ final class Failures {
     var crash =
         new RecentCrash(event.ref().path(), Instant.now(), event.messageType(), event.cause());
     // the system may have remembered this crash just before its event
-    crashes.removeIf(each -> each.number < 0 && each.cause == event.cause() && each.path.equals(crash.path()));
+    crashes.removeIf(
+        each -> each.number < 0 && each.cause == event.cause() && each.path.equals(crash.path()));
     crashes.addFirst(new Entry(++number, crash, event.history(), event.ref()::isAlive));
     if (crashes.size() > CRASHES) {
       crashes.removeLast();
@@ -157,9 +158,7 @@ final class Failures {
     Map<String, List<String>> causes = new HashMap<>();
     for (Entry each : entries()) {
       if (each.time >= since) {
-        causes
-            .computeIfAbsent(each.path, _ -> new ArrayList<>())
-            .add(each.texts().line());
+        causes.computeIfAbsent(each.path, _ -> new ArrayList<>()).add(each.texts().line());
       }
     }
     return causes;

@@ -26,12 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param waiting the number of waiting messages
 /// @param busy the actors that are handling a message, or have waiting messages, by their paths
 record Look(
-    ActorSnapshot top,
-    long nanos,
-    int actors,
-    int running,
-    long waiting,
-    Map<String, Busy> busy) {
+    ActorSnapshot top, long nanos, int actors, int running, long waiting, Map<String, Busy> busy) {
 
   /// A snapshot counts up to this number of waiting messages.
   private static final int COUNTED_BY_SNAPSHOT = 1_000;

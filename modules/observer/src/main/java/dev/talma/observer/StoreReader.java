@@ -206,7 +206,11 @@ record StoreReader(ActorSystem system) {
             .map(
                 it ->
                     new StoredWorkflow.Event(
-                        it.number(), it.kind(), it.name(), it.outcome(), Texts.cut(it.value(), SHORT)))
+                        it.number(),
+                        it.kind(),
+                        it.name(),
+                        it.outcome(),
+                        Texts.cut(it.value(), SHORT)))
             .toList(),
         whole.hasMore(),
         whole.result().map(result -> Texts.cut(result, LONG)));

@@ -63,7 +63,8 @@ public record StoredWorkflow(
   /// @param kind such as `input`, `step`, `sleep`, `message` or `undo`
   /// @param name the name of the step, wait or message
   /// @param outcome `ok`, `failed`, `timeout` or `cancelled`
-  /// @param value the result or message as JSON, or the exception of a failure; may be an empty text
+  /// @param value the result or message as JSON, or the exception of a failure; may be an empty
+  ///   text
   public record Event(long number, String kind, String name, String outcome, String value) {
 
     /// The tag of an entry has the kind, the type of the value or a mark, and the name.

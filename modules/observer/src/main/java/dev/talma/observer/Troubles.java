@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Lists the [problems][Problem] of a system. Also finds what slows it down, and says it in plain
-/// words: actors that have been in one message for long, actors that wait for each other, full mailboxes, and actors that crash again and
-/// again.
+/// words: actors that have been in one message for long, actors that wait for each other, full
+/// mailboxes, and actors that crash again and again.
 ///
 /// Some trouble ends by itself, and comes again. For example, actors that wait for each other go on
 /// when their asks time out. So a trouble is shown for another minute after its end.
@@ -147,7 +147,9 @@ final class Troubles {
   private static Map<ActorRef<?>, Integer> victims(Look look) {
     Map<ActorRef<?>, Integer> victims = new HashMap<>();
     for (Busy each : look.busy().values()) {
-      each.awaits().flatMap(look::asked).ifPresent(asked -> victims.merge(asked.actor(), 1, Integer::sum));
+      each.awaits()
+          .flatMap(look::asked)
+          .ifPresent(asked -> victims.merge(asked.actor(), 1, Integer::sum));
     }
     return victims;
   }

@@ -228,7 +228,10 @@ class AgentTest {
     }
     system.advance(Duration.ofSeconds(5));
     Rates.OfType load =
-        pulse().loads().stream().filter(it -> it.actorType().equals("slow")).findAny().orElseThrow();
+        pulse().loads().stream()
+            .filter(it -> it.actorType().equals("slow"))
+            .findAny()
+            .orElseThrow();
     assertEquals(2, load.asks());
     assertEquals(2, load.handled());
     assertEquals(0, load.failed());

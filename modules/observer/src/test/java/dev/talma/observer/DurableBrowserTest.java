@@ -51,7 +51,8 @@ class DurableBrowserTest {
   private static final Duration SOON = Duration.ofSeconds(40);
 
   /// This text becomes code if the page does not escape it, and forges a line of the log.
-  private static final String HTML = "<img src=x onerror=\"document.title='harmed'\">\nERROR \u001b";
+  private static final String HTML =
+      "<img src=x onerror=\"document.title='harmed'\">\nERROR \u001b";
 
   sealed interface Payment {
     record Place(int cents) implements Payment, Request<Payment, Integer> {}
@@ -220,7 +221,11 @@ class DurableBrowserTest {
     Object found =
         browser.executeScript("return [...document.links].map(link => link.getAttribute('href'))");
     ((List<?>) found)
-        .stream().map(String::valueOf).distinct().filter(it -> !links.contains(it)).forEach(links::add);
+        .stream()
+            .map(String::valueOf)
+            .distinct()
+            .filter(it -> !links.contains(it))
+            .forEach(links::add);
   }
 
   private void cannotChangeAnything(URI page, Cluster node) {

@@ -27,7 +27,8 @@ public final class TalmaObserverAutoConfiguration {
   static final class Enabled implements Condition {
     @Override
     public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-      boolean isOn = Binder.get(context.getEnvironment()).bind(ENABLED, Boolean.class).orElse(false);
+      boolean isOn =
+          Binder.get(context.getEnvironment()).bind(ENABLED, Boolean.class).orElse(false);
       if (isOn && !ClassUtils.isPresent("dev.talma.observer.Observer", context.getClassLoader())) {
         throw new InvalidConfigurationPropertyValueException(
             ENABLED, true, "The page needs the dependency dev.talma:talma-observer");

@@ -39,7 +39,8 @@ class OperationTest {
 
     @Bean
     ActorType<String> notes() {
-      return ActorType.of("note", String.class, () -> Actor.stateful(() -> "", (_, text, _) -> text))
+      return ActorType.of(
+              "note", String.class, () -> Actor.stateful(() -> "", (_, text, _) -> text))
           .withState(String.class)
           .durable();
     }
@@ -63,7 +64,8 @@ class OperationTest {
   private static String health(ApplicationContext app, String group) throws Exception {
     String port = app.getEnvironment().getProperty("local.server.port");
     return send(
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/health" + group)));
+        HttpRequest.newBuilder(
+            URI.create("http://127.0.0.1:" + port + "/actuator/health" + group)));
   }
 
   private static String page(ApplicationContext app) throws Exception {

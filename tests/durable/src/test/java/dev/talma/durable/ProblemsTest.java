@@ -93,7 +93,11 @@ class ProblemsTest {
     system =
         ActorSystem.create(
             "shop",
-            s -> s.withTimeSource(time).withAskTimeout(AGES).withStore(store).withTypes(payments, trips.actors()));
+            s ->
+                s.withTimeSource(time)
+                    .withAskTimeout(AGES)
+                    .withStore(store)
+                    .withTypes(payments, trips.actors()));
     return store.admin().orElseThrow();
   }
 

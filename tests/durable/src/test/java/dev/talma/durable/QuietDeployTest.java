@@ -131,7 +131,10 @@ class QuietDeployTest {
       String home = cluster.actor(orders, "1").ask(new Order.Place(), PATIENCE);
       hasTicked.await();
       cluster.leave(
-          cluster.nodes().stream().filter(node -> node.name().equals(home)).findAny().orElseThrow());
+          cluster.nodes().stream()
+              .filter(node -> node.name().equals(home))
+              .findAny()
+              .orElseThrow());
       bank.countDown();
       assertEquals(
           List.of(),

@@ -35,7 +35,14 @@ final class Modules {
           entry("observer", Set.of("core", "codec", "cluster")),
           entry(
               "spring",
-              Set.of("core", "cluster", "store", "micrometer", "observer", "opentelemetry", "workflow")),
+              Set.of(
+                  "core",
+                  "cluster",
+                  "store",
+                  "micrometer",
+                  "observer",
+                  "opentelemetry",
+                  "workflow")),
           entry("spring.test", Set.of("core", "spring", "store", "testkit")),
           entry("sample", Set.of("core", "spring", "cron")),
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),

@@ -75,7 +75,8 @@ public final class PostgresServer implements AutoCloseable {
   }
 
   private void launch() throws IOException {
-    String options = "-h 127.0.0.1 -p %d -c unix_socket_directories='' -c max_connections=400".formatted(port);
+    String options =
+        "-h 127.0.0.1 -p %d -c unix_socket_directories='' -c max_connections=400".formatted(port);
     run("pg_ctl", "start", "--log=" + data.resolve("log"), "--options=" + options);
   }
 

@@ -7,8 +7,7 @@ import java.util.Map;
 /// Starts a cluster tool of `./talma` by its name. The exit status is 0 after success, 1 after a
 /// failure, and 2 if the command line is wrong.
 public final class Tools {
-  private static final Map<String, Tool> TOOLS =
-      Map.of("node", NodeTool::run, "ask", AskTool::run);
+  private static final Map<String, Tool> TOOLS = Map.of("node", NodeTool::run, "ask", AskTool::run);
 
   private Tools() {}
 
