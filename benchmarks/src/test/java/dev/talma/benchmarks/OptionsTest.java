@@ -49,7 +49,11 @@ final class OptionsTest {
   void durable_selects_exactly_the_durable_rows() {
     assertEquals(
         List.of(
-            "durable-sqlite", "durable-postgres", "durable-work-sqlite", "durable-work-postgres"),
+            "durable-sqlite",
+            "durable-postgres",
+            "durable-work-sqlite",
+            "durable-work-postgres",
+            "durable-events"),
         rows("durable"));
   }
 

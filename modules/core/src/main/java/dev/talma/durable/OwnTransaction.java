@@ -8,15 +8,12 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Objects;
-import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /// A transaction in the program's database that Talma commits, so that the program's SQL and a
 /// record of Talma take effect together. Projections and steps of workflows use it.
 public final class OwnTransaction {
-  private static final Set<String> ENDING = Set.of("commit", "rollback", "setAutoCommit", "abort");
-
   /// Code that uses a connection.
   ///
   /// @param <T> the type of the result
@@ -113,7 +110,7 @@ public final class OwnTransaction {
       Connection connection, Method method, Object @Nullable [] arguments) throws Throwable {
     Object first = arguments == null ? null : arguments[0];
     boolean staysOpen = first instanceof Savepoint || Objects.equals(first, false);
-    if (ENDING.contains(method.getName()) && !staysOpen) {
+    if (endsTransaction(method) && !staysOpen) {
       throw new IllegalStateException(
           "Talma ends this transaction itself, together with its own record. Remove the call of "
               + method.getName());
@@ -123,5 +120,12 @@ public final class OwnTransaction {
     } catch (InvocationTargetException thrown) {
       throw thrown.getCause();
     }
+  }
+
+  private static boolean endsTransaction(Method method) {
+    return switch (method.getName()) {
+      case "commit", "rollback", "setAutoCommit", "abort" -> true;
+      default -> false;
+    };
   }
 }

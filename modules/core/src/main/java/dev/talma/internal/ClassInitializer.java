@@ -52,6 +52,7 @@ final class ClassInitializer implements Runnable {
       internal.Passivation
       internal.PendingAsk
       internal.ProblemBoard
+      internal.Queries
       internal.RepeatingAsk
       internal.RequestShape
       internal.StopChildren
@@ -73,6 +74,8 @@ final class ClassInitializer implements Runnable {
       internal.durable.DurableLog
       internal.durable.DurableSystem
       internal.durable.Fate$Cause
+      internal.durable.InboxPoll
+      internal.durable.IndexFiller
       internal.durable.MessageNumbers
       internal.durable.Need
       internal.durable.Outbox
@@ -108,7 +111,12 @@ final class ClassInitializer implements Runnable {
       streams.Follower
       streams.Follower$Cue
       streams.Hub
+      streams.Relay
+      streams.Relay$Cue
       streams.Subscribe$End
+      streams.TopicActor
+      streams.TopicSubscriber$Cue
+      streams.TopicType
       """;
 
   private static volatile boolean initialized;

@@ -5,12 +5,16 @@ import dev.talma.spi.Schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 
 /// The stored text of a calendar reminder: its schedule, around the text of its message. So each
 /// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
 final class ScheduledMessages {
   private static final String BEGIN = "{\"on schedule\":\"";
   private static final String MIDDLE = "\",\"message\":";
+
+  /// Null until the first calendar reminder is read.
+  private static volatile @Nullable List<Schedule.Reader> readers;
 
   private ScheduledMessages() {}
 
@@ -40,25 +44,30 @@ final class ScheduledMessages {
 
   /// @throws UnreadableStateException if no module knows the schedule
   static Optional<Schedule> schedule(String stored) {
-    return scheduleText(stored).map(Readers::read);
+    return scheduleText(stored).map(ScheduledMessages::read);
   }
 
-  private static final class Readers {
-    private static final List<Schedule.Reader> ALL =
-        ServiceLoader.load(Schedule.Reader.class, Schedule.class.getClassLoader()).stream()
-            .map(ServiceLoader.Provider::get)
-            .toList();
+  private static Schedule read(String text) {
+    return readers().stream()
+        .flatMap(reader -> reader.read(text).stream())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UnreadableStateException(
+                    "No module knows the schedule \""
+                        + text
+                        + "\". Add talma-cron to the program"));
+  }
 
-    static Schedule read(String text) {
-      return ALL.stream()
-          .flatMap(reader -> reader.read(text).stream())
-          .findFirst()
-          .orElseThrow(
-              () ->
-                  new UnreadableStateException(
-                      "No module knows the schedule \""
-                          + text
-                          + "\". Add talma-cron to the program"));
+  private static List<Schedule.Reader> readers() {
+    List<Schedule.Reader> known = readers;
+    if (known == null) {
+      known =
+          ServiceLoader.load(Schedule.Reader.class, Schedule.class.getClassLoader()).stream()
+              .map(ServiceLoader.Provider::get)
+              .toList();
+      readers = known;
     }
+    return known;
   }
 }
