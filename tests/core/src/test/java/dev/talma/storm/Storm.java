@@ -1,5 +1,7 @@
 package dev.talma.storm;
 
+import dev.talma.observation.ActorSnapshot;
+
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -234,7 +236,15 @@ final class Storm {
       LockSupport.parkNanos(10_000_000);
     }
     StormRound last = round;
-    fail("takes too long: " + step + (last == null ? "" : "\n" + last.system.snapshot()));
+    fail("takes too long: " + step + (last == null ? "" : busy(last.system.snapshot(), "\n")));
+  }
+
+  /// {@return a line for each actor that is not idle, and for all its descendants}
+  private static String busy(ActorSnapshot actor, String indent) {
+    boolean isShown = actor.state() != ActorSnapshot.State.IDLE || indent.length() > 1;
+    StringBuilder lines = new StringBuilder(isShown ? indent + actor : "");
+    actor.children().forEach(child -> lines.append(busy(child, isShown ? indent + "  " : indent)));
+    return lines.toString();
   }
 
   private void fail(String what) {

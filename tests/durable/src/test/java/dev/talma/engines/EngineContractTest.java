@@ -100,6 +100,7 @@ class EngineContractTest {
       Cluster survivor = nodes.get(0);
       Set<String> _ = expect(1, survivor, DURABLE);
       nodes.awaitVoters(engine == Nodes.Engine.SEEDS ? 3 : 0);
+      nodes.awaitEndOfMoves();
       Cluster killed = nodes.get(2);
       nodes.kill(killed);
       Await.until(

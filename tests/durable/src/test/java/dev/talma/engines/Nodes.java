@@ -123,6 +123,14 @@ public final class Nodes implements AutoCloseable {
             running.stream().allMatch(node -> node.view().orElseThrow().voters().size() == count));
   }
 
+  /// Waits until no actors move, as far as each node knows.
+  void awaitEndOfMoves() {
+    Await.until(
+        "no actors move",
+        LONG,
+        () -> running.stream().allMatch(node -> node.view().orElseThrow().moves().isEmpty()));
+  }
+
   @Override
   public void close() {
     clients.forEach(Cluster::close);
