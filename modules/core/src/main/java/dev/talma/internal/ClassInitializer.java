@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.FullHeap;
 import org.jspecify.annotations.Nullable;
 
 /// Initialises all classes of this module that have static initialisers, before the first system
@@ -161,6 +162,7 @@ final class ClassInitializer implements Runnable {
     // load ActorResources, too: otherwise the JIT compiler does not inline the methods that return
     // it
     Class<?> _ = ActorResources.class;
+    Class<?> _ = FullHeap.class; // a full heap has no room to load it
     initialized = true;
   }
 }

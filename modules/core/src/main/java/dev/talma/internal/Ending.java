@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.support.FullHeap;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
@@ -9,7 +10,6 @@ import dev.talma.remote.Parcel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /// Performs the last steps of an actor: decides what becomes of its unhandled messages, and tells
@@ -18,9 +18,6 @@ import java.util.function.Consumer;
 /// Other actors and threads wait for each of these steps. So a step that throws an
 /// `OutOfMemoryError` is tried again. If a step throws another error, the next steps still run.
 final class Ending {
-  private static final long PAUSE_NANOS = 1_000_000;
-  private static final int MOST_PAUSES = 10_000;
-
   /// The steps, in order.
   private enum Step {
     MESSAGES_IN_HAND,
@@ -56,11 +53,18 @@ final class Ending {
   /// Ends an actor after an error in the runtime itself, most likely an `OutOfMemoryError`. Without
   /// this method, other threads would wait for ever for the end of the actor.
   static void afterBrokenRun(ActorRuntime<?> cell, Throwable failure) {
-    if (cell.isAlive()) {
-      Log.broken(cell, failure);
-      cell.closeChildren();
-      cell.childList().forEach(ActorCell::killHere);
-      complete(cell, RunResult.End.as(ExitReason.crashed(failure)));
+    for (int pauses = 0; cell.isAlive(); pauses++) {
+      try {
+        cell.closeChildren();
+        cell.childList().forEach(ActorCell::killHere);
+        complete(cell, RunResult.End.as(ExitReason.crashed(failure)));
+        Log.broken(cell, failure);
+        return;
+      } catch (OutOfMemoryError stillFull) {
+        if (!FullHeap.pause(pauses)) {
+          throw stillFull;
+        }
+      }
     }
   }
 
@@ -97,16 +101,19 @@ final class Ending {
     }
     freeName(cell, end.reason()); // before any thread can see that the actor has ended
     cell.system.systemCounters().dying();
-    Life before = cell.change(now -> now.ended(end.reason(), last));
-    boolean ours = before.stage().compareTo(last) <= 0;
-    if (ours) {
-      int first = last == Life.Stage.ENDING ? 0 : 1;
-      for (int i = first; i < STEPS.length; i++) {
-        performUntilDone(cell, end, STEPS[i]);
+    try {
+      Life before = cell.change(now -> now.ended(end.reason(), last));
+      boolean ours = before.stage().compareTo(last) <= 0;
+      if (ours) {
+        int first = last == Life.Stage.ENDING ? 0 : 1;
+        for (int i = first; i < STEPS.length; i++) {
+          performUntilDone(cell, end, STEPS[i]);
+        }
       }
+      return ours;
+    } finally {
+      cell.system.systemCounters().gone();
     }
-    cell.system.systemCounters().gone();
-    return ours;
   }
 
   private static void freeName(ActorRuntime<?> cell, ExitReason reason) {
@@ -128,14 +135,9 @@ final class Ending {
         perform(cell, end, step);
         return;
       } catch (OutOfMemoryError full) {
-        if (pauses == MOST_PAUSES) {
+        if (!FullHeap.pause(pauses)) {
           Log.broken(cell, full);
           return;
-        }
-        boolean interrupted = Thread.interrupted(); // otherwise parkNanos returns at once
-        LockSupport.parkNanos(PAUSE_NANOS);
-        if (interrupted) {
-          Thread.currentThread().interrupt();
         }
       } catch (Throwable failure) {
         Log.broken(cell, failure);

@@ -8,11 +8,14 @@ import dev.talma.internal.dispatch.RetryQueue;
 import dev.talma.internal.dispatch.Task;
 import dev.talma.internal.dispatch.Worker;
 import dev.talma.internal.durable.Need;
+import dev.talma.internal.support.FullHeap;
 import dev.talma.internal.support.Threads;
 import dev.talma.spi.Tracing;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -71,8 +74,9 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   private @Nullable Handler<M> handler;
 
   /// The action that begins a wait of the actor. The worker runs this action after it has left the
-  /// actor, because the wait may end at once and another worker may then run the actor.
-  private @Nullable Runnable beginWait;
+  /// actor, because the wait may end at once and another worker may then run the actor. The action
+  /// gets the task that ends the wait.
+  private @Nullable Consumer<Runnable> beginWait;
 
   /// The work that follows the wait of the actor.
   private @Nullable Continuation continuation;
@@ -183,13 +187,41 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
       return false;
     }
     boolean again = phase == Phase.RUNNING;
-    Runnable wait = beginWait;
+    Consumer<Runnable> wait = beginWait;
     beginWait = null;
     release();
     if (wait != null) {
-      wait.run(); // from here on, another worker may run the actor
+      enter(wait); // from here on, another worker may run the actor
     }
     return again;
+  }
+
+  /// Begins a wait. If the heap is full, this method tries again, because no other thread would
+  /// ever run the actor. Several attempts may end the wait, but only the first end counts.
+  private void enter(Consumer<Runnable> wait) {
+    EndOfWait end = null;
+    for (int pauses = 0; end == null || !end.hasRun.get(); pauses++) {
+      try {
+        end = end == null ? new EndOfWait() : end;
+        wait.accept(end);
+        return;
+      } catch (OutOfMemoryError full) {
+        if (!FullHeap.pause(pauses)) {
+          throw full;
+        }
+      }
+    }
+  }
+
+  private final class EndOfWait implements Runnable {
+    final AtomicBoolean hasRun = new AtomicBoolean();
+
+    @Override
+    public void run() {
+      if (hasRun.compareAndSet(false, true)) {
+        wakeOrStrand();
+      }
+    }
   }
 
   /// Called when the receiver has left the user's code or leaves the actor. After this call, no
@@ -270,7 +302,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   private void awaitStore(Need need, Continuation next) {
     phase = Phase.WAITING;
     continuation = next;
-    beginWait = () -> durability().await(need, this::wakeOrStrand);
+    beginWait = end -> durability().await(need, end);
   }
 
   private void begin(Worker worker) {
@@ -419,7 +451,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     } else if (hasChildren()) {
       phase = Phase.WAITING;
       continuation = next;
-      beginWait = () -> stopChildren(this::wakeOrStrand);
+      beginWait = this::stopChildren;
     } else {
       next.run(worker);
     }
@@ -439,7 +471,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
         prepareRestart(again);
         phase = Phase.WAITING;
         continuation = _ -> runAgain();
-        beginWait = () -> beginDelay(new RestartDelay(this::wakeOrStrand), again.delay());
+        beginWait = end -> beginDelay(new RestartDelay(end), again.delay());
       }
     }
   }

@@ -1,7 +1,5 @@
 package dev.talma.storm;
 
-import dev.talma.observation.ActorSnapshot;
-
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -9,6 +7,7 @@ import dev.talma.ActorSystem;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Request;
+import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

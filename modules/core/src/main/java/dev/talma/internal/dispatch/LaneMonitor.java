@@ -150,7 +150,12 @@ final class LaneMonitor implements Runnable {
     long now = System.nanoTime();
     if (Dispatcher.isDisturbed) {
       Dispatcher.isDisturbed = false;
-      wakeStranded.run();
+      try {
+        wakeStranded.run();
+      } catch (OutOfMemoryError full) {
+        Dispatcher.isDisturbed = true; // the search for the actors has to begin again
+        throw full;
+      }
     }
     RetryQueue.begin();
     for (Lane lane : dispatcher.lanes) {

@@ -4,7 +4,7 @@
 /// | concern | classes |
 /// |---|---|
 /// | time | [RuntimeTimers] for the runtime, [SystemTime] for users, [Deadline], [Nanos] |
-/// | threads | [SharedThread], [Threads], [Spinner], [StackReserve], [GuardedBy] |
+/// | threads | [SharedThread], [Threads], [Spinner], [StackReserve], [FullHeap], [GuardedBy] |
 /// | the log | [SafeLog] |
 /// | texts and types | [Names], [Texts], [GenericType] |
 ///
