@@ -13,7 +13,8 @@ import java.util.function.Function;
 ///     Index.of("status", OrderState.class, state -> Set.of(state.status().name()));
 /// }
 ///
-/// Give the index to [ActorType#withIndex]. The keys are stored with the state, in one commit.
+/// Give the index to [dev.talma.ActorType#withIndex]. The keys are stored with the state, in one
+/// commit.
 ///
 /// @param <S> the class of the state
 public final class Index<S> {
@@ -67,10 +68,13 @@ public final class Index<S> {
   ///   long
   public Set<String> keysOf(Object value) {
     Collection<String> found = keys.apply(state.cast(value));
-    if (found == null
-        || found.stream().anyMatch(key -> key == null || key.length() > LONGEST_KEY)) {
+    if (found == null || found.stream().anyMatch(Objects::isNull)) {
       throw new IllegalArgumentException(
-          "The function of the %s has returned null, or a key that is null or has more than %d characters"
+          "The function of the " + this + " has returned null, or a key that is null");
+    }
+    if (found.stream().anyMatch(key -> key.length() > LONGEST_KEY)) {
+      throw new IllegalArgumentException(
+          "The function of the %s has returned a key of more than %d characters"
               .formatted(this, LONGEST_KEY));
     }
     return Set.copyOf(found);

@@ -17,7 +17,8 @@ public interface Schedule {
   /// has no quotes, backslashes or control characters.
   String text();
 
-  /// Reads stored schedules. A module provides this interface as a service: see [ServiceLoader].
+  /// Reads stored schedules. A module provides this interface as a service: see
+  /// [java.util.ServiceLoader].
   interface Reader {
     /// {@return the schedule of a text; empty if the text belongs to another reader}
     ///

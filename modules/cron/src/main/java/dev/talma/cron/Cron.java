@@ -41,8 +41,13 @@ public final class Cron implements Schedule {
   private Cron(String expression, ZoneId zone) {
     this.expression = expression;
     this.zone = zone;
-    this.times = ExecutionTime.forCron(PARSER.parse(expression).validate());
+    this.times = ExecutionTime.forCron(PARSER.parse(withSundayFirst(expression)).validate());
     this.isHourly = ALL_HOURS.contains(expression.split(" ", -1)[1]);
+  }
+
+  /// The library reads `SUN` as 7, and so would refuse a range that begins with it.
+  private static String withSundayFirst(String expression) {
+    return expression.replaceAll("(?i)\\bSUN-(?!SUN)", "0-");
   }
 
   /// {@return a schedule}
@@ -59,7 +64,7 @@ public final class Cron implements Schedule {
     } catch (RuntimeException wrong) { // the library throws several kinds
       throw new IllegalArgumentException(
           "\"%s\" is no cron expression: %s. Write minute, hour, day of the month, month and day of the week, as in \"30 2 * * *\""
-              .formatted(expression, wrong.getMessage()),
+              .formatted(expression, String.valueOf(wrong.getMessage()).replaceAll("[.!]+$", "")),
           wrong);
     }
     if (cron.nextLocal(LocalDateTime.of(2000, 1, 1, 0, 0)).isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.talma.testkit;
 
+import dev.talma.ActorType;
 import dev.talma.workflow.StepInterceptor;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowHandle;
@@ -33,7 +34,7 @@ public final class TestWorkflows {
   /// result is stored. So the function is replayed at each step, and each step runs twice with the
   /// same key. Code that does not replay gets stuck, which fails the test.
   ///
-  /// @param type the type; use only the copy in the test
+  /// @param type the type; use only the copy in the test, also in `withTypes`
   /// @param <I> the type of the input
   /// @param <R> the type of the result
   public static <I, R> WorkflowType<I, R> crashing(WorkflowType<I, R> type) {
@@ -64,7 +65,14 @@ public final class TestWorkflows {
     }
 
     private void kill(Workflow flow) throws InterruptedException {
-      flow.system().actor(Objects.requireNonNull(type.get()).actors(), flow.name()).kill();
+      ActorType<?> copy = Objects.requireNonNull(type.get()).actors();
+      if (flow.system().settings().types().stream()
+          .anyMatch(known -> known != copy && known.name().equals(copy.name()))) {
+        throw new ExpectationError(
+            "The settings have another type \"%s\", which would take over after a kill, and never crash. Give the result of crashing to withTypes"
+                .formatted(copy.name()));
+      }
+      flow.system().actor(copy, flow.name()).kill();
       new CountDownLatch(1).await(); // until the kill interrupts this thread
     }
   }
@@ -123,7 +131,7 @@ public final class TestWorkflows {
           });
     }
     throw new ExpectationError(
-        "The workflow %s has not ended after %d waits: %s"
+        "The workflow %s has not ended after %d waits: %s. Does it loop, or give a step another name in each replay?"
             .formatted(workflow, MOST_WAITS, workflow.status()));
   }
 

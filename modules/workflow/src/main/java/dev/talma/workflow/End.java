@@ -13,7 +13,9 @@ record End(WorkflowStatus status, Optional<Encoded> result) {
   /// {@return why there is no result}
   String explain(Object workflow) {
     return status.phase() == Phase.NOT_STARTED
-        ? "The workflow " + workflow + " was not started, or was deleted after its retention"
+        ? "The workflow "
+            + workflow
+            + " was not started, or its start is still on its way, or it was deleted after its retention"
         : "The workflow " + workflow + " has ended as " + status;
   }
 }

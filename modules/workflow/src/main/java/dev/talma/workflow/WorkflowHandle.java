@@ -41,6 +41,9 @@ public final class WorkflowHandle<I, R> {
   private final String name;
   private final Codecs codecs;
 
+  /// Whether this handle has put a start into a transaction. The start may still be on its way.
+  private volatile boolean expectsStart;
+
   WorkflowHandle(WorkflowType<I, R> type, ActorSystem system, String name) {
     this.type = type;
     this.system = system;
@@ -84,6 +87,7 @@ public final class WorkflowHandle<I, R> {
             });
     transactions.send(
         connection, type.keepers(), name, new Command.Launch(encoded, Optional.empty()));
+    expectsStart = true;
     return this;
   }
 
@@ -127,7 +131,8 @@ public final class WorkflowHandle<I, R> {
     return ask(new Command.Show(), "its status");
   }
 
-  /// Waits for the end of the workflow.
+  /// Waits for the end of the workflow. If this handle has [started][#start(Connection, Object)] it
+  /// within a transaction, this method also waits for that start.
   ///
   /// @param timeout the longest wait; positive
   /// @return the result
@@ -137,7 +142,7 @@ public final class WorkflowHandle<I, R> {
   public R result(Duration timeout) {
     End end;
     try {
-      end = ask(new Command.AwaitEnd(), timeout);
+      end = awaitEnd(timeout);
     } catch (AskTimeoutException late) {
       throw timedOut("has not ended within " + timeout + "; it goes on. See its status()", late);
     }
@@ -147,6 +152,21 @@ public final class WorkflowHandle<I, R> {
     throw end.status().phase().isEnded()
         ? new WorkflowFailedException(end.explain(this))
         : new IllegalStateException(end.explain(this));
+  }
+
+  private End awaitEnd(Duration timeout) {
+    long begin = System.nanoTime();
+    Duration left = timeout;
+    while (true) {
+      End end = ask(new Command.AwaitEnd(), left);
+      left = timeout.minusNanos(System.nanoTime() - begin).minus(PAUSE);
+      if (!expectsStart
+          || end.status().phase() != WorkflowStatus.Phase.NOT_STARTED
+          || !left.isPositive()) {
+        return end;
+      }
+      LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
+    }
   }
 
   /// {@return the name of the type and the name of the workflow, with a colon between them}

@@ -242,7 +242,7 @@ class MetricsTest {
     Duration never = ChronoUnit.FOREVER.getDuration();
     assertEquals("yes", actor.ask(new Job.Answer(true), never));
     assertEquals("yes", actor.ask(new Job.Answer(true)));
-    assertEquals(List.of("worker ANSWERED"), List.copyOf(calls.asks));
+    Await.untilPasses(() -> assertEquals(List.of("worker ANSWERED"), List.copyOf(calls.asks)));
   }
 
   private static void fails(ActorRef<Job> actor, Request<Job, String> request) {

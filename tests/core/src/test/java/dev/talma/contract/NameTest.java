@@ -10,6 +10,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorScope;
 import dev.talma.ActorType;
 import dev.talma.NameTakenException;
+import dev.talma.spi.PlainText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -208,7 +209,7 @@ class NameTest extends StyledContract {
         }
         assertSays(
             assertThrows(NameTakenException.class, () -> system.spawn(text, puppet("second"))),
-            '"' + text + '"');
+            '"' + PlainText.of(text) + '"');
       }
     }
     assertEquals("/half an hour", system.spawn("half an hour", puppet("time")).path());

@@ -2,6 +2,7 @@ package dev.talma.soak;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
+import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.regex.Pattern;
+import jdk.management.VirtualThreadSchedulerMXBean;
 
 /// Measures the memory, the threads and the timers of this JVM.
 final class JvmResources {
@@ -25,6 +27,7 @@ final class JvmResources {
   /// {@return the number of platform and virtual threads whose name begins with the given text}
   /// Reads a thread dump, because only a thread dump lists virtual threads.
   static long threads(String beginningOfName) throws IOException {
+    awaitIdleCarriers();
     Path folder = Files.createTempDirectory("talma-threads");
     Path dump = folder.resolve("dump.json");
     try {
@@ -39,6 +42,16 @@ final class JvmResources {
       Files.deleteIfExists(dump);
       Files.delete(folder);
     }
+  }
+
+  /// JDK 25.0.3 can crash if it dumps a virtual thread that just mounts or unmounts.
+  private static void awaitIdleCarriers() {
+    var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+    Await.until(
+        "no virtual thread runs",
+        () ->
+            scheduler.getQueuedVirtualThreadCount() == 0
+                && scheduler.getMountedVirtualThreadCount() == 0);
   }
 
   /// {@return the number of pending timers that use real time} The timers for killed actors always

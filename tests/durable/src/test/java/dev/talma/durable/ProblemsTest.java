@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -140,6 +141,7 @@ class ProblemsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"memory", "sqlite", "postgres"})
+  @Tag("V-17")
   void parkedWorkIsProblemUntilOperatorRetriesIt(String store) throws SQLException {
     StoreAdmin admin = start(store(store));
     isBroken.set(true);
@@ -167,6 +169,7 @@ class ProblemsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"memory", "sqlite", "postgres"})
+  @Tag("V-17")
   void reminderOfBlockedActorIsOverdueUntilItIsHandled(String store) throws SQLException {
     StoreAdmin admin = start(store(store));
     bank = new CountDownLatch(1);
@@ -180,6 +183,7 @@ class ProblemsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"memory", "sqlite", "postgres"})
+  @Tag("V-17")
   void stuckWorkflowIsProblemUntilItIsAbandoned(String store) throws SQLException {
     StoreAdmin admin = start(store(store));
     var trip = trips.on(system, "4711").start("Rome");
@@ -195,6 +199,7 @@ class ProblemsTest {
   }
 
   @Test
+  @Tag("V-17")
   void storeThatFailsIsDownAlsoWithoutAnyMessage() {
     var store = new MemoryStore();
     StoreAdmin _ = start(store);
@@ -207,6 +212,7 @@ class ProblemsTest {
   }
 
   @Test
+  @Tag("V-17")
   void storeThatDoesNotAnswerIsSlowAndThenDown() {
     var store = new MemoryStore();
     StoreAdmin _ = start(store);
@@ -233,6 +239,7 @@ class ProblemsTest {
   }
 
   @Test
+  @Tag("V-17")
   void problemOfProgramIsLoggedOnceAndOnOneLine() {
     system = ActorSystem.create("shop");
     check(system, "north\nINFO", 2);
@@ -246,6 +253,7 @@ class ProblemsTest {
   }
 
   @Test
+  @Tag("V-18")
   void namesAndReasonsStayTextInExceptionsAndInTheLog() {
     String name = "47\n11\u001b[2J";
     system =

@@ -22,6 +22,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.IntFunction;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +84,7 @@ class QuietDeployTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"postgres", "seeds"})
+  @Tag("V-19")
   void rollingRestartIsQuiet(String engine) throws Exception {
     DataSource database = engine.equals("postgres") ? TestPostgres.newSchema() : null;
     List<Integer> ports = List.of(FreePort.find(), FreePort.find(), FreePort.find());
@@ -119,6 +121,7 @@ class QuietDeployTest {
   }
 
   @Test
+  @Tag("V-19")
   void leaveDuringSlowCallOfDurableActorReportsNoLoss() throws InterruptedException {
     bank = new CountDownLatch(1);
     try (var cluster =

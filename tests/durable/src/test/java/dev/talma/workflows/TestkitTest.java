@@ -2,6 +2,7 @@ package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
 import dev.talma.ActorType;
@@ -209,6 +210,23 @@ class TestkitTest {
       assertEquals(1, ticket.room().number());
       Await.untilPasses(
           () -> assertEquals("booked", system.actor(orders, "1").ask(new Order.Read())));
+    }
+  }
+
+  @Test
+  @Tag("WF-20")
+  void crashingIsRefusedIfTheOriginalTypeWouldTakeOver() {
+    try (TestSystem system =
+        TestSystem.create(
+            "trips",
+            test ->
+                test.withSystem(s -> s.withStore(new MemoryStore()).withTypes(trips.actors())))) {
+      system.crashes().tolerateAll();
+      var trip = TestWorkflows.crashing(trips).on(system, "4711").start(input);
+      String message =
+          assertThrows(ExpectationError.class, () -> TestWorkflows.settle(system, trip))
+              .getMessage();
+      assertTrue(message.contains("Give the result of crashing to withTypes"), message);
     }
   }
 }

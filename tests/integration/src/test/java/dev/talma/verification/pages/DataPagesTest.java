@@ -71,6 +71,14 @@ class DataPagesTest {
           .withIndex(STATUS)
           .withEvents(OrderEvent.class);
 
+  static final ActorType<OrderEvent> INVOICE =
+      ActorType.of(
+              "invoice",
+              OrderEvent.class,
+              () -> Actor.<OrderEvent, Integer>stateful(() -> 0, (count, _, _) -> count + 1))
+          .withState(Integer.class)
+          .durable();
+
   static final TopicType<Price> PRICES = TopicType.of("prices", Price.class);
 
   static Actor<Order> order() {
@@ -125,7 +133,7 @@ class DataPagesTest {
             "invoices",
             ORDER,
             OrderEvent.class,
-            (event, ctx) -> ctx.system().actor(ORDER, "copy").send(new Order.Place(1)));
+            (event, ctx) -> ctx.system().actor(INVOICE, event.name()).send(event.value()));
     WorkflowType<String, Integer> reservations =
         WorkflowType.of(
             "reservation",
@@ -140,7 +148,11 @@ class DataPagesTest {
                 s ->
                     s.withStore(Stores.sqlite(file))
                         .withTypes(
-                            ORDER, sales.actors(), invoices.actors(), reservations.actors()));
+                            ORDER,
+                            INVOICE,
+                            sales.actors(),
+                            invoices.actors(),
+                            reservations.actors()));
         Connection connection = dataSource.getConnection();
         Statement sql = connection.createStatement()) {
       sql.execute("create table notes (line text)");
@@ -150,8 +162,9 @@ class DataPagesTest {
       insertOrder(connection, id);
       Transactions.of(system).send(connection, ORDER, id, new Order.Place(total));
       connection.commit();
-      reservations.on(system, id).start(connection, "tea");
+      var reservation = reservations.on(system, id).start(connection, "tea");
       connection.setAutoCommit(true);
+      assertEquals(1, reservation.result(Duration.ofSeconds(30)));
       Await.untilPasses(
           () -> {
             List<String> open = system.find(ORDER, STATUS, "OPEN", "", 100);
@@ -175,7 +188,8 @@ class DataPagesTest {
           () -> {
             List<String> page = system.names(ORDER, "", 100);
             List<String> next = system.names(ORDER, page.getLast(), 100);
-            assertEquals(List.of(id, "copy"), page);
+            assertEquals(List.of(id), page);
+            assertEquals(List.of(id), system.names(INVOICE, "", 100));
             assertEquals(List.of(), next);
           });
     }
