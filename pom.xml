@@ -107,7 +107,7 @@
     <picocli.version>4.7.7</picocli.version>
     <selenium.version>4.35.0</selenium.version>
     <!-- The JavaScript libraries of the observer's page. -->
-    <preact.version>10.28.0</preact.version>
+    <preact.version>10.26.4</preact.version> <!-- 10.28.0 loses rows when a list grows -->
     <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
     <dbos.version>1.1.0-m6</dbos.version>

@@ -23,7 +23,7 @@ final class Limit {
     if (found.size() <= limit) {
       return found;
     }
-    output.remark("There are more than " + limit + " rows. Use " + more + " for the others.");
+    output.remark("There are more rows than " + limit + ". Use " + more + " for the others.");
     return found.subList(0, limit);
   }
 }

@@ -26,7 +26,8 @@ final class ParkedCommand {
       @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
       String last = after.isEmpty() ? "" : find(store, after).id();
-      List<StoredFailure> found = limit.read(n -> store.parkedAfter(last, n), output, "--after");
+      List<StoredFailure> found =
+          limit.read(n -> store.parkedAfter(last, n), output, "--after with the last id");
       output.table(
           found.stream().map(ParkedCommand::fields).toList(),
           "No work is parked.",
@@ -63,7 +64,12 @@ final class ParkedCommand {
                   .formatted(work.id(), work.receiver()));
         }
       }
-      return requests.make(changes(Action.RETRY, all, store), store, output);
+      int exit = requests.make(changes(Action.RETRY, all, store), store, output);
+      if (exit == 0) {
+        output.remark(
+            "The work gets new attempts. If they fail, it is parked again: look again in a minute.");
+      }
+      return exit;
     }
   }
 
@@ -98,7 +104,19 @@ final class ParkedCommand {
   }
 
   private static List<StoredFailure> findAll(StoreAdmin store, List<String> ids) {
-    return ids.stream().distinct().map(id -> find(store, id)).toList();
+    return ids.stream()
+        .distinct()
+        .map(
+            id ->
+                store
+                    .parked(id)
+                    .orElseThrow(
+                        () ->
+                            CommandFailure.notFound(
+                                "No work with the id "
+                                    + id
+                                    + " is parked, so nothing was changed")))
+        .toList();
   }
 
   private static StoredFailure find(StoreAdmin store, String id) {

@@ -48,10 +48,13 @@ final class StateCommand {
       @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
       List<StoreAdmin.Row> rows =
-          limit.read(n -> store.actors(type, Optional.empty(), after, n), output, "--after");
+          limit.read(
+              n -> store.actors(type, Optional.empty(), after, n),
+              output,
+              "--after with the last name");
       if (rows.isEmpty() && after.isEmpty()) {
         throw CommandFailure.notFound(
-            "The store has no actor of the type %s. Its types are %s"
+            "No actor of the type %s has stored data yet. The types with data are %s"
                 .formatted(
                     type,
                     store.groups(1).stream().map(StoreAdmin.Group::type).distinct().toList()));

@@ -168,7 +168,12 @@ final class WorkflowsCommand {
               workflow.type(),
               workflow.name(),
               () -> isDone.test(find(store, workflow, 1).status()));
-      return requests.make(List.of(change), store, output);
+      int exit = requests.make(List.of(change), store, output);
+      if (exit == 0 && find(store, workflow, 1).status().phase().equals("STUCK")) {
+        output.remark(
+            "The workflow is still stuck. Its undos run when its code is mended; abandon ends it at once.");
+      }
+      return exit;
     }
   }
 

@@ -147,7 +147,7 @@ class StoreCommandsTest {
     byte[] before = Files.readAllBytes(file);
     Run.of("parked", "list", store).prints(id);
     assertPlain(Run.of("state", "list", "payment", store).prints("47\\n11"), 2);
-    Run.of("state", "list", "paymnt", store).fails(3, "Its types are [payment]");
+    Run.of("state", "list", "paymnt", store).fails(3, "The types with data are [payment]");
     assertArrayEquals(before, Files.readAllBytes(file));
 
     Run.of("parked", "discard", id, "--timeout", 1, store).fails(1, "so it is withdrawn");

@@ -5,6 +5,7 @@ import dev.talma.observation.Problem;
 import dev.talma.observer.Look.Busy;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.observer.Reply.Trouble.Kind;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -219,7 +220,7 @@ final class Troubles {
         Kind.CRASHING,
         List.of(path),
         path + " has crashed " + causes.size() + " times in the last minute",
-        "The last exception: " + Texts.cut(causes.getFirst(), SHORT),
+        "The last exception: " + PlainText.of(Texts.cut(causes.getFirst(), SHORT)),
         "The list of crashes shows the messages that led to each crash.",
         Optional.empty(),
         Optional.empty());

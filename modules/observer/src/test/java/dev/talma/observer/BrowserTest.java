@@ -171,6 +171,6 @@ class BrowserTest {
     Await.until(
         "the search has found an actor on each node",
         SOON,
-        () -> text(browser, "main").contains("3 actors with “LAMP 4711” in the path"));
+        () -> text(browser, "main").contains("3 running actors with “LAMP 4711” in the path"));
   }
 }

@@ -147,7 +147,7 @@ class DurableBrowserTest {
 
       browser.get(Observer.open(north, ObserverSettings::withControl).address().toString());
       retriesAndDiscards(north);
-      ends("/trip:rome", "Cancel");
+      ends("/trip:rome", "Cancel workflow");
       Await.until("the trip is cancelled", SOON, () -> rome.status().phase() == Phase.CANCELLED);
       shows(".details", "undo hotel", "cancelled");
       picture("cancelled");
@@ -277,6 +277,7 @@ class DurableBrowserTest {
         "no node has a problem",
         SOON,
         () -> Stream.of(nodes).allMatch(node -> node.problems().now().isEmpty()));
+    shows("main", "The store is down", "The node has no quorum", " ago"); // in grey
     picture("recovered");
   }
 

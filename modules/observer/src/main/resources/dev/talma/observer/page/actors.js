@@ -28,7 +28,7 @@ function found(state) {
     { class: "card" },
     div(
       { class: "note" },
-      state.found === null ? "Searching…" : `${count(total, "actor", "actors")} with “${state.text}” in the path`,
+      state.found === null ? "Searching…" : `${count(total, "running actor", "running actors")} with “${state.text}” in the path`,
     ),
     rows.length === 0
       ? nothing("")

@@ -78,7 +78,7 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
 const isNamed = (path) => /^\/[^/]*:[^/]*$/.test(path);
 
 function absence(path, stored) {
-  if (stored?.workflow) return "This workflow needs no actor now. The store keeps its journal.";
+  if (stored?.workflow) return "No code of this workflow runs now. The store keeps its journal.";
   if (!isNamed(path)) return "No actor runs at this path now.";
   return `This actor does not run now. Its next message starts it${stored?.state ? ", with its stored state" : ""}.`;
 }

@@ -118,7 +118,7 @@ function attention(state, nodes) {
           strong(null, linked(state, node, trouble.title, trouble.actors)),
           " ",
           trouble.problem?.kind in IN_STORE ? null : affected.map((each) => place(state, each)),
-          trouble.ended === null ? null : span({ class: "note" }, ` until ${duration(trouble.ended)} ago`),
+          trouble.ended === null ? null : span({ class: "note" }, ` ended ${duration(trouble.ended)} ago`),
         ),
         p(null, linked(state, node, trouble.detail, trouble.actors)),
         p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", href: "#store" }, IN_STORE[trouble.problem.kind]) : null),

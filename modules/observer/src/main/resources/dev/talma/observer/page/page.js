@@ -175,7 +175,8 @@ const act = {
     return refresh();
   },
   async intervene(action, actorType, name, what) {
-    if (confirm(`${action[0]}${action.slice(1).toLowerCase()} ${what}?`)) {
+    const note = action === "RETRY" ? " It leaves this list for new attempts, and is parked again if they fail." : "";
+    if (confirm(`${action[0]}${action.slice(1).toLowerCase()} ${what}?${note}`)) {
       const reply = await askOne({ type: "Intervene", action, actorType, name }, storeNode(state, actorType));
       if (reply.type === "Failed") alert(reply.reason);
       await refresh();

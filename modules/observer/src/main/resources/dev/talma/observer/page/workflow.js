@@ -35,14 +35,14 @@ export function workflow(state, act, { actorType, name, stored }) {
         { class: `now ${status.phase.toLowerCase()}` },
         strong(null, status.phase.toLowerCase()),
         isOpen && status.isCancelled ? span({ class: "note" }, "asked to cancel") : null,
-        status.until === null ? null : span({ class: "note" }, `${status.phase === "STUCK" ? "tried again" : "goes on"} within ${duration(Math.max(0, Date.parse(status.until) - Date.now()))}`),
+        status.until === null ? null : span({ class: "note" }, `${status.phase === "STUCK" ? "next try" : "goes on"} within ${duration(Math.max(0, Date.parse(status.until) - Date.now()))}`),
         div({ class: "cause" }, status.detail),
       ),
     ),
     result === null ? null : pre(null, result),
     state.control && isOpen
       ? [
-          p(null, button({ onClick: change("CANCEL") }, "Cancel"), " ", button({ class: "danger", onClick: change("ABANDON") }, "Abandon")),
+          p(null, button({ onClick: change("CANCEL") }, "Cancel workflow"), " ", button({ class: "danger", onClick: change("ABANDON") }, "Abandon")),
           p({ class: "soft" }, "Cancel lets the undos run, so a stuck workflow first needs mended code. Abandon ends it at once."),
         ]
       : null,
