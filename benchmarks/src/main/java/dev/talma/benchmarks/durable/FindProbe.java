@@ -32,9 +32,6 @@ public final class FindProbe {
           .durable()
           .withIndex(GROUP);
 
-  private static final String NUMBERS =
-      "with recursive n(i) as (select 1000000 union all select i + 1 from n where i < %d) ";
-
   private FindProbe() {}
 
   /// Runs the measurement.
@@ -58,7 +55,9 @@ public final class FindProbe {
   private static ActorSystem start(Database database, int actors) throws SQLException {
     var system = ActorSystem.create("items", s -> s.withStore(database.store()).withTypes(ITEM));
     List<String> _ = system.find(ITEM, GROUP, "0", "", 1); // waits until the empty index is filled
-    String numbers = NUMBERS.formatted(1_000_000 + actors - 1);
+    String numbers =
+        "with recursive n(i) as (select 1000000 union all select i + 1 from n where i < %d) "
+            .formatted(1_000_000 + actors - 1);
     database.execute(
         numbers
             + "insert into talma_state (type, name, epoch, revision, changed, body) select 'item', cast(i as text), 1, 1, '2026-01-01T00:00:00.000000Z', '0' from n");
