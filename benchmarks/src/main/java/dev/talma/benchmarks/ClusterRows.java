@@ -116,7 +116,7 @@ final class ClusterRows {
     }
     return new Row(
         "cluster-idle",
-        "5, 20 and 50 processes: the messages that each idle node sends",
+        "5, 20 and 50 nodes: the messages that each idle node sends",
         Row.Group.CLUSTER,
         Row.Processes.ONE,
         lines);

@@ -37,8 +37,8 @@ record Options(
              ./talma bench plot FILE.json FILE.svg
 
         NAME...            these rows; by default all rows with targets, without the next two
-        cluster            messages and changes in a cluster, in less than three minutes
-        durable            durable actors on SQLite and PostgreSQL, in less than three minutes
+        cluster            messages and changes in a cluster, in about seven minutes
+        durable            durable actors on SQLite and PostgreSQL, in about six minutes
         all                all rows
         list               only list the rows
         plot               draws the row 'scale' of a file that --json has written

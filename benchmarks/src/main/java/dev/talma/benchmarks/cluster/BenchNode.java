@@ -16,11 +16,8 @@ import java.util.List;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// A node in a process of its own, which answers lines on its standard input. It ends with that
-/// input.
-///
-/// - `members N` answers when the node is one of exactly N members, and reaches them.
-/// - `frames` answers with the number of frames that the node has sent to keep the cluster
-///   together.
+/// input. The line `members N` is answered when the node is one of exactly N members, and reaches
+/// them.
 public final class BenchNode {
   static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -80,10 +77,7 @@ public final class BenchNode {
     var node = Cluster.join(s -> setup.applyTo(s, args[0], Integer.parseInt(args[1])));
     var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-      System.out.println(
-          line.equals("frames")
-              ? String.valueOf(node.controlMessages())
-              : String.valueOf(awaitExactly(node, Integer.parseInt(line.split(" ", -1)[1]))));
+      System.out.println(awaitExactly(node, Integer.parseInt(line.split(" ", -1)[1])));
     }
     Runtime.getRuntime().halt(0);
   }

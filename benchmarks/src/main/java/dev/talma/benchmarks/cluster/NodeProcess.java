@@ -58,12 +58,6 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
-  long frames() throws IOException {
-    return Long.parseLong(ask("frames"));
-  }
-
-  /// Stops the process, as a lost machine does: its connections stay open. Needs the command
-  /// `kill`.
   void freeze() throws IOException, InterruptedException {
     if (new ProcessBuilder("kill", "-STOP", String.valueOf(process.pid())).start().waitFor() != 0) {
       throw new IOException("kill -STOP has failed");
