@@ -301,6 +301,13 @@ public final class AgreedViews {
         : others.anyMatch(AgreedMember::serves);
   }
 
+  /// Returns whether this node votes, and a member that stays could take over the vote.
+  public boolean hasVoteToHandOver() {
+    return view.filter(known -> known.voters().contains(self)).stream()
+        .flatMap(known -> known.members().stream())
+        .anyMatch(member -> member.serves() && !member.id().equals(self));
+  }
+
   /// Ends the threads, after the tasks that wait now. Later calls have no effect.
   public void close() {
     if (caller != null) {

@@ -411,8 +411,8 @@ final class NodeParts {
 
   // --- the end
 
-  /// Moves all named actors to other nodes, and ends the tasks of leaders. Waits for both, at most
-  /// for the leave timeout.
+  /// Moves all named actors to other nodes, ends the tasks of leaders, and hands over the vote.
+  /// Waits for all this, at most for the leave timeout.
   void leave() {
     if (mover.closed().isPresent()) {
       return; // this node was refused, or has left before
@@ -437,6 +437,10 @@ final class NodeParts {
           "This node leaves, although the task of a leader has not ended. Another node may run the"
               + " task at the same time");
     }
+    // The others may need this vote for their quorum. Without a lease, no handover can happen.
+    await(
+        () -> !views.hasVoteToHandOver() || !mover.routing().isValid(),
+        settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
   }
 
   /// @param busy the paths of the actors that still handle a message
@@ -511,8 +515,7 @@ final class NodeParts {
     failAsks();
     NodeLog.flush();
     // The members end their sessions when they remove this node. It must not connect again, and
-    // then
-    // close in the middle of a handshake.
+    // then close in the middle of a handshake.
     membership.close();
     views.say(report -> report.with(Report.Phase.HAS_LEFT));
     await(() -> !views.isAwaited(), GOODBYE);
