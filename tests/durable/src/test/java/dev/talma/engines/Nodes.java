@@ -38,7 +38,10 @@ public final class Nodes implements AutoCloseable {
       throws IOException, SQLException {
     DataSource source = engine == Engine.POSTGRES ? TestPostgres.newSchema() : null;
     while (source == null && seedPorts.size() < 3) {
-      seedPorts.add(FreePort.find());
+      int port = FreePort.find();
+      if (!seedPorts.contains(port)) {
+        seedPorts.add(port);
+      }
     }
     String[] seeds = seedPorts.stream().map(port -> "127.0.0.1:" + port).toArray(String[]::new);
     this.common =
@@ -116,11 +119,11 @@ public final class Nodes implements AutoCloseable {
 
   /// Waits until as many nodes vote, as far as each node knows.
   void awaitVoters(int count) {
-    Await.until(
+    Await.value(
         count + " nodes vote",
         LONG,
-        () ->
-            running.stream().allMatch(node -> node.view().orElseThrow().voters().size() == count));
+        () -> running.stream().map(node -> node.view().orElseThrow()).toList(),
+        views -> views.stream().allMatch(view -> view.voters().size() == count));
   }
 
   /// Waits until no actors move, as far as each node knows.
