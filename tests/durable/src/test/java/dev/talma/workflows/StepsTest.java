@@ -300,9 +300,12 @@ class StepsTest extends Office {
     Await.until("the steps are interrupted", PATIENCE, () -> running.get() == 0);
     IntStream.range(0, 6).forEach(i -> await(job("worker " + i), Phase.RUNNING, ""));
     Await.until("two steps run", PATIENCE, () -> gate.waiting() == 2);
+    assertEquals(2, most.get());
     job("worker 0").abandon(); // running or queued, it must give its place back
     gate.open();
     IntStream.range(1, 6).forEach(i -> assertEquals("worker", job("worker " + i).result(LONG)));
+    Await.until("the abandoned step has ended", PATIENCE, () -> running.get() == 0);
+    most.set(0); // an abandoned step gives its place back before it notices its interrupt
     gate.shut();
     job("x").start("worker");
     job("y").start("worker");

@@ -17,6 +17,8 @@ import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -42,7 +44,6 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteDataSource;
@@ -65,8 +66,6 @@ class BankTest {
   private volatile boolean isOpen = true;
   private Ledger ledger;
   private boolean isInMemory;
-
-  @TempDir Path folder;
 
   static LongStream seeds() {
     long first = Long.getLong("talma.seed", 1);
@@ -122,10 +121,12 @@ class BankTest {
     }
   }
 
-  private Supplier<Store> stores(long seed) throws SQLException {
+  private Supplier<Store> stores(long seed) throws IOException, SQLException {
     String byTurns = List.of("memory", "sqlite", "postgres").get((int) (seed % 3));
     String kind = System.getProperty("talma.store", byTurns);
-    Path file = folder.resolve("bank.db");
+    // Nothing deletes the folder, because a late call of a killed projection can open the file
+    // again.
+    Path file = Files.createTempDirectory(Path.of("target"), "bank").resolve("bank.db");
     var sqlite = new SQLiteDataSource();
     sqlite.setUrl("jdbc:sqlite:" + file + "?busy_timeout=30000&journal_mode=WAL");
     DataSource source = kind.equals("postgres") ? TestPostgres.newSchema() : sqlite;
