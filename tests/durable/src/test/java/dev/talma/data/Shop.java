@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.sqlite.SQLiteDataSource;
@@ -44,7 +45,10 @@ abstract class Shop {
   }
 
   @Parameter Setup setup;
-  @TempDir Path folder;
+
+  /// A late call of a projection can open the file again, so a deletion could fail.
+  @TempDir(cleanup = CleanupMode.NEVER)
+  Path folder;
 
   VirtualTime time = new VirtualTime();
   List<ActorType<?>> types = List.of(Order.TYPE);
