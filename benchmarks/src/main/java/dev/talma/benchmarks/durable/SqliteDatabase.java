@@ -35,7 +35,7 @@ final class SqliteDatabase implements Database {
     config.setJournalMode(JournalMode.WAL);
     config.setSynchronous(SynchronousMode.FULL);
     config.setCacheSize(-64 * 1024);
-    config.setWalAutocheckpoint(4_000);
+    config.setWalAutocheckpoint(12_000);
     config.setGetGeneratedKeys(false);
     config.setBusyTimeout(5_000);
     return config.createConnection("jdbc:sqlite:" + file);

@@ -39,7 +39,8 @@ interface Database extends AutoCloseable {
   /// {@return the SQL that replaces `$rows`: a query that returns the parameters as a table}
   String table(Rows rows);
 
-  /// {@return the SQL that replaces `$values`: the parameters as the rows of an `insert`}
+  /// {@return the SQL that replaces `$values`: the parameters as the rows of an `insert` or a
+  /// `with`}
   String values(Rows rows);
 
   /// {@return the SQL that replaces `$keys`: the condition that the columns have the parameters'

@@ -16,11 +16,13 @@ import java.util.Optional;
 
 /// Reads the table `talma_reply`: the requests and messages that actors have handled.
 final class ReplyRows {
+  /// `cross join` makes SQLite begin with the parameters.
   private static final String REPLIES =
       """
+      with r (type, name, request) as ($values)
       select a.type, a.name, a.request, a.at, a.reply, a.kind, a.body, a.failure
-      from $rows as r join talma_reply as a
-      on a.type = r.type and a.name = r.name and a.request = r.request\
+      from r cross join talma_reply as a
+      where a.type = r.type and a.name = r.name and a.request = r.request\
       """;
 
   private ReplyRows() {}

@@ -67,6 +67,14 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
   /// {@return the parameters for `$rows`; the statement runs once for each element of the list}
   abstract List<@Nullable Object[]> parameters(Rows rows) throws SQLException;
 
+  /// A statement with placeholders, which runs once for each element of a list.
+  record Runs(String sql, List<@Nullable Object[]> parameters) {}
+
+  /// {@return the runs of a statement that take all rows, in their order}
+  List<Runs> runs(String sql, Rows rows) throws SQLException {
+    return List.of(new Runs(sql, parameters(rows)));
+  }
+
   /// {@return whether a connection that was unused for a while still works}
   abstract boolean isAlive();
 
@@ -78,9 +86,11 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
   /// Runs a statement that reads rows. The statement refers to its parameters as the table `$rows`.
   final void read(String sql, Rows rows, RowReader reader) throws SQLException {
     if (!rows.values.isEmpty()) {
-      String translated = translated(sql, rows);
-      for (@Nullable Object[] parameters : parameters(rows)) {
-        int _ = run(translated, parameters, reader);
+      for (Runs runs : runs(sql, rows)) {
+        String translated = translated(runs.sql, rows);
+        for (@Nullable Object[] parameters : runs.parameters) {
+          int _ = run(translated, parameters, reader);
+        }
       }
     }
   }
@@ -122,11 +132,13 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
   /// @param more the parameters after `$rows`
   final void write(String sql, Rows rows, Object... more) throws SQLException {
     if (!rows.values.isEmpty()) {
-      List<@Nullable Object[]> all = parameters(rows);
-      int[] _ =
-          runEach(
-              translated(sql, rows),
-              more.length == 0 ? all : all.stream().map(each -> joined(each, more)).toList());
+      for (Runs runs : runs(sql, rows)) {
+        List<@Nullable Object[]> all = runs.parameters;
+        int[] _ =
+            runEach(
+                translated(runs.sql, rows),
+                more.length == 0 ? all : all.stream().map(each -> joined(each, more)).toList());
+      }
     }
   }
 

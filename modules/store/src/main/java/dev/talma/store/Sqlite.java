@@ -40,9 +40,9 @@ final class Sqlite implements Database {
     config.setSynchronous(shared ? SynchronousMode.NORMAL : SynchronousMode.FULL);
     config.setBusyTimeout((int) BUSY.toMillis());
     config.setCacheSize(-64 * 1024); // 64 MiB
-    // 4,000 pages are 16 MB. With this limit, a single large transaction does not cause a
-    // checkpoint.
-    config.setWalAutocheckpoint(4_000);
+    // 12,000 pages are 48 MB. Each remembered id changes about two pages, and a checkpoint copies a
+    // page only once, however many commits have changed it.
+    config.setWalAutocheckpoint(12_000);
     config.setJournalSizeLimit(64 * 1024 * 1024);
     config.setGetGeneratedKeys(false);
     this.owner = shared ? null : FileOwner.of(this.file);

@@ -7,9 +7,12 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.Store.RequestId;
 import dev.talma.durable.StoredReply;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests [Store#replies].
 class ReplyContractTest extends OnEachStore {
@@ -27,6 +30,23 @@ class ReplyContractTest extends OnEachStore {
                 new RequestId(BOB, "five"),
                 new RequestId(ANN, "five"),
                 new RequestId(ANN, "six"))));
+  }
+
+  /// SQLite writes and reads such groups in parts of 32 rows.
+  @ParameterizedTest
+  @ValueSource(ints = {31, 32, 33, 64, 100})
+  void eachReplyOfLargeGroupIsFound(int size) {
+    Draft draft = Draft.after(ANN, load(ANN), 1);
+    List<RequestId> requests = new ArrayList<>();
+    List<Optional<StoredReply>> expected = new ArrayList<>();
+    for (int i = 0; i < size; i++) {
+      StoredReply reply = new StoredReply("r" + i, Integer.toString(i), NOW.plusSeconds(i));
+      draft = draft.reply(reply);
+      requests.addAll(List.of(new RequestId(ANN, "r" + i), new RequestId(BOB, "r" + i)));
+      expected.addAll(List.of(Optional.of(reply), Optional.empty()));
+    }
+    assertEquals(STORED, commit(draft));
+    assertEquals(expected, store.replies(requests));
   }
 
   @Test
