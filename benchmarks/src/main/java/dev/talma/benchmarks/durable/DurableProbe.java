@@ -15,7 +15,9 @@ import java.util.List;
 /// the time until the reply. [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class DurableProbe {
   static final Duration ROUND = Duration.ofMillis(800);
-  static final int WARMUPS = 4;
+
+  /// On two busy cores, the JVM needs this many rounds to compile the code of the actors.
+  static final int WARMUPS = 10;
 
   private DurableProbe() {}
 
