@@ -1,6 +1,7 @@
 package dev.talma.store;
 
 import dev.talma.Actor;
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Backoff;
 import dev.talma.Context;
@@ -15,11 +16,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The actor that keeps a [Projection] running on one node. Threads of its own poll the store,
 /// because commits happen in real time, whatever the clock of the system does.
@@ -40,6 +43,9 @@ final class ProjectionDriver implements Handler<ProjectionCommand> {
   private final CountDownLatch stop = new CountDownLatch(1);
   private final List<Thread> threads = new ArrayList<>(2);
   private volatile Optional<Projection.Failure> failure = Optional.empty();
+
+  /// Ends with this run of the actor. After a kill, there is no [#terminate] to stop the threads.
+  private volatile @Nullable ActorRef<?> run;
 
   /// The position as it was last seen; negative before the first look.
   private volatile long position = -1;
@@ -68,6 +74,7 @@ final class ProjectionDriver implements Handler<ProjectionCommand> {
     if (isDurable && ctx.saved(Long.class).isEmpty()) {
       ctx.save(0L); // a durable actor that never saves would be reported
     }
+    run = ctx.adapt(ProjectionCommand.class, command -> command);
     ActorSystem system = ctx.system();
     Thread.Builder builder = Thread.ofVirtual().name("talma-" + feed.actorType());
     threads.add(builder.start(() -> apply(system)));
@@ -100,13 +107,13 @@ final class ProjectionDriver implements Handler<ProjectionCommand> {
   }
 
   private boolean isStopped() {
-    return stop.getCount() == 0;
+    return stop.getCount() == 0 || Objects.requireNonNull(run).isEnding();
   }
 
   private void watch(ActorSystem system) {
     var watch = new ProjectionWatch(feed, system);
     try {
-      while (!stop.await(1, TimeUnit.SECONDS)) {
+      while (!stop.await(1, TimeUnit.SECONDS) && !isStopped()) {
         try {
           if (position >= 0) {
             watch.look(position, () -> failure.isPresent());

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @MethodSource("setups")
 class EventsTest extends Shop {
   private volatile String failsAt = "";
+  private volatile Thread applier;
 
   @BeforeEach
   void createTable() {
@@ -51,6 +52,7 @@ class EventsTest extends Shop {
         Order.Changed.class,
         source,
         (event, connection) -> {
+          applier = Thread.currentThread();
           sql(connection, "insert into seen values (?)", line(event));
           if (event.value().status().equals(failsAt)) {
             throw new IllegalStateException("no " + failsAt);
@@ -111,6 +113,21 @@ class EventsTest extends Shop {
     Await.untilPasses(
         PATIENCE,
         () -> assertEquals(List.of("a2 paid", "a3 sent", "b1 open", "b2 paid", "b3 sent"), seen()));
+  }
+
+  @Test
+  @Tag("DA-9")
+  void killedProjectionEndsItsThreadAndNextOneGoesOn() throws InterruptedException {
+    Projection lines = lines("lines");
+    types = List.of(Order.TYPE, lines.actors());
+    change("a", "open");
+    lines.awaitCurrent(system(), PATIENCE);
+    Thread first = applier;
+    system().actor(lines.actors(), "driver").kill();
+    assertTrue(first.join(PATIENCE), "the killed projection still runs");
+    change("a", "paid");
+    lines.awaitCurrent(system(), PATIENCE);
+    assertEquals(List.of("a1 open", "a2 paid"), seen());
   }
 
   @Test
