@@ -37,10 +37,16 @@ final class FailedAsks {
           AskInterruptedException _,
           SystemClosedException _ ->
           Optional.of(HttpStatus.SERVICE_UNAVAILABLE);
-      case AskException _ when isUnavailable(failure) ->
+      case AskException _ when isUnavailable(failure) || isClosed(failure) ->
           Optional.of(HttpStatus.SERVICE_UNAVAILABLE);
       default -> Optional.empty();
     };
+  }
+
+  /// {@return whether the request was not sent, because this node leaves or is closed}
+  private static boolean isClosed(Throwable failure) {
+    return failure.getClass() == AskException.class
+        && failure.getCause() instanceof SystemClosedException;
   }
 
   /// {@return whether no node may run the actor} The application may lack the class of this

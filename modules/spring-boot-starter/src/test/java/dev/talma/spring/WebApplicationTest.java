@@ -6,8 +6,10 @@ import com.zaxxer.hikari.HikariDataSource;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.AskException;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.SystemClosedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -151,6 +153,12 @@ class WebApplicationTest {
       return ended.ask(new Device.SwitchOn());
     }
 
+    /// Fails as an ask does while its node leaves.
+    @GetMapping("/leaving")
+    int leaving() {
+      throw AskException.of(new SystemClosedException("This node leaves its cluster"));
+    }
+
     @GetMapping("/unknown")
     CompletableFuture<Integer> unknown() {
       var refusal = new ResponseStatusException(HttpStatus.NOT_FOUND);
@@ -217,6 +225,7 @@ class WebApplicationTest {
   void failedAskChoosesStatusOfResponse() throws Exception {
     assertThat(get("/late").statusCode()).isEqualTo(504);
     assertThat(get("/gone").statusCode()).isEqualTo(503);
+    assertThat(get("/leaving").statusCode()).isEqualTo(503);
     assertThat(get("/unknown").statusCode()).isEqualTo(404);
     assertThat(get("/crash").statusCode()).isEqualTo(500);
   }
