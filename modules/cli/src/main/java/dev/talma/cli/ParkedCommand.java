@@ -104,25 +104,16 @@ final class ParkedCommand {
   }
 
   private static List<StoredFailure> findAll(StoreAdmin store, List<String> ids) {
-    return ids.stream()
-        .distinct()
-        .map(
-            id ->
-                store
-                    .parked(id)
-                    .orElseThrow(
-                        () ->
-                            CommandFailure.notFound(
-                                "No work with the id "
-                                    + id
-                                    + " is parked, so nothing was changed")))
-        .toList();
+    return ids.stream().distinct().map(id -> find(store, id)).toList();
   }
 
   private static StoredFailure find(StoreAdmin store, String id) {
     return store
         .parked(id)
-        .orElseThrow(() -> CommandFailure.notFound("No work with the id " + id + " is parked"));
+        .orElseThrow(
+            () ->
+                CommandFailure.notFound(
+                    "No work with the id " + id + " is parked; nothing was changed"));
   }
 
   private static boolean isPartlyDone(StoredFailure work) {
