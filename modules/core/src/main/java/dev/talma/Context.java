@@ -394,7 +394,8 @@ public interface Context<M> extends ActorOwner {
     self().stop();
   }
 
-  /// Stops this actor after the current message. The waiting messages become dead letters.
+  /// Stops this actor after the current message. The waiting messages become dead letters, unless
+  /// this is a named actor: then the next actor of the name gets them.
   default void stopNow() {
     stopNow(ExitReason.shutdown());
   }

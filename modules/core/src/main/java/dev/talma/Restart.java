@@ -9,7 +9,8 @@ import java.util.OptionalInt;
 /// A supervision that restarts the actor after a crash. First the actor's children stop, then its
 /// function runs again from the beginning, with fresh state. The restarted actor keeps its
 /// reference, its links and its waiting messages. The message that caused the crash becomes a dead
-/// letter. Everything else ends with the crash, such as timers and monitors: see [Context].
+/// letter, unless it is stored work, which comes again. Everything else ends with the crash, such
+/// as timers and monitors: see [Context].
 ///
 /// {@snippet :
 /// worker().supervised(Restart.upTo(3).within(Duration.ofMinutes(1)).backoff(Backoff.between(
