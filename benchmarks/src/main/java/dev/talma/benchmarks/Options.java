@@ -38,7 +38,7 @@ record Options(
 
         NAME...            these rows; by default all rows with targets, without the next two
         cluster            messages and changes in a cluster, in about seven minutes
-        durable            durable actors on SQLite and PostgreSQL, in about six minutes
+        durable            durable actors on SQLite and PostgreSQL, in about ten minutes
         all                all rows
         list               only list the rows
         plot               draws the row 'scale' of a file that --json has written
