@@ -239,6 +239,7 @@ class TaskTest {
     try (var virtual = TestSystem.create("virtual", TestSettings::withVirtualTime)) {
       Gate gate = virtual.gate("work");
       var seen = new AtomicReference<Throwable>();
+      var joiner = new AtomicReference<Thread>();
       ActorRef<Total> shop =
           virtual.spawn(
               Actor.handler(
@@ -251,10 +252,15 @@ class TaskTest {
                                   gate.pass();
                                   return 1;
                                 });
+                        joiner.set(Thread.currentThread());
                         seen.set(assertThrows(AskTimeoutException.class, task::join));
                       }));
       var answer = shop.askAsync(new Total(), Duration.ofSeconds(3));
       gate.awaitArrival();
+      Await.until( // a timer that is set during the advance would be due 3 s after it
+          "the join waits",
+          LONG,
+          () -> joiner.get() != null && joiner.get().getState() == Thread.State.WAITING);
       virtual.advance(Duration.ofSeconds(3), shop);
       assertThrows(CompletionException.class, answer::join);
       Await.until("the join has failed", LONG, () -> seen.get() != null);
