@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The contract of the starts and ends of a name, which is the same alone and in a cluster, in
 /// memory and durable.
-@Tag("N-7")
 @ParameterizedClass
 @MethodSource("setups")
 class NamedLifeCycleTest {
@@ -81,6 +80,7 @@ class NamedLifeCycleTest {
   }
 
   @Test
+  @Tag("N-7")
   void messagesKeepTheirOrderThroughStopsAndOwnEnds() {
     List<Integer> seen = new CopyOnWriteArrayList<>();
     ActorRef<Job> a = desk.at("a");
@@ -103,6 +103,7 @@ class NamedLifeCycleTest {
   }
 
   @Test
+  @Tag("N-7")
   void askBehindStopGoesToNextActor() {
     ActorRef<Job> a = desk.at("a");
     a.send(new Job.Do("wait"));
@@ -114,6 +115,7 @@ class NamedLifeCycleTest {
   }
 
   @Test
+  @Tag("N-7")
   void crashFailsWaitingAskButNotLaterOne() {
     desk.on(
         "crash",
@@ -134,6 +136,7 @@ class NamedLifeCycleTest {
   }
 
   @Test
+  @Tag("N-7")
   void actorThatEndsAtItsStartFailsAskAndNameStaysUsable() {
     desk.atStart = ctx -> ctx.stopNow();
     assertThrows(AskException.class, () -> desk.at("a").ask(new Job.Read()));
