@@ -25,7 +25,7 @@ final class Entrance {
   void accept(Channel channel) {
     if (handshakes.incrementAndGet() > MAX_HANDSHAKES) {
       String why = "too many connections are in their handshake";
-      ended(channel, true, new Outcome.Failed(Refusal.TOO_MANY, why));
+      ended(channel, new Outcome.Failed(Refusal.TOO_MANY, why));
       if (scope.tls().isEmpty()) {
         Connections.refuse(channel, false, Refusal.TOO_MANY, why);
       } else {
@@ -35,7 +35,7 @@ final class Entrance {
     }
     var outcome = new CompletableFuture<Outcome>();
     var reception = new Reception(scope, channel, relays, outcome);
-    var _ = outcome.thenAccept(result -> ended(channel, reception.knowsPeer(), result));
+    var _ = outcome.thenAccept(result -> ended(channel, result));
     scope.tls().ifPresent(source -> channel.pipeline().addLast(new Doorman(source, reception)));
     channel.pipeline().addLast(reception.reader());
   }
@@ -45,20 +45,16 @@ final class Entrance {
   }
 
   /// Called when a handshake has ended.
-  ///
-  /// @param isNode whether the other side has shown that it is a node
-  private void ended(Channel channel, boolean isNode, Outcome outcome) {
+  private void ended(Channel channel, Outcome outcome) {
     handshakes.decrementAndGet();
     if (outcome instanceof Outcome.Failed(Refusal kind, String why)) {
-      refused.merge(kind, 1L, Long::sum);
       String sentence = "A connection was refused (" + kind + "): " + why;
-      // If the peer closes the connection and has sent nothing, it was probably a health check. A
-      // health check is no reason for a warning.
-      if (kind.isAlarming() || (kind == Refusal.BROKEN_OFF && isNode)) {
+      if (kind.isAlarming()) {
         scope.complaints().about(Connections.ip(channel), kind.name(), sentence);
       } else {
         Complaints.aside("{} [{}]", sentence, Connections.ip(channel));
       }
+      refused.merge(kind, 1L, Long::sum);
     }
   }
 

@@ -28,7 +28,8 @@ public enum Refusal {
   MALFORMED(10, true),
   /// The handshake was not finished in time.
   LATE(11, true),
-  /// The connection ended during the handshake.
+  /// The connection ended during the handshake. A health check does this, and so does a node that
+  /// leaves while it connects.
   BROKEN_OFF(12, false),
   /// The refusing node does not forward the connection to the given address, or cannot connect to
   /// this address. This happens after each crash, because the other nodes still try to reach the

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Ears.Heard;
@@ -19,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /// Tests peers that do not follow the protocol, belong to another cluster, or do not answer.
 @Tag("long")
@@ -55,6 +60,36 @@ final class HostileTest {
     var b = nodes.start("b", NetworkSettings.of(new Address("127.0.0.1", 0), "other"));
     var e = assertThrows(ExecutionException.class, () -> b.connect(a));
     assertTrue(e.getCause().getMessage().contains("belongs to the cluster"), e.getMessage());
+  }
+
+  @Test
+  void nodeThatLeavesDuringItsHandshakeCausesNoWarning() throws Exception {
+    var a = nodes.start("a");
+    Module own = HostileTest.class.getModule(); // its descriptor names only SLF4J
+    for (Module other : ModuleLayer.boot().modules()) {
+      own.addReads(other);
+    }
+    var log = (Logger) LoggerFactory.getLogger("dev.talma.cluster.network");
+    var warnings = new ListAppender<ILoggingEvent>();
+    warnings.start();
+    log.setLevel(Level.WARN);
+    log.addAppender(warnings);
+    try {
+      try (var raw = raw(a)) {
+        raw.sayHello(RawPeer.hello("test", new NodeId("x", "1")));
+        raw.readMagic();
+      }
+      counted(a, Refusal.BROKEN_OFF);
+    } finally {
+      log.detachAppender(warnings);
+      log.setLevel(null);
+    }
+    assertEquals(
+        List.of(),
+        List.copyOf(warnings.list).stream()
+            .map(ILoggingEvent::getFormattedMessage)
+            .filter(line -> line.contains("broken off"))
+            .toList());
   }
 
   @Test
