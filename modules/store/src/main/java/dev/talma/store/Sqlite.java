@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
+import org.sqlite.SQLiteConfig.TempStore;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteOpenMode;
 
@@ -44,6 +45,8 @@ final class Sqlite implements Database {
     // page only once, however many commits have changed it.
     config.setWalAutocheckpoint(12_000);
     config.setJournalSizeLimit(64 * 1024 * 1024);
+    // A statement with many rows keeps a copy of each page that it changes, by default in a file.
+    config.setTempStore(TempStore.MEMORY);
     config.setGetGeneratedKeys(false);
     this.owner = shared ? null : FileOwner.of(this.file);
     this.isForTool = false;
