@@ -138,7 +138,7 @@ public final class Arrivals {
   }
 
   /// Confirms a message when its step is stored.
-  private record Confirmation(Work.Message message) implements Output {
+  record Confirmation(Work.Message message) implements Output {
     @Override
     public void release() {
       message.decide(Done.DONE).release();

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The steps of an actor that are not stored yet. This class only decides which of them form the
 /// next batch; [Commits] stores it.
@@ -49,15 +48,18 @@ final class Batches {
     isUrgent = !queue.isEmpty();
   }
 
-  /// {@return the next batch as one step; null if no batch can begin now}
-  ///
-  /// @param mayHaveState false if no batch may begin while the queue has a state
-  @Nullable Step begin(boolean mayHaveState) {
-    if (isStoring()
-        || !isUrgent
-        || (!mayHaveState && queue.stream().anyMatch(step -> step.state != null))) {
-      return null;
-    }
+  /// Whether a batch has to begin now.
+  boolean isDue() {
+    return isUrgent && !isStoring();
+  }
+
+  /// Whether a step that waits has a new state.
+  boolean hasState() {
+    return queue.stream().anyMatch(step -> step.state != null);
+  }
+
+  /// {@return the next batch as one step} Call this only if a batch [is due][#isDue()].
+  Step begin() {
     storing = new ArrayList<>();
     while (storing.size() < limit && !queue.isEmpty()) {
       storing.add(queue.remove());

@@ -37,7 +37,7 @@ final class Commits {
   /// The limit for the steps and outputs that wait for the store: see [Need#ROOM].
   static final int MOST_WAITING = 1_000;
 
-  /// How long a confirmation waits for a step whose commit it can share. This is real time, as the
+  /// How long a step may wait for a later step whose commit it can share. This is real time, as the
   /// time of a commit is.
   private static final Duration SHARING = Duration.ofMillis(100);
 
@@ -57,7 +57,7 @@ final class Commits {
   private Step.Wake storedWake = new Step.Wake(Optional.empty());
   private final Batches batches = new Batches();
 
-  /// Whether a timer will store the confirmations that wait.
+  /// Whether a timer will store the steps that wait for a later step.
   private boolean hasTimer;
 
   private @Nullable Runnable result;
@@ -227,8 +227,11 @@ final class Commits {
 
   // --- adding steps
 
-  /// Adds a step of the actor's code.
+  /// Adds a step of the actor's code. In a crowded store, it may wait for the next step.
   void add(Step step) {
+    if (step.onlyConfirms() && system.writer.isCrowded() && share(step)) {
+      return;
+    }
     boolean isFree;
     synchronized (this) {
       if (isOver() || refusal != null) {
@@ -243,7 +246,7 @@ final class Commits {
     if (isFree) {
       step.outputs.forEach(Output::release);
     } else {
-      submit(true);
+      submit();
     }
   }
 
@@ -259,30 +262,34 @@ final class Commits {
     if (isRefused) {
       giveUp(aside);
     } else {
-      submit(false);
+      submitFromOutside();
     }
   }
 
   /// Adds the confirmation of a message. It has no commit of its own, if a step follows soon.
   void addConfirmation(Step aside) {
+    boolean _ = share(aside);
+  }
+
+  /// Lets a step wait for the commit of a later step. {@return false if no further step is stored}
+  private boolean share(Step step) {
+    boolean isAwaited;
     boolean needsTimer;
     synchronized (this) {
       if (isOver() || refusal != null) {
-        return;
+        return false;
       }
-      enqueueWithoutHurry(aside);
-      needsTimer = !hasTimer && need == null;
+      enqueueWithoutHurry(step);
+      isAwaited = need != null;
+      needsTimer = !hasTimer && !isAwaited;
       hasTimer |= needsTimer;
     }
-    if (needsTimer) {
-      Cancellable _ = TimeSource.system().schedule(SHARING, this::endSharing);
-    } else if (isAwaited()) {
+    if (isAwaited) {
       hurry();
+    } else if (needsTimer) {
+      Cancellable _ = TimeSource.system().schedule(SHARING, this::endSharing);
     }
-  }
-
-  private synchronized boolean isAwaited() {
-    return need != null;
+    return true;
   }
 
   private void endSharing() {
@@ -292,12 +299,12 @@ final class Commits {
     hurry();
   }
 
-  /// Stores the confirmations that wait.
+  /// Stores the steps that wait for a later step.
   private void hurry() {
     synchronized (this) {
       batches.hurry();
     }
-    submit(false);
+    submitFromOutside();
   }
 
   private void giveUp(Step aside) {
@@ -364,21 +371,39 @@ final class Commits {
 
   // --- storing
 
+  /// As [#submit()], for a thread that must not call the accessors of the program's state.
+  private void submitFromOutside() {
+    if (!submit(false)) {
+      system.host.inBackground("talma-output", this::submit);
+    }
+  }
+
   /// Begins to store the next batch, unless another batch is being stored.
-  ///
-  /// @param mayWriteState false if this thread must not call the accessors of the program's state.
-  ///   If the queue has a state, the thread that has added it calls this method, too
-  private void submit(boolean mayWriteState) {
+  private void submit() {
+    boolean _ = submit(true);
+  }
+
+  /// {@return false if a batch is due, but has a state that this thread must not write}
+  private boolean submit(boolean mayWriteState) {
     Step batch;
+    synchronized (this) {
+      if (!batches.isDue()) {
+        return true;
+      }
+      if (!mayWriteState && batches.hasState()) {
+        return false;
+      }
+      batch = batches.begin();
+    }
+    store(batch);
+    return true;
+  }
+
+  private void store(Step batch) {
     StoreWriter.Data data;
     long stored;
     Step.Wake reminder;
     synchronized (this) {
-      Step next = batches.begin(mayWriteState);
-      if (next == null) {
-        return;
-      }
-      batch = next;
       data = loaded();
       stored = revision;
       reminder = batch.wake == null ? storedWake : batch.wake;
@@ -476,7 +501,7 @@ final class Commits {
         storedWake = reminder;
       }
     }
-    submit(true); // first, so that the store works while the outputs are sent
+    submit(); // first, so that the store works while the outputs are sent
     batch.outputs.forEach(Output::release);
     synchronized (this) {
       waiting -= batch.weight();
@@ -506,7 +531,7 @@ final class Commits {
             enqueue(blame);
           });
     }
-    submit(true);
+    submit();
   }
 
   private StateNotStoredException notStored(Throwable cause) {

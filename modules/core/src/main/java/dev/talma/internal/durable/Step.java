@@ -147,6 +147,11 @@ final class Step {
         || !failures.isEmpty();
   }
 
+  /// Whether this step has handled stored messages, and only their senders wait for it.
+  boolean onlyConfirms() {
+    return !outputs.isEmpty() && outputs.stream().allMatch(Arrivals.Confirmation.class::isInstance);
+  }
+
   /// Whether the store has a state after this step.
   boolean leavesState(boolean before) {
     return state == null ? before : state != DELETED;

@@ -194,6 +194,11 @@ final class StoreQueue {
     return ready.size();
   }
 
+  /// {@return how many actors wait or are being served}
+  synchronized int actors() {
+    return lines.size();
+  }
+
   /// Refuses further tasks.
   synchronized void close() {
     isClosed = true;

@@ -40,6 +40,9 @@ final class StoreWriter {
   /// A call that takes longer is logged, unless it was logged as an outage.
   private static final long VERY_SLOW = Duration.ofSeconds(10).toNanos();
 
+  /// With more actors in the queue, the store is [crowded][#isCrowded()].
+  private static final int CROWD = 100;
+
   final StoreHealth storeHealth;
   private final Store store;
   private final SystemHost host;
@@ -102,6 +105,11 @@ final class StoreWriter {
       }
     }
     return outage.count();
+  }
+
+  /// Whether so many actors use the store now that it pays to write each of them less often.
+  boolean isCrowded() {
+    return queue.actors() > CROWD;
   }
 
   /// Whether more actors wait for the store than one call takes.
