@@ -65,6 +65,10 @@ public final class SeedAgreement implements Agreement {
   private final Queue<Message.Renewed> ownAnswers = new ArrayDeque<>();
   private @Nullable Replica replica;
   private @Nullable Leader leader;
+
+  /// The writes of a former leadership may never end, so each leadership has a new object.
+  private Renewals renewals = new Renewals();
+
   private long nextRenewal;
   private long nextHello;
 
@@ -232,7 +236,12 @@ public final class SeedAgreement implements Agreement {
 
   private void leaveSeat() {
     replica = null;
+    stepDown();
+  }
+
+  private void stepDown() {
     leader = null;
+    renewals = new Renewals();
   }
 
   private void alive(Message.Alive alive, long now) {
@@ -328,23 +337,35 @@ public final class SeedAgreement implements Agreement {
 
   private void store(NodeId from, Message.Renew request) {
     Replica present = Objects.requireNonNull(replica);
-    NodeId asker = request.renewal().node();
-    Row row = present.table().rows().get(asker);
+    renewals.add(from, request).ifPresent(first -> write(present, renewals, first));
+  }
+
+  private void write(Replica present, Renewals all, Renewals.Pending pending) {
+    Message.Renew request = pending.request();
+    Row row = present.table().rows().get(request.renewal().node());
     boolean isNews = row == null || !row.report().equals(request.renewal().report());
     var _ =
         present
             .write(request.renewal())
-            .thenAccept(
-                table -> {
-                  hasNews |= isNews;
-                  Message.Renewed answer = Message.Renewed.of(request, table);
-                  if (from.equals(self)) {
-                    ownAnswers.add(answer);
-                  } else {
-                    port.send(
-                        from, from.equals(asker) ? answer : new Message.Return(asker, answer));
+            .whenComplete(
+                (table, failure) -> {
+                  all.written(pending).ifPresent(next -> write(present, all, next));
+                  if (failure == null) {
+                    hasNews |= isNews;
+                    answer(pending, Message.Renewed.of(request, table));
                   }
                 });
+  }
+
+  private void answer(Renewals.Pending pending, Message.Renewed answer) {
+    NodeId asker = pending.request().renewal().node();
+    for (NodeId sender : pending.senders()) {
+      if (sender.equals(self)) {
+        ownAnswers.add(answer);
+      } else {
+        port.send(sender, sender.equals(asker) ? answer : new Message.Return(asker, answer));
+      }
+    }
   }
 
   private void renewed(Message.Renewed answer, long now) {
@@ -417,7 +438,7 @@ public final class SeedAgreement implements Agreement {
   /// {@return whether the leader has given Raft something to do}
   private boolean lead(Replica present, long now) {
     if (!present.leads()) {
-      leader = null;
+      stepDown();
       return false;
     }
     if (leader == null) {

@@ -61,6 +61,12 @@ class AgreementSimulationTest {
     }
   }
 
+  /// Late answers make the nodes renew more often. That must not delay the answers further.
+  @Test
+  void largeClusterKeepsItsLeasesAlthoughMessagesAreSlow() {
+    assertTrue(new Simulation(kind, 1, 20).keepsLeases(300));
+  }
+
   @Test
   void idleNodeWithoutVoteSendsNoMoreInLargerCluster() {
     long few = new Simulation(kind, 1, 7).idleMessages();

@@ -239,12 +239,27 @@ final class Simulation {
     return world.now / World.MILLI;
   }
 
-  /// {@return the most messages and calls that a node without a vote makes in ten idle seconds}
-  long idleMessages() {
+  /// {@return whether all nodes of an idle cluster keep their leases while messages are slow}
+  ///
+  /// @param delay the greatest delay of a message, in milliseconds
+  boolean keepsLeases(int delay) {
+    settle();
+    world.delay = delay;
+    BooleanSupplier isLost = () -> !world.running().stream().allMatch(SimulatedNode::isValid);
+    advanceUntil(isLost, 20);
+    return !isLost.getAsBoolean();
+  }
+
+  private void settle() {
     ledger.quiet = true;
     usesLock = false;
     world.advance(20_000);
     require(allAgree(), () -> "The nodes do not agree" + world.trace());
+  }
+
+  /// {@return the most messages and calls that a node without a vote makes in ten idle seconds}
+  long idleMessages() {
+    settle();
     world.running().forEach(node -> node.messages = 0);
     world.advance(10_000);
     return world.running().stream()
