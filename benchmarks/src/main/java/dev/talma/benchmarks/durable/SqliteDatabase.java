@@ -12,6 +12,7 @@ import java.util.List;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConfig.JournalMode;
 import org.sqlite.SQLiteConfig.SynchronousMode;
+import org.sqlite.SQLiteConfig.TempStore;
 
 /// An SQLite file in the folder for temporary files. The database has the same settings as in
 /// Talma's store.
@@ -36,6 +37,7 @@ final class SqliteDatabase implements Database {
     config.setSynchronous(SynchronousMode.FULL);
     config.setCacheSize(-64 * 1024);
     config.setWalAutocheckpoint(12_000);
+    config.setTempStore(TempStore.MEMORY);
     config.setGetGeneratedKeys(false);
     config.setBusyTimeout(5_000);
     return config.createConnection("jdbc:sqlite:" + file);
