@@ -147,6 +147,10 @@ public interface Cluster extends ActorSystem {
   /// Waits until the cluster has at least the given number of members, and this node can reach
   /// actors on all of them.
   ///
+  /// A named actor that starts afterwards stays on its node until the members change. For that,
+  /// this method waits up to 5 s more for the moves of earlier changes. If a busy actor holds them
+  /// up for longer, or the timeout ends first, the result is still true.
+  ///
   /// @param members the number of members, including this node
   /// @param timeout how long to wait at most
   /// @return whether there are enough members

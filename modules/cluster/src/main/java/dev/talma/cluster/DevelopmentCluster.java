@@ -138,7 +138,8 @@ public final class DevelopmentCluster implements AutoCloseable {
   }
 
   /// Waits until each running node sees exactly the running nodes as members. After this call,
-  /// named actors can be reached if there are enough members.
+  /// named actors can be reached if there are enough members. They start on the node where they
+  /// stay, as after [Cluster#awaitMembers(int, Duration)].
   ///
   /// @throws IllegalStateException if this takes longer than 30 s
   public void awaitMembers() {
@@ -154,6 +155,11 @@ public final class DevelopmentCluster implements AutoCloseable {
                   + FORMATION.toSeconds()
                   + " s, but "
                   + node.members());
+        }
+      }
+      for (Cluster node : nodes) {
+        if (!((ClusterNode) node).awaitFinalOwners(ClusterNode.QUEUED_MOVES)) {
+          break; // a busy actor holds up the moves, for all nodes alike
         }
       }
     } catch (InterruptedException e) {

@@ -71,6 +71,18 @@ public final class Owners {
     return allocation == null ? null : allocation.moves().get(shard);
   }
 
+  /// {@return whether each shard belongs to the node that the ring names} Otherwise, some actors
+  /// that start now have to move, even if no further member joins or leaves.
+  public boolean areFinal() {
+    return view.types().values().stream().distinct().allMatch(this::followsRing);
+  }
+
+  private boolean followsRing(Allocation allocation) {
+    @Nullable NodeId[] ring = ring(allocation.hosts());
+    return allocation.moves().entrySet().stream()
+        .allMatch(each -> each.getValue().owner().equals(ring[each.getKey()]));
+  }
+
   /// {@return for each shard, the node to which the ring of some members assigns it; nulls if there
   /// are no hosts}
   @Nullable NodeId[] ring(List<NodeId> hosts) {

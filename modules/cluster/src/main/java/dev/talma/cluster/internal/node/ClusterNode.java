@@ -54,6 +54,10 @@ import org.jspecify.annotations.Nullable;
 /// Implements the public interface [Cluster]. A local actor system does the work for local actors,
 /// and [NodeParts] does the rest.
 public final class ClusterNode implements Cluster, Extension {
+  /// How long a wait for members also waits for queued moves. A busy actor holds them up for as
+  /// long as it handles its message, so the wait needs a limit.
+  public static final Duration QUEUED_MOVES = Duration.ofSeconds(5);
+
   private final NodeId id;
   private final Gateway gateway;
   private final ActorSystem local;
@@ -189,10 +193,28 @@ public final class ClusterNode implements Cluster, Extension {
 
   @Override
   public boolean awaitMembers(int members, Duration timeout) throws InterruptedException {
-    return await(() -> parts.isFormed(members), timeout);
+    long begin = System.nanoTime();
+    if (!await(() -> parts.isFormed(members), timeout)) {
+      return false;
+    }
+    Duration rest = timeout.minusNanos(System.nanoTime() - begin);
+    boolean _ = awaitFinalOwners(rest.compareTo(QUEUED_MOVES) < 0 ? rest : QUEUED_MOVES);
+    return true;
   }
 
-  /// As [#awaitMembers(int, Duration)], but waits for exactly this number of members.
+  /// Waits until no name waits for a further move. A shard makes one move at a time, so after two
+  /// quick changes of the members, it first goes to a node where it will not stay.
+  ///
+  /// @param timeout at most [#QUEUED_MOVES]
+  /// @return false if the time is over
+  public boolean awaitFinalOwners(Duration timeout) throws InterruptedException {
+    return await(
+        () ->
+            !parts.isReady() || parts.mover.routing().owners().filter(Owners::areFinal).isPresent(),
+        timeout);
+  }
+
+  /// Waits until there are exactly so many members, and this node can reach actors on all of them.
   public boolean awaitExactly(int members, Duration timeout) throws InterruptedException {
     return await(() -> parts.isFormed(members) && known().count() == members, timeout);
   }

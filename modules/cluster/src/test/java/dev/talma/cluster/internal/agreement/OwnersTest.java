@@ -5,12 +5,14 @@ import static dev.talma.cluster.internal.agreement.Views.member;
 import static dev.talma.cluster.internal.agreement.Views.members;
 import static dev.talma.cluster.internal.agreement.Views.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +65,27 @@ class OwnersTest {
         assertEquals(first, owner(heavy, shard));
       }
     }
+  }
+
+  @Test
+  @Tag("C-3")
+  void ownersAreFinalUnlessShardMovesToNodeWhereItDoesNotStay() {
+    List<AgreedMember> members = members(3);
+    Owners settled = new Owners(view(members));
+    NodeId target = owner(settled, 0);
+    List<NodeId> others =
+        members.stream().map(AgreedMember::id).filter(id -> !id.equals(target)).toList();
+    Optional<NodeId> from = Optional.of(others.getFirst());
+    assertTrue(settled.areFinal());
+    assertTrue(withMove(settled.view(), new Move(target, from, 1)).areFinal());
+    assertFalse(withMove(settled.view(), new Move(others.getLast(), from, 1)).areFinal());
+  }
+
+  private static Owners withMove(View view, Move move) {
+    List<NodeId> hosts = view.members().stream().map(AgreedMember::id).toList();
+    var types = Map.of("counter", new Allocation("", hosts, Map.of(0, move)));
+    return new Owners(
+        new View(view.origin(), 2, List.of(), view.members(), SHARDS, types, Map.of(), 0));
   }
 
   @Test
