@@ -386,6 +386,9 @@ final class Commits {
   /// {@return false if a batch is due, but has a state that this thread must not write}
   private boolean submit(boolean mayWriteState) {
     Step batch;
+    StoreWriter.Data data;
+    long stored;
+    Step.Wake reminder;
     synchronized (this) {
       if (!batches.isDue()) {
         return true;
@@ -394,20 +397,15 @@ final class Commits {
         return false;
       }
       batch = batches.begin();
-    }
-    store(batch);
-    return true;
-  }
-
-  private void store(Step batch) {
-    StoreWriter.Data data;
-    long stored;
-    Step.Wake reminder;
-    synchronized (this) {
       data = loaded();
       stored = revision;
       reminder = batch.wake == null ? storedWake : batch.wake;
     }
+    store(batch, data, stored, reminder);
+    return true;
+  }
+
+  private void store(Step batch, StoreWriter.Data data, long stored, Step.Wake reminder) {
     var owned = new Store.Owned(id, data.stored().epoch());
     BiConsumer<Store.@Nullable Outcome, @Nullable Throwable> then =
         (outcome, why) -> handleSoon(() -> handle(batch, reminder, outcome, why));
