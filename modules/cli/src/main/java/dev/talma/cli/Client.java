@@ -68,7 +68,7 @@ final class Client {
     if (!cluster.awaitReady(PATIENCE)) {
       cluster.close();
       throw CommandFailure.failed(
-          "no node has answered at %s within %d s. Check that a node runs there and has a quorum, and that its cluster has the name \"%s\" (--cluster). Use TLS if and only if that node does"
+          "no node has answered at %s within %d s, or each has refused this tool for the reason in the warnings above. Check that a node runs there and has a quorum, and that its cluster has the name \"%s\" (--cluster). Use TLS if and only if that node does"
               .formatted(members, PATIENCE.toSeconds(), name));
     }
     boolean _ = cluster.awaitMembers(1, LINKS); // until then, members seem to be unreachable

@@ -104,16 +104,19 @@ final class ParkedCommand {
   }
 
   private static List<StoredFailure> findAll(StoreAdmin store, List<String> ids) {
-    return ids.stream().distinct().map(id -> find(store, id)).toList();
+    return ids.stream().distinct().map(id -> find(store, id, "; nothing was changed")).toList();
   }
 
   private static StoredFailure find(StoreAdmin store, String id) {
+    return find(store, id, "");
+  }
+
+  private static StoredFailure find(StoreAdmin store, String id, String consequence) {
     return store
         .parked(id)
         .orElseThrow(
             () ->
-                CommandFailure.notFound(
-                    "No work with the id " + id + " is parked; nothing was changed"));
+                CommandFailure.notFound("No work with the id " + id + " is parked" + consequence));
   }
 
   private static boolean isPartlyDone(StoredFailure work) {

@@ -39,7 +39,8 @@ final class StoreHealth {
     fails = true;
     String detail =
         "The store %s does not work. Durable actors keep their messages and replies until it works again: %s"
-            .formatted(store, cause.getMessage());
+            .formatted(
+                store, String.valueOf(cause.getMessage()).replace("The store " + store, "it"));
     host.problems().report(Kind.STORE_DOWN, "", detail, cause);
     host.problems().clear(Kind.STORE_SLOW, "");
   }
