@@ -7,6 +7,7 @@ import dev.talma.cluster.ClusterCounters;
 import dev.talma.cluster.ClusterView;
 import dev.talma.cluster.Member;
 import dev.talma.cluster.NodeId;
+import dev.talma.observation.Problem;
 import dev.talma.observer.Reply.Lease;
 import dev.talma.observer.Reply.Move;
 import dev.talma.observer.Reply.Neighbour;
@@ -30,6 +31,9 @@ final class ClusterNodes implements Nodes {
   /// need many tries.
   private static final int TRIES = 20_000;
 
+  private static final String NO_QUORUM =
+      "Without a quorum, %s cannot ask other nodes. Their logs and health checks show their problems";
+
   private final Cluster cluster;
   private final ActorRef<Question> own;
 
@@ -47,6 +51,9 @@ final class ClusterNodes implements Nodes {
 
   @Override
   public Map<String, ActorRef<Question>> agents() {
+    if (lacksQuorum()) {
+      return Map.of(cluster.name(), own); // other questions would time out, and be dead letters
+    }
     Map<String, ActorRef<Question>> agents = new TreeMap<>();
     List<Member> members = cluster.members();
     names.keySet().retainAll(members.stream().map(Member::id).toList());
@@ -65,12 +72,23 @@ final class ClusterNodes implements Nodes {
   }
 
   @Override
-  public List<String> without(Set<String> agents) {
-    return cluster.members().stream()
-        .filter(member -> member.status() != Member.Status.LEAVING && cluster.isReady())
-        .map(Member::name)
-        .filter(name -> !agents.contains(name))
-        .toList();
+  public Map<String, String> without(Set<String> agents) {
+    boolean lacksQuorum = lacksQuorum();
+    Map<String, String> reasons = new HashMap<>();
+    if (lacksQuorum || cluster.isReady()) {
+      for (Member member : cluster.members()) {
+        if (member.status() != Member.Status.LEAVING && !agents.contains(member.name())) {
+          reasons.put(
+              member.name(), lacksQuorum ? NO_QUORUM.formatted(cluster.name()) : NO_OBSERVER);
+        }
+      }
+    }
+    return reasons;
+  }
+
+  private boolean lacksQuorum() {
+    return !cluster.isReady()
+        && cluster.problems().now().stream().anyMatch(it -> it.kind() == Problem.Kind.NO_QUORUM);
   }
 
   private Optional<String> nameOn(Member member) {

@@ -3,22 +3,24 @@ package dev.talma.observer;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.observer.Reply.Neighbours;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// The nodes that a page shows. The agents of the nodes answer the questions of the page.
 interface Nodes {
+  /// Why a node does not know the questions of the page.
+  String NO_OBSERVER =
+      "This node does not have the module talma-observer, or has another version of it";
 
   /// {@return the agent of each node that can answer, by the name of the node}
   Map<String, ActorRef<Question>> agents();
 
-  /// {@return the names of the nodes that lack the type of the agents}
+  /// {@return the other nodes, each with the reason why it cannot be asked}
   ///
   /// @param agents the names of the nodes that have an agent
-  default List<String> without(Set<String> agents) {
-    return List.of();
+  default Map<String, String> without(Set<String> agents) {
+    return Map.of();
   }
 
   /// {@return the members of the cluster; empty if there is no cluster}

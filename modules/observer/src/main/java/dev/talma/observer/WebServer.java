@@ -45,8 +45,6 @@ import javax.net.ssl.SSLContext;
 /// `POST /ask?node=NAME` with a [Question] as JSON returns [Replies] as JSON. Without `node`, the
 /// question goes to all nodes.
 final class WebServer implements AutoCloseable {
-  private static final String NO_OBSERVER =
-      "This node does not have the module talma-observer, or has another version of it";
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
   private static final int LONGEST_QUESTION = 64 * 1024;
   private static final byte[] NOT_FOUND = "There is no such page".getBytes(UTF_8);
@@ -204,7 +202,7 @@ final class WebServer implements AutoCloseable {
     }
     Map<String, ActorRef<Question>> asked = new TreeMap<>(nodes.agents());
     Map<String, Reply> answers = new TreeMap<>();
-    nodes.without(asked.keySet()).forEach(name -> answers.put(name, new Reply.Failed(NO_OBSERVER)));
+    nodes.without(asked.keySet()).forEach((name, why) -> answers.put(name, new Reply.Failed(why)));
     Predicate<String> isOther = name -> !node.orElse(name).equals(name);
     answers.keySet().removeIf(isOther);
     asked.keySet().removeIf(isOther);
@@ -269,7 +267,7 @@ final class WebServer implements AutoCloseable {
       case TargetStoppedException _, NoProcessException _, NotAnsweredException _ -> text;
       default ->
           text.contains(Question.class.getName()) // the other node does not know the question
-              ? NO_OBSERVER
+              ? Nodes.NO_OBSERVER
               : text;
     };
   }

@@ -267,8 +267,10 @@ class DurableBrowserTest {
     allowConnections(database, false);
     shows("main", "The store is down", "The node has no quorum");
     assertFalse(text(browser, "h1").contains("keep up"));
+    shows("main", "south cannot be asked", "Without a quorum, north", "works again: it could not");
     picture("outage");
     go("#store");
+    assertFalse(text(browser, "main").contains("Parked work"), "the view of the last visit");
     shows("main", "The store cannot be read");
     go("#overview");
     allowConnections(database, true);

@@ -92,7 +92,7 @@ export function changes(before, now) {
     else if (was.status !== member.status) texts.push(`${name} is ${member.status.toLowerCase()}`);
   }
   for (const name of old.keys()) {
-    if (!present.has(name)) texts.push(`${name} has gone`);
+    if (!present.has(name)) texts.push(`${name} is no longer a member`);
   }
   if (now.moves.length > 0 && before.moves.length === 0) {
     texts.push(`Named actors move between ${count(now.moves.length, "pair of nodes", "pairs of nodes")}`);

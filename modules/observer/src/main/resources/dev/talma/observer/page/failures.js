@@ -81,7 +81,7 @@ export const crashed = (state, node, crash) =>
       actor(state, node, crash.path),
       place(state, node),
       span({ class: "cause" }, brief(crash.cause.split("\n")[0])),
-      span({ class: "note" }, crash.runs ? "runs again" : "no restart"),
+      span({ class: "note" }, crash.runs ? "runs now" : "does not run now"),
     ),
     div(
       { class: "inside" },

@@ -124,7 +124,7 @@ function attention(state, nodes) {
         p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", href: "#store" }, IN_STORE[trouble.problem.kind]) : null),
       )),
     silent.map(([node, reply]) =>
-      article({ key: node, class: "trouble warn" }, p(null, strong(null, `${node} does not answer`)), p(null, reply.reason))),
+      article({ key: node, class: "trouble warn" }, p(null, strong(null, `${node} ${state.cluster?.ready === false ? "cannot be asked" : "does not answer"}`)), p(null, reply.reason))),
   );
 }
 

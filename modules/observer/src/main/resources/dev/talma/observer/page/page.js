@@ -7,7 +7,7 @@ import { details } from "/details.js";
 import { failures } from "/failures.js";
 import { overview, troubles } from "/overview.js";
 import { tag } from "/parts.js";
-import { lookAtStore, store, storeNode } from "/store.js";
+import { forgetStore, lookAtStore, store, storeNode } from "/store.js";
 
 const { a, button, div, header, img, input, main, nav, span } = tag;
 
@@ -218,6 +218,7 @@ function type(event) {
 /** The address of the page names the view and the shown actor. */
 function navigate() {
   const [view, node, path] = location.hash.slice(1).split("/").map(decodeURIComponent);
+  if (state.view !== "store") forgetStore();
   state.view = view in VIEWS ? view : "overview";
   state.shown = path === undefined ? null : { node, path };
   state.details = null;

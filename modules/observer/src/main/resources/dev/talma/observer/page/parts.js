@@ -156,7 +156,11 @@ export class Chart extends Component {
         legend: { show: false },
         cursor: { show: false },
         padding: [8, 16, 0, 0],
-        scales: { y: { range: (_, _min, max) => [0, Math.max(max * 1.15, this.props.least)] } },
+        scales: {
+          // a single point would get a range of days
+          x: { range: () => [this.props.times[0], Math.max(this.props.times.at(-1), this.props.times[0] + 10)] },
+          y: { range: (_, _min, max) => [0, Math.max(max * 1.15, this.props.least)] },
+        },
         axes: [
           { ...axis, size: 22, grid: { show: false }, space: 70, values: (_, at) => at.map((t) => clock(t * 1000).slice(0, at[1] - at[0] < 60 ? 8 : 5)) },
           { ...axis, size: 52, space: 34, values: (_, at) => at.map(format) },

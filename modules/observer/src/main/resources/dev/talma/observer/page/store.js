@@ -53,6 +53,11 @@ export function storeNode(state, actorType = "") {
     .sort((one, other) => rank(other) - rank(one))[0];
 }
 
+/** Called when this view is opened. What it showed at the last visit may be long out of date. */
+export function forgetStore() {
+  Object.assign(shown, { inventory: null, entries: null });
+}
+
 /**
  * Asks for everything that this view shows.
  * @param {State} state
