@@ -31,9 +31,6 @@ final class ClusterNodes implements Nodes {
   /// need many tries.
   private static final int TRIES = 20_000;
 
-  private static final String NO_QUORUM =
-      "Without a quorum, %s cannot ask other nodes. Their logs and health checks show their problems";
-
   private final Cluster cluster;
   private final ActorRef<Question> own;
 
@@ -78,12 +75,16 @@ final class ClusterNodes implements Nodes {
     if (lacksQuorum || cluster.isReady()) {
       for (Member member : cluster.members()) {
         if (member.status() != Member.Status.LEAVING && !agents.contains(member.name())) {
-          reasons.put(
-              member.name(), lacksQuorum ? NO_QUORUM.formatted(cluster.name()) : NO_OBSERVER);
+          reasons.put(member.name(), lacksQuorum ? noQuorum() : NO_OBSERVER);
         }
       }
     }
     return reasons;
+  }
+
+  private String noQuorum() {
+    return "Without a quorum, %s cannot ask other nodes. Their logs and health checks show their problems"
+        .formatted(cluster.name());
   }
 
   private boolean lacksQuorum() {
