@@ -321,8 +321,17 @@ public final class Outgoing {
   /// @return false if there is no link with the node
   public boolean tell(NodeId node, Note note) {
     Optional<Link> link = links.find(node);
-    link.ifPresent(there -> sendSurely(there, new NoteFrame(Wire.note(there, note), traffic)));
+    link.ifPresent(there -> sendSurely(there, frame(there, note)));
     return link.isPresent();
+  }
+
+  private Session.Frame frame(Link link, Note note) {
+    byte[] bytes = Wire.note(link, note);
+    return switch (note) {
+      case Note.Answer _, Note.Failure _, Note.Ended _ -> new NoteFrame(bytes, traffic);
+      case Note.Placement _, Note.Watch _, Note.Unwatch _, Note.Busy _, Note.AskMoved _ ->
+          new UpkeepFrame(bytes);
+    };
   }
 
   /// Sends the reply to an ask. If many messages wait for the node of the asker, and the thread may
@@ -349,7 +358,7 @@ public final class Outgoing {
     }
     Note note = new Note.Answer(ticket.correlation(), request, value);
     try {
-      post.sendInTurn(link.get(), () -> new NoteFrame(Wire.note(link.get(), note), traffic));
+      post.sendInTurn(link.get(), () -> frame(link.get(), note));
     } catch (TalmaException notSendable) {
       fail(ticket, new AskFailure.Failed(notSendable));
     }

@@ -15,8 +15,10 @@ import dev.talma.cluster.Outbound.WhenFull;
 import dev.talma.cluster.internal.link.FakeSession;
 import dev.talma.cluster.internal.link.Letter;
 import dev.talma.cluster.internal.link.Link;
+import dev.talma.cluster.internal.link.Note;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.Wire;
+import dev.talma.cluster.internal.placement.PlacementMessage;
 import dev.talma.codec.format.Input;
 import dev.talma.remote.Parcel;
 import dev.talma.testkit.Await;
@@ -46,6 +48,16 @@ class SignalsTest {
   @AfterEach
   void close() {
     node.close();
+  }
+
+  @Test
+  void notesThatOnlyKeepNodesInStepDoNotCountAsLost() {
+    link.pipe().close("the other node has left").report();
+    assertTrue(node.outgoing().tell(PEER, new Note.Placement(new PlacementMessage.Received(1, 1))));
+    assertTrue(node.outgoing().tell(PEER, new Note.Unwatch(FAR, false)));
+    assertEquals(0, node.desk().traffic().counters().lost());
+    assertTrue(node.outgoing().tell(PEER, new Note.Ended(FAR, ExitReason.noProcess())));
+    assertEquals(1, node.desk().traffic().counters().lost());
   }
 
   private void open(WhenFull whenFull) {
