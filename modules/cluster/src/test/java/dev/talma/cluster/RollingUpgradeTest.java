@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 class RollingUpgradeTest {
   private static final Duration LONG = Duration.ofSeconds(20);
   private static final int COUNTERS = 200;
-  private static final Versions OLD = Versions.KNOWN;
+  private static final Versions OLD =
+      new Versions(Versions.KNOWN.oldest(), Versions.KNOWN.oldest());
   private static final Versions NEW = new Versions(OLD.newest(), OLD.newest() + 1);
   private static final Versions NEWEST = new Versions(NEW.newest(), NEW.newest() + 1);
 

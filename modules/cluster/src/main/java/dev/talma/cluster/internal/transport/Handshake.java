@@ -3,6 +3,7 @@ package dev.talma.cluster.internal.transport;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.internal.transport.Connector.Way;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,11 @@ import org.jspecify.annotations.Nullable;
 /// first. If a node does not accept the hello frame of the other node, it answers with the reason.
 /// Then the *leader* of the two nodes ([Peers#leads]) decides whether they need this connection: it
 /// proposes a session, or refuses the connection. The other node accepts every proposal.
+///
+/// A proposal replaces a relayed session, and keeps all other connections out. So the leader
+/// decides only when it knows that the connection works in both directions: its own hello frame
+/// must have got an answer. If the other node has opened the connection, this answer is
+/// [Wire#HEARD].
 class Handshake implements FrameSink {
   /// The result of the handshake.
   sealed interface Outcome {
@@ -50,6 +56,10 @@ class Handshake implements FrameSink {
   private boolean forwarded;
 
   private boolean greeted;
+
+  /// Whether this node is the leader, and waits for [Wire#HEARD].
+  private boolean awaitsHeard;
+
   private boolean over;
   private @Nullable Hello peer;
   private @Nullable TcpSession session;
@@ -125,6 +135,7 @@ class Handshake implements FrameSink {
     boolean leads = other != null && scope.peers().leads(other.node());
     return switch (type) {
       case Wire.HELLO -> isKnown ? -1 : Wire.MAX_HELLO;
+      case Wire.HEARD -> awaitsHeard ? 0 : -1;
       case Wire.OPEN -> isKnown && !leads && session == null ? Opening.MAX_LENGTH : -1;
       case Wire.OPENED -> leads && own != null ? Opening.MAX_LENGTH : -1;
       case Wire.FORWARDED -> !forwarded && way.flatMap(Way::relay).isPresent() ? 0 : -1;
@@ -137,6 +148,10 @@ class Handshake implements FrameSink {
   public void frame(byte type, ByteBuf payload) {
     switch (type) {
       case Wire.HELLO -> hello(Hello.read(payload));
+      case Wire.HEARD -> {
+        awaitsHeard = false;
+        propose(Objects.requireNonNull(peer), null);
+      }
       case Wire.OPEN -> propose(Objects.requireNonNull(peer), Opening.read(payload));
       case Wire.OPENED -> start(Opening.read(payload));
       case Wire.FORWARDED -> way.ifPresent(this::forwarded);
@@ -152,8 +167,15 @@ class Handshake implements FrameSink {
     if (!greeted) {
       greet(scope.self().frame());
     }
+    boolean knowsHeard =
+        scope.self().versions().common(other.versions()) >= Versions.FIRST_WITH_HEARD;
     if (scope.peers().leads(other.node())) {
-      propose(other, null);
+      awaitsHeard = knowsHeard && way.isEmpty();
+      if (!awaitsHeard) {
+        propose(other, null);
+      }
+    } else if (knowsHeard && way.isPresent()) {
+      var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(Wire.frame(Wire.HEARD, _ -> {})));
     }
   }
 

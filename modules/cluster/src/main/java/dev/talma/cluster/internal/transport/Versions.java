@@ -9,7 +9,10 @@ import dev.talma.cluster.NodeId;
 /// @param newest the newest version
 public record Versions(int oldest, int newest) {
   /// The versions that this release knows.
-  public static final Versions KNOWN = new Versions(4, 4);
+  public static final Versions KNOWN = new Versions(4, 5);
+
+  /// From this version on, the handshake has the frame [Wire#HEARD].
+  static final int FIRST_WITH_HEARD = 5;
 
   /// Before this version, the nodes agreed on their views in another way. So no release knows both
   /// this version and an older one.

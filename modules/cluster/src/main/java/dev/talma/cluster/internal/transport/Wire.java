@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 /// frame consists of the length of its payload (four bytes, big-endian), its type (one byte), and
 /// the payload.
 ///
-/// In the handshake, both nodes send [#HELLO]. Then one of them sends [#OPEN], and the other node
-/// answers with [#OPENED]. Both frames contain an [Opening]. Instead of one of these frames, each
-/// node may send [#REFUSED]. The format of [#MAGIC], [#HELLO] and [#REFUSED] must never change,
-/// because nodes of different versions must understand them.
+/// In the handshake, both nodes send [#HELLO], and [#HEARD] may follow. Then one of them sends
+/// [#OPEN], and the other node answers with [#OPENED]. Both frames contain an [Opening]. Instead of
+/// one of these frames, each node may send [#REFUSED]. The format of [#MAGIC], [#HELLO] and
+/// [#REFUSED] must never change, because nodes of different versions must understand them.
 final class Wire {
   static final int MAGIC = 0x54414C4D; // TALM
   static final byte MAGIC_START = 0x54;
@@ -51,6 +51,10 @@ final class Wire {
 
   /// Answers [#FORWARD]. From now on, all bytes in both directions are forwarded.
   static final byte FORWARDED = 13;
+
+  /// Tells the leader of two nodes that its [#HELLO] has arrived. Only the other node sends this
+  /// frame, and only if it has opened the connection. See [Versions#FIRST_WITH_HEARD].
+  static final byte HEARD = 14;
 
   /// The greatest length of a piece, and of a frame that is not split into pieces, in bytes.
   static final int MAX_PIECE = 1 << 20;

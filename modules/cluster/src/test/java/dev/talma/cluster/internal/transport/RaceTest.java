@@ -113,6 +113,7 @@ final class RaceTest {
         again.sayHello(RawPeer.hello("test", new NodeId("z", "raw")));
         again.readMagic();
         again.read();
+        again.sayHeard();
         assertEquals(Refusal.BUSY.code(), again.read().payload()[0]);
       }
       assertTrue(a.ears().nextClosed().startsWith("no answer to a ping within"));
@@ -133,6 +134,7 @@ final class RaceTest {
         fresh.sayHello(RawPeer.hello("test", new NodeId("x", "next")));
         fresh.readMagic();
         fresh.read();
+        fresh.sayHeard();
         assertEquals(Wire.OPEN, fresh.read().type());
         var closed = a.ears().next(Heard.Closed.class);
         assertEquals("raw", closed.session().peer().incarnation());

@@ -43,6 +43,10 @@ final class RawPeer implements AutoCloseable {
     out.write(hello.frame());
   }
 
+  void sayHeard() throws IOException {
+    send(Wire.HEARD, new byte[0]);
+  }
+
   void send(byte type, byte[] payload) throws IOException {
     out.writeInt(payload.length);
     out.writeByte(type);
@@ -77,6 +81,8 @@ final class RawPeer implements AutoCloseable {
     boolean leads = name.compareTo(node.node().name()) < 0;
     if (leads) {
       sendOpening(Wire.OPEN);
+    } else {
+      sayHeard();
     }
     Got answer = read();
     if (answer.type() != (leads ? Wire.OPENED : Wire.OPEN)) {

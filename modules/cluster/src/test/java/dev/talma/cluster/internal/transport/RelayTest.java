@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.cluster.Certificates;
 import dev.talma.cluster.Tls;
 import dev.talma.cluster.internal.transport.Ears.Heard;
+import dev.talma.cluster.internal.transport.NetworkSettings.Times;
 import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
 import dev.talma.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -118,6 +120,48 @@ final class RelayTest {
     assertFalse(connect(a, b, relay).isRelayed());
     assertEquals(List.of(), a.ears().faults);
     assertEquals(List.of(), b.ears().faults);
+  }
+
+  /// Begins a direct handshake in the name of a node, as over a link on which the answers are lost.
+  private static RawPeer unanswered(Nodes.Node from, Nodes.Node to) throws IOException {
+    var raw = new RawPeer(to.network().address());
+    raw.sayHello(RawPeer.hello("test", from.id()));
+    raw.readMagic();
+    assertEquals(Wire.HELLO, raw.read().type());
+    return raw;
+  }
+
+  @Test
+  @Tag("C-24")
+  void directConnectionThatWorksOneWayLeavesRelayedSessionOpen() throws Exception {
+    var a = start(0, false);
+    var b = start(1, false);
+    var relay = start(2, false);
+    relay.ears().members.add(b.network().address());
+    Session relayed = connect(a, b, relay);
+    unanswered(b, a).close();
+    Nodes.until("the handshake has ended", () -> a.network().entrance().handshakes() == 0);
+    assertEquals(Offer.ACCEPTED, relayed.offer(Lane.MESSAGES, TestFrame.of("still there")));
+    var _ = b.ears().next(Heard.Opened.class);
+    assertEquals("still there", b.ears().nextText());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("C-24")
+  void directConnectionThatWorksOneWayDoesNotHoldUpRelayedSession(boolean fromLowerNode)
+      throws Exception {
+    Times usual = NetworkSettings.TIMES;
+    var patient =
+        new Times(usual.heartbeat(), usual.silence(), usual.connect(), Duration.ofHours(1));
+    var a = nodes.start("a", Nodes.with(patient));
+    var b = start(1, false);
+    var relay = start(2, false);
+    relay.ears().members.addAll(List.of(a.network().address(), b.network().address()));
+    try (var _ = unanswered(b, a)) {
+      Session session = fromLowerNode ? connect(a, b, relay) : connect(b, a, relay);
+      assertTrue(session.isRelayed());
+    }
   }
 
   @Test

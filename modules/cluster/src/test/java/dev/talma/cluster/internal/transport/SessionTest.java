@@ -23,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests sessions between two nodes without faults.
 final class SessionTest {
@@ -57,6 +59,20 @@ final class SessionTest {
     var fresh = nodes.start("new", Nodes.with(new Versions(3, 7)));
     assertEquals(4, old.connect(fresh).version());
     assertEquals(4, fresh.ears().next(Heard.Opened.class).session().version());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a, true", "a, false", "z, true", "z, false"})
+  @Tag("C-50")
+  void nodeOfVersion4AndNewNodeGetSession(String oldName, boolean oldOpens) throws Exception {
+    var old = nodes.start(oldName, Nodes.with(new Versions(4, 4)));
+    var fresh = nodes.start("new");
+    Session session = oldOpens ? old.connect(fresh) : fresh.connect(old);
+    assertEquals(4, session.version());
+    session.offer(Lane.MESSAGES, TestFrame.of("hello"));
+    Ears other = (oldOpens ? fresh : old).ears();
+    var _ = other.next(Heard.Opened.class);
+    assertEquals("hello", other.nextText());
   }
 
   @Test
