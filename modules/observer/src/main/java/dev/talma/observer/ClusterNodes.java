@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -47,10 +46,16 @@ final class ClusterNodes implements Nodes {
   }
 
   @Override
-  public Map<String, ActorRef<Question>> agents() {
-    if (lacksQuorum()) {
-      return Map.of(cluster.name(), own); // other questions would time out, and be dead letters
+  public Reach reach() {
+    if (lacksQuorum()) { // questions to other nodes would time out, and be dead letters
+      Map<String, ActorRef<Question>> agents = Map.of(cluster.name(), own);
+      return new Reach(agents, without(agents, noQuorum()));
     }
+    Map<String, ActorRef<Question>> agents = agents();
+    return new Reach(agents, cluster.isReady() ? without(agents, NO_OBSERVER) : Map.of());
+  }
+
+  private Map<String, ActorRef<Question>> agents() {
     Map<String, ActorRef<Question>> agents = new TreeMap<>();
     List<Member> members = cluster.members();
     names.keySet().retainAll(members.stream().map(Member::id).toList());
@@ -68,15 +73,12 @@ final class ClusterNodes implements Nodes {
     return agents;
   }
 
-  @Override
-  public Map<String, String> without(Set<String> agents) {
-    boolean lacksQuorum = lacksQuorum();
+  /// {@return the given reason for each member that stays and has no agent}
+  private Map<String, String> without(Map<String, ActorRef<Question>> agents, String reason) {
     Map<String, String> reasons = new HashMap<>();
-    if (lacksQuorum || cluster.isReady()) {
-      for (Member member : cluster.members()) {
-        if (member.status() != Member.Status.LEAVING && !agents.contains(member.name())) {
-          reasons.put(member.name(), lacksQuorum ? noQuorum() : NO_OBSERVER);
-        }
+    for (Member member : cluster.members()) {
+      if (member.status() != Member.Status.LEAVING && !agents.containsKey(member.name())) {
+        reasons.put(member.name(), reason);
       }
     }
     return reasons;

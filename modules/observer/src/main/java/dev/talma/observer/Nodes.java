@@ -5,7 +5,6 @@ import dev.talma.ActorSystem;
 import dev.talma.observer.Reply.Neighbours;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /// The nodes that a page shows. The agents of the nodes answer the questions of the page.
 interface Nodes {
@@ -13,15 +12,14 @@ interface Nodes {
   String NO_OBSERVER =
       "This node does not have the module talma-observer, or has another version of it";
 
-  /// {@return the agent of each node that can answer, by the name of the node}
-  Map<String, ActorRef<Question>> agents();
-
-  /// {@return the other nodes, each with the reason why it cannot be asked}
+  /// Says which nodes can be asked. The keys are the names of the nodes.
   ///
-  /// @param agents the names of the nodes that have an agent
-  default Map<String, String> without(Set<String> agents) {
-    return Map.of();
-  }
+  /// @param agents the agent of each node that can answer
+  /// @param others for each other node, the reason why it cannot be asked
+  record Reach(Map<String, ActorRef<Question>> agents, Map<String, String> others) {}
+
+  /// {@return which nodes can be asked now}
+  Reach reach();
 
   /// {@return the members of the cluster; empty if there is no cluster}
   Optional<Neighbours> neighbours();
@@ -34,8 +32,8 @@ interface Nodes {
         ? new ClusterNodes(system, own)
         : new Nodes() {
           @Override
-          public Map<String, ActorRef<Question>> agents() {
-            return Map.of(system.name(), own);
+          public Reach reach() {
+            return new Reach(Map.of(system.name(), own), Map.of());
           }
 
           @Override

@@ -200,9 +200,10 @@ final class WebServer implements AutoCloseable {
       send(exchange, 400, "text/plain", "Name the node that makes the change".getBytes(UTF_8));
       return;
     }
-    Map<String, ActorRef<Question>> asked = new TreeMap<>(nodes.agents());
+    Nodes.Reach reach = nodes.reach();
+    Map<String, ActorRef<Question>> asked = new TreeMap<>(reach.agents());
     Map<String, Reply> answers = new TreeMap<>();
-    nodes.without(asked.keySet()).forEach((name, why) -> answers.put(name, new Reply.Failed(why)));
+    reach.others().forEach((name, why) -> answers.put(name, new Reply.Failed(why)));
     Predicate<String> isOther = name -> !node.orElse(name).equals(name);
     answers.keySet().removeIf(isOther);
     asked.keySet().removeIf(isOther);

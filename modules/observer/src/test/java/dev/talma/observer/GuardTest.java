@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
@@ -159,8 +158,8 @@ class GuardTest {
     Nodes nodes =
         new Nodes() {
           @Override
-          public Map<String, ActorRef<Question>> agents() {
-            return new HashMap<>(Map.of("node-1", silent));
+          public Reach reach() {
+            return new Reach(Map.of("node-1", silent), Map.of());
           }
 
           @Override
