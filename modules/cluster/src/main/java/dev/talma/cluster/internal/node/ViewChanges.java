@@ -123,7 +123,7 @@ final class ViewChanges implements AgreedViews.Listener {
 
   private void logLease(boolean now, View view) {
     if (now) {
-      LOG.warn("This node has its lease again. Its named actors go on");
+      LOG.info("This node has its lease again. Its named actors go on");
     } else {
       LOG.warn(
           "This node has lost its lease, because it does not reach {}. So other nodes may run its"
