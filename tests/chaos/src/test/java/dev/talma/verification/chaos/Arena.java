@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.cluster.Outbound;
 import dev.talma.cluster.Tls;
 import dev.talma.postgres.FreePort;
 import dev.talma.testkit.Await;
@@ -69,6 +70,9 @@ final class Arena implements AutoCloseable {
       wires.ifPresent(there -> there.add(name));
     }
     settings.add("minMembers=" + minMembers);
+    // a send may wait as long as an ask
+    settings.add(
+        "patience=" + Math.max(Outbound.defaults().patience().toMillis(), askTimeout.toMillis()));
     // odd seeds use TLS
     Optional<Tls> tls =
         seed % 2 == 0 ? Optional.empty() : Optional.of(TestCertificates.of(nodeHosts()));

@@ -84,7 +84,11 @@ final class ChaosNode {
             .withMinMembers(number(given, "minMembers", 1))
             .withWeight(number(given, "weight", 1))
             .withRoles(list(given, "roles"))
-            .withOutbound(settings.outbound().withFrames(number(given, "outbound", 65_536)))
+            .withOutbound(
+                settings
+                    .outbound()
+                    .withFrames(number(given, "outbound", 65_536))
+                    .withPatience(Duration.ofMillis(number(given, "patience", 5_000))))
             .withSeeds(list(given, "seeds"))
             .withTypes(Tally.TYPE, Tally.WORKER);
     String[] pem = list(given, "tls"); // certificate, key, authority

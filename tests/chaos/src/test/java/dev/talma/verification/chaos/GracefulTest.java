@@ -19,6 +19,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GracefulTest {
   private static final Duration ASK = Duration.ofSeconds(5);
 
+  /// The timeout of clients that begin before their node has joined. On a busy machine, the first
+  /// TLS handshakes of a new process take seconds.
+  private static final Duration JOIN = Duration.ofSeconds(15);
+
   static LongStream seeds() {
     return ChaosOptions.seeds();
   }
@@ -59,7 +63,7 @@ class GracefulTest {
   @Tag("C-7")
   @SoakOnly
   void allNodesRestartOneAfterAnother(long seed) {
-    try (var arena = new Arena("rolling restart", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
+    try (var arena = new Arena("rolling restart", seed, Optional.empty(), JOIN, 1, "a", "b", "c")) {
       arena.start("a", "b", "c");
       arena.awaitOneMembership();
       arena.load();
@@ -126,7 +130,7 @@ class GracefulTest {
   @SoakOnly
   void severalNodesJoinAndLeaveAtOnce(long seed) {
     try (var arena =
-        new Arena("come and go", seed, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {
+        new Arena("come and go", seed, Optional.empty(), JOIN, 1, "a", "b", "c", "d", "e")) {
       arena.begin(100, "a", "b", "c");
       arena.start("d", "e");
       arena.leave("a");
