@@ -250,6 +250,9 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// waits until the system has closed. If the waiting thread is interrupted, the system kills all
   /// actors, and the interrupt flag stays set.
   ///
+  /// Before any actor stops, the running steps of workflows finish, within the stop timeout of
+  /// their type.
+  ///
   /// @throws IllegalStateException if an actor of the system calls this method, because the actor
   ///   would wait for itself. Use [#terminate()] there
   @Override

@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
 
 import dev.talma.durable.Retries;
@@ -219,6 +220,22 @@ public final class ActorType<M> {
     return with(copy -> copy.hasJournal = true);
   }
 
+  /// {@return the function that makes the [companion][#withCompanion]; empty by default}
+  public Optional<Function<ActorSystem, Companion>> companion() {
+    return options.companion;
+  }
+
+  /// {@return a copy of this type for which each system keeps a [Companion]} This method is for
+  /// libraries on top of durable actors.
+  ///
+  /// @param factory makes the companion when a system gets to know the type; it must not wait
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  public ActorType<M> withCompanion(Function<ActorSystem, Companion> factory) {
+    requireDurable("a companion", "withCompanion");
+    Objects.requireNonNull(factory, "factory");
+    return with(copy -> copy.companion = Optional.of(factory));
+  }
+
   private void requireDurable(String what, String call) {
     if (!options.durable) {
       throw new IllegalStateException(
@@ -381,6 +398,7 @@ public final class ActorType<M> {
     private Optional<Duration> idleTimeout = Optional.empty();
     private boolean durable;
     private boolean hasJournal;
+    private Optional<Function<ActorSystem, Companion>> companion = Optional.empty();
     private List<Index<?>> indexes = List.of();
     private Optional<Class<?>> events = Optional.empty();
     private Optional<Duration> eventRetention = Optional.empty();
@@ -399,6 +417,7 @@ public final class ActorType<M> {
       idleTimeout = from.idleTimeout;
       durable = from.durable;
       hasJournal = from.hasJournal;
+      companion = from.companion;
       indexes = from.indexes;
       events = from.events;
       eventRetention = from.eventRetention;

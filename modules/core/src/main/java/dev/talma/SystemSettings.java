@@ -1,6 +1,7 @@
 package dev.talma;
 
 import dev.talma.durable.Store;
+import dev.talma.internal.Companions;
 import dev.talma.internal.support.Texts;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.TimeSource;
@@ -98,7 +99,9 @@ public final class SystemSettings {
     return with(copy -> copy.stopTimeout = positive(value, "stopTimeout"));
   }
 
-  /// {@return these settings with another [#shutdownTimeout()]}
+  /// {@return these settings with another [#shutdownTimeout()]} This timeout also covers the wait
+  /// for running steps of workflows. Without this call, they first get the stop timeout of their
+  /// type.
   ///
   /// @param value a positive duration
   public SystemSettings withShutdownTimeout(Duration value) {
@@ -192,7 +195,7 @@ public final class SystemSettings {
   private static final class Values {
     private Duration askTimeout = Duration.ofSeconds(5);
     private Duration stopTimeout = Duration.ofSeconds(5);
-    private Duration shutdownTimeout = Duration.ofSeconds(10);
+    private Duration shutdownTimeout = Companions.DEFAULT_SHUTDOWN_TIMEOUT;
     private TimeSource timeSource = TimeSource.system();
     private boolean logContext;
     private List<ActorType<?>> types = List.of();

@@ -253,7 +253,7 @@ public interface Cluster extends ActorSystem {
   /// stop, and their last messages are sent. Closing takes at most the sum of
   /// [ClusterSettings#leaveTimeout()],
   /// [SystemSettings#shutdownTimeout()][dev.talma.SystemSettings#shutdownTimeout()] and a few
-  /// seconds.
+  /// seconds. First of all, the running steps of workflows finish: see [ActorSystem#close()].
   @Override
   void close();
 }

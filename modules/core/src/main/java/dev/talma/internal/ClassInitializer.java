@@ -34,6 +34,7 @@ final class ClassInitializer implements Runnable {
       internal.BlockingAsk
       internal.Blueprint
       internal.Children
+      internal.Companions
       internal.Ending
       internal.Ending$Step
       internal.ExitCallers

@@ -63,6 +63,7 @@ public final class LocalSystem implements ActorSystem {
 
   final boolean logContext;
   final Observations observations = new Observations();
+  final Companions companions = new Companions(this);
 
   /// The context class loader for all code of users that runs in this system.
   final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
@@ -328,9 +329,10 @@ public final class LocalSystem implements ActorSystem {
     }
   }
 
-  /// Call this before waiting for the end of all actors: see [ExitCallers].
-  void watchExitCallers() {
+  /// The first part of a shutdown. {@return the time that is left for the actors}
+  Duration drain() {
     exitCallers.watch(root);
+    return companions.drain();
   }
 
   void escalated(ActorCell<?> child, Throwable cause) {
@@ -511,7 +513,7 @@ public final class LocalSystem implements ActorSystem {
   @Override
   public void terminate() {
     StackReserve.require(3);
-    watchExitCallers();
+    exitCallers.watch(root);
     top.closeChildren(); // at once; the stop signal reaches this scope later
     root.stop();
   }
@@ -537,8 +539,9 @@ public final class LocalSystem implements ActorSystem {
               + " closes the system that it lives in, and would wait for itself; call"
               + " terminate() instead");
     }
+    Duration left = drain();
     terminate();
-    SystemShutdown.await(root, Nanos.of(settings.shutdownTimeout()));
+    SystemShutdown.await(root, Nanos.of(left));
     endReports(); // the JVM may end before `ended()` runs
     if (durable != null) {
       durable.awaitClosedOrGiveUp(Nanos.of(settings.shutdownTimeout()));

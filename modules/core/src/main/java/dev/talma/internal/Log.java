@@ -131,6 +131,16 @@ final class Log {
                 "{} has a reminder that is due, and could not be started", Texts.of(actor), cause));
   }
 
+  static void stopTimeoutIsCut(String type, Duration own, Duration ofSystem) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "The type {} has a stop timeout of {}, but the system has a shutdown timeout of {}. So a shutdown cuts its work off earlier. Raise or remove the shutdown timeout",
+                type,
+                Texts.of(own),
+                Texts.of(ofSystem)));
+  }
+
   static void notStarted(ActorRef<?> actor, Throwable cause) {
     SafeLog.say(() -> LOG.error("{} could not be started", actor, cause));
   }

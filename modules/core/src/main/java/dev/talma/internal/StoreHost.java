@@ -64,6 +64,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
     start(actor, () -> SystemCalls.send(refer(actor), new InboxFilled()));
   }
 
+  @Override
+  public void searchWithCompanion(ActorType<?> type, boolean hasNewActors) {
+    system.companions.of(type).ifPresent(companion -> companion.search(hasNewActors));
+  }
+
   private void start(ActorId actor, Runnable starting) {
     try {
       if (!isClosing()) {

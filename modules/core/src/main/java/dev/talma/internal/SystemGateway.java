@@ -14,6 +14,7 @@ import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
 import dev.talma.remote.Route;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -64,7 +65,7 @@ public final class SystemGateway implements Gateway {
 
   @Override
   public void aboutToClose() {
-    system.watchExitCallers();
+    Duration _ = system.drain();
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Companion;
 import dev.talma.durable.References;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
@@ -123,6 +124,19 @@ public final class SystemStorage implements Storage {
     durable.learn(type);
     Dispatcher.aboutToBlock();
     return store.labelled(type.name(), label, after, limit);
+  }
+
+  @Override
+  public Companion companion(String type) {
+    return system
+        .companions
+        .of(system.typedActors().known(new ActorId(type, "*")))
+        .orElseThrow(() -> new IllegalStateException("The type \"" + type + "\" has no companion"));
+  }
+
+  @Override
+  public boolean isLocal(ActorId actor) {
+    return system.extension().map(node -> node.owns(actor)).orElse(true);
   }
 
   @Override

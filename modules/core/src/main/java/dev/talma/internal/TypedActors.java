@@ -104,6 +104,7 @@ final class TypedActors {
       return;
     }
     if (type.isDurable()) {
+      var _ = system.companions.of(type);
       system.durable(type).startDueActors(type);
     }
     if (!type.alwaysRunning().isEmpty()) {

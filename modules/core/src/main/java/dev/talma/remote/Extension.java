@@ -26,6 +26,13 @@ public interface Extension {
   /// @param name the type and the name of the actor
   ActorRef<?> named(ActorId name);
 
+  /// {@return whether this node is the owner node of a named actor}
+  ///
+  /// @param name the type and the name of the actor
+  default boolean owns(ActorId name) {
+    return true;
+  }
+
   /// {@return an object that stays the same as long as no named actor moves; empty while actors
   /// move, or while a member cannot be reached}
   default Optional<Object> settledPlacement() {

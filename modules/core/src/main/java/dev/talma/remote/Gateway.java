@@ -50,7 +50,8 @@ public interface Gateway {
   void ownersChanged();
 
   /// Call this when the node leaves, before it waits for the end of its actors. If the JVM shuts
-  /// down, the node does not wait for actors that have called `System.exit`.
+  /// down, the node does not wait for actors that have called `System.exit`. The call waits for the
+  /// [drain][dev.talma.durable.Companion#drain] of running work.
   void aboutToClose();
 
   /// Says that this system only sends to named actors. So it needs no store for durable types, and

@@ -13,6 +13,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param askTimeout Timeout of asks whose caller gives no timeout.
 /// @param stopTimeout How long an actor waits for a child to stop before it kills the child.
 /// @param shutdownTimeout How long the closing system waits for its actors before it kills them.
+///   Without a value, 10 s, after the running steps of workflows have finished.
 /// @param logContext Whether log lines of an actor's code have the actor's path in the MDC.
 /// @param requestRetention How long the store remembers the requests that actors have handled.
 /// @param store Where durable actors keep their state.
@@ -21,7 +22,7 @@ record TalmaProperties(
     @Nullable String name,
     @DefaultValue("5s") Duration askTimeout,
     @DefaultValue("5s") Duration stopTimeout,
-    @DefaultValue("10s") Duration shutdownTimeout,
+    @Nullable Duration shutdownTimeout,
     @DefaultValue("false") boolean logContext,
     @DefaultValue("30d") Duration requestRetention,
     @DefaultValue StoreProperties store) {
@@ -39,9 +40,11 @@ record TalmaProperties(
     SystemSettings changed = settings.withLogContext(logContext);
     changed = checks.apply(changed, "talma.ask-timeout", s -> s.withAskTimeout(askTimeout));
     changed = checks.apply(changed, "talma.stop-timeout", s -> s.withStopTimeout(stopTimeout));
-    changed =
-        checks.apply(
-            changed, "talma.shutdown-timeout", s -> s.withShutdownTimeout(shutdownTimeout));
+    Duration shutdown = shutdownTimeout;
+    if (shutdown != null) {
+      changed =
+          checks.apply(changed, "talma.shutdown-timeout", s -> s.withShutdownTimeout(shutdown));
+    }
     return checks.apply(
         changed, "talma.request-retention", s -> s.withRequestRetention(requestRetention));
   }

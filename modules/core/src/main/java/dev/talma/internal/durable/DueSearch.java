@@ -50,13 +50,19 @@ final class DueSearch {
   /// @param crashes grows whenever another process may have crashed
   /// @throws CompletionException if the store fails
   boolean run(int crashes) {
-    // after the end of a process, also find the actors that had unconfirmed messages there
-    Duration ahead = isFirst || crashes != knownCrashes ? DueActors.AFTER_CRASH : DueActors.PERIOD;
+    boolean hasNewActors = isFirst || crashes != knownCrashes;
     knownCrashes = crashes;
     if (isFirst) {
       isFirst = false;
       reportRefusal();
     }
+    // after the end of a process, also find the actors that had unconfirmed messages there
+    boolean hasMore = startDue(hasNewActors ? DueActors.AFTER_CRASH : DueActors.PERIOD);
+    system.host.searchWithCompanion(type, hasNewActors);
+    return hasMore;
+  }
+
+  private boolean startDue(Duration ahead) {
     List<ActorId> soon = due(ahead, MOST_EARLY);
     if (soon.size() < MOST_EARLY) {
       started = Map.of();

@@ -32,6 +32,9 @@ public interface SystemHost {
   /// Starts an actor, and lets it call [Durability#takeInbox()]. May block, as [#wake] may.
   void tellOfInbox(ActorId actor);
 
+  /// Calls [dev.talma.durable.Companion#search], if the type has a companion. May block.
+  void searchWithCompanion(ActorType<?> type, boolean hasNewActors);
+
   /// Lets an actor call [Durability#retry], and waits. {@return the result of that call}
   boolean retry(ActorId owner, String id);
 

@@ -288,6 +288,12 @@ public final class ClusterNode implements Cluster, Extension {
   }
 
   @Override
+  public boolean owns(ActorId name) {
+    Key key = Key.of(name.type(), name.name(), Optional.empty());
+    return parts.mover.routing().owner(key).filter(id()::equals).isPresent();
+  }
+
+  @Override
   public Optional<Object> settledPlacement() {
     Routing routing = parts.mover.routing();
     boolean isSettled =
