@@ -1,185 +1,247 @@
 package dev.talma.workflow;
 
-import dev.talma.AskException;
 import dev.talma.Cancellable;
-import dev.talma.ExitReason;
-import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
-import dev.talma.TargetStoppedException;
-import dev.talma.durable.StoreException;
-import dev.talma.spi.PlainText;
-import dev.talma.spi.TimeSource;
 import dev.talma.spi.Tracing.Span;
+import dev.talma.workflow.Call.Kind;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes the attempts of steps, and decides what follows a failed one.
+/// Makes the attempts of one step, ask, start or undo that has no stored result.
 ///
 /// *Threading*: the runner.
-final class Attempts {
+///
+/// @param <T> the type of the result
+final class Attempts<T> {
+  /// The time between the tries of a stuck workflow.
+  static final Duration WHILE_STUCK = Duration.ofMinutes(1);
+
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
-  /// Longer waits are cut to this time, so that their deadlines can be stored.
-  private static final Duration LONGEST = Duration.ofDays(100 * 365);
+  /// The number of attempts of a step that must get no further one.
+  private static final int FINAL = Integer.MAX_VALUE;
 
-  private final Workflow flow;
-  private final WorkflowType<?, ?> type;
+  private final Flow flow;
+  private final Calls calls;
   private final Link link;
-  private final Instruments instruments;
-  private final TimeSource time;
+  private final Call call;
+  private final Retry retry;
+  private final Workflow.Step<T> code;
+  private final Function<T, Encoded> encode;
 
-  /// The end of an attempt.
-  sealed interface Result<T> {
-    record Returned<T>(T value) implements Result<T> {}
+  /// Whether an undo depends on the stored outcome.
+  private final boolean hasUndo;
 
-    /// The attempt has failed.
-    ///
-    /// @param next the call, with this attempt
-    record Failed<T>(Pending next) implements Result<T> {}
-  }
+  /// Whether the workflow gets stuck when no attempts are left, instead of an exception.
+  private final boolean waitsForHelp;
 
-  /// What an exception means for a step.
-  enum Verdict {
-    /// The attempt counts.
-    FAILED,
-    /// The step ends.
-    LAST,
-    /// The outcome is unknown, so the attempt does not count.
-    UNKNOWN,
-    /// The program has a bug.
-    STUCK;
+  private Pending pending;
 
-    static Verdict of(Call.Kind kind, Throwable thrown) {
-      if (!(thrown instanceof Exception)) {
-        return STUCK;
-      }
-      return switch (kind) {
-        case STEP -> thrown instanceof WorkflowFailedException ? LAST : FAILED;
-        case UNDO -> FAILED;
-        default -> ofRequest(thrown);
-      };
-    }
-
-    private static Verdict ofRequest(Throwable thrown) {
-      return switch (thrown) {
-        case RequestFailedException _, WorkflowFailedException _ -> LAST;
-        case NotAnsweredException _ -> FAILED;
-        case TargetStoppedException stopped when stopped.reason() instanceof ExitReason.Crashed ->
-            FAILED;
-        case AskException _, StoreException _, TimeoutException _ -> UNKNOWN;
-        default -> STUCK;
-      };
-    }
-  }
-
-  Attempts(Workflow flow, WorkflowType<?, ?> type, Link link, Instruments instruments) {
+  Attempts(
+      Flow flow,
+      Call call,
+      StepOptions<?> options,
+      Workflow.Step<T> code,
+      Function<T, Encoded> encode) {
     this.flow = flow;
-    this.type = type;
-    this.link = link;
-    this.instruments = instruments;
-    this.time = flow.system().settings().timeSource();
+    this.calls = flow.calls;
+    this.link = calls.link;
+    this.call = call;
+    this.retry = options.attempts();
+    this.code = code;
+    this.encode = encode;
+    this.hasUndo = options.tiedUndo().isPresent();
+    this.waitsForHelp = call.kind() == Kind.UNDO || calls.isPastPivot;
+    this.pending = calls.pending(call, Optional.empty());
   }
 
-  Instant now() {
-    return time.now();
+  /// {@return the result, or the mark of a failure or a cancellation}
+  Encoded make() {
+    while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
+      link.announce();
+      boolean mayHaveBegun =
+          pending.failure().isPresent() || link.run.next() != Frontier.Next.NOT_BEGUN;
+      // A repeated ask has no second effect, and tells its undo what has happened.
+      boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
+      if (calls.isCancelDue() && !mustFinish) {
+        return hasUndo && !mayHaveBegun ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
+      }
+      if (pending.failure().isEmpty() || pending.isDue(calls.time.now())) {
+        Optional<Encoded> result = attempt();
+        if (result.isPresent()) {
+          return stored(result.get());
+        }
+      }
+      // A transaction around the function has to roll back what a last attempt has done in it.
+      if (!isOver() || OuterTransaction.isActive()) {
+        link.report(waiting(pending));
+      }
+    }
+    Encoded failure = calls.failed(pending.failure().orElseThrow());
+    boolean isRefused = hasUndo && call.kind() == Kind.ASK && pending.attempts() == FINAL;
+    return isRefused ? new Encoded(Encoded.REFUSED, failure.json()) : failure;
   }
 
-  Instant after(Duration wait) {
-    return time.now().plus(bounded(wait));
+  private boolean isOver() {
+    return pending.attempts() == FINAL || (!waitsForHelp && isExhausted(pending));
   }
 
-  private static Duration bounded(Duration wait) {
-    return wait.compareTo(LONGEST) > 0 ? LONGEST : wait;
+  private boolean isExhausted(Pending after) {
+    return after.attempts() >= retry.attempts();
   }
 
-  /// Makes one attempt.
-  <T> Result<T> make(Pending pending, Retry retry, Workflow.Step<T> code) {
-    Call call = pending.call();
-    AtomicBoolean isOver = new AtomicBoolean();
+  private Report waiting(Pending after) {
+    boolean needsHelp = waitsForHelp && isExhausted(after) && after.attempts() != FINAL;
+    return new Report.Waiting(after, needsHelp, Optional.empty());
+  }
+
+  /// Makes one attempt. {@return its result; empty if it has failed}
+  private Optional<Encoded> attempt() {
+    link.requireRunning();
+    Object attempt = link.run.beginAttempt(call).orElseThrow(link::stop);
+    if (calls.replay.made() == 1) {
+      link.runs.beginsWith(call);
+    }
+    Pending before = pending;
+    AtomicBoolean isLate = new AtomicBoolean();
     Cancellable limit =
-        time.schedule(bounded(retry.timeout()), () -> giveUp(isOver, pending, retry));
-    link.run.step = Optional.of(call);
-    long begin = time.nanoTime();
-    Span span = instruments.begin(call);
+        calls.time.schedule(Calls.bounded(retry.timeout()), () -> giveUp(attempt, before, isLate));
+    calls.inside = Optional.of(before);
+    long begin = calls.time.nanoTime();
+    Span span = flow.instruments.begin(call);
     T result = null;
     Throwable thrown = null;
     try {
-      result =
-          type.interceptor()
-              .around(flow, call.name(), pending.key(), () -> code.run(pending.key()));
+      StepInterceptor interceptor = calls.self.type().interceptor();
+      result = interceptor.around(flow, call.name(), before.key(), () -> code.run(before.key()));
     } catch (Throwable any) {
       thrown = any;
     }
+    link.run.endAttempt();
     limit.cancel();
-    link.run.step = Optional.empty();
-    boolean isInTime = isOver.compareAndSet(false, true);
-    instruments.end(span, isInTime ? thrown : late(retry), time.nanoTime() - begin);
-    if (!isInTime) {
-      throw link.stop();
-    }
+    calls.inside = Optional.empty();
+    flow.instruments.end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
     link.requireLive();
     if (thrown != null) {
-      link.checkpoint();
-      if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
-        throw link.fault(thrown);
-      }
-      return new Result.Failed<>(failed(pending, retry, thrown));
+      fail(thrown);
+      return Optional.empty();
     }
     if (result == null) {
       throw link.fault(
           new IllegalArgumentException(
               "The " + call + " has returned null. Return a value, or use flow.run"));
     }
-    return new Result.Returned<>(result);
+    T value = result;
+    return Optional.of(link.converted(() -> encode.apply(value)));
   }
 
-  /// Runs in a timer. The keeper kills the runner, so a step that ignores interrupts delays
-  /// nothing.
-  private void giveUp(AtomicBoolean isOver, Pending pending, Retry retry) {
-    if (isOver.compareAndSet(false, true)) {
+  /// {@return the result of a step} Within an [OuterTransaction], the step counts only after the
+  /// commit, so this method leaves the function instead.
+  private Encoded stored(Encoded result) {
+    if (call.kind() != Kind.STEP || !OuterTransaction.isActive()) {
+      return result;
+    }
+    BooleanSupplier isCommitted = link.converted(OuterTransaction::watch);
+    throw link.commitThen(
+        thrown -> {
+          if (isCommitted.getAsBoolean()) {
+            link.add(new Entry(call, result));
+          } else if (thrown instanceof Exception && !OuterTransaction.isCommit(thrown)) {
+            fail(thrown); // the commit has failed
+            link.exchange(waiting(pending));
+          } else {
+            throw link.fault(
+                new IllegalStateException(
+                    "The %s runs in a transaction around the function, which was not committed after the step. Begin the transaction inside the step instead"
+                        .formatted(call)));
+          }
+        });
+  }
+
+  // --- failures
+
+  private void fail(Throwable thrown) {
+    link.requireRunning(); // a shutdown may have caused the exception
+    if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
+      throw link.fault(thrown);
+    }
+    Pending before = pending;
+    pending = failed(before, thrown);
+    log(before, pending, thrown);
+  }
+
+  /// Runs in a timer.
+  private void giveUp(Object attempt, Pending before, AtomicBoolean isLate) {
+    Pending after = failed(before, late());
+    isLate.set(true);
+    if (link.run.cutOff(attempt, waiting(after))) {
+      log(before, after, late());
       try {
-        link.run.send(new Report.Overdue(failed(pending, retry, late(retry))));
+        link.run.remind(); // a step that ignores its interrupt delays the end of the runner
       } catch (TalmaException _) {
         // The keeper takes the report at its next message, or when the runner has ended.
       }
     }
   }
 
-  private static TimeoutException late(Retry retry) {
+  private TimeoutException late() {
     return new TimeoutException("The attempt has taken longer than " + retry.timeout());
   }
 
-  private Pending failed(Pending pending, Retry retry, Throwable thrown) {
+  /// {@return the call after a further failed attempt}
+  private Pending failed(Pending before, Throwable thrown) {
     int attempts =
-        switch (Verdict.of(pending.call().kind(), thrown)) {
-          case LAST -> Integer.MAX_VALUE;
-          case UNKNOWN -> pending.attempts();
-          case FAILED, STUCK -> pending.attempts() + 1;
+        switch (Verdict.of(call.kind(), thrown)) {
+          case LAST ->
+              call.kind() == Kind.UNDO ? Math.max(before.attempts() + 1, retry.attempts()) : FINAL;
+          case UNKNOWN -> before.attempts();
+          case FAILED, STUCK -> before.attempts() + 1;
         };
-    Throwable shown =
+    Duration delay;
+    if (attempts < retry.attempts()) {
+      delay = retry.delays().delay(before.attempts(), ThreadLocalRandom.current());
+    } else {
+      delay = waitsForHelp && attempts != FINAL ? WHILE_STUCK : Duration.ZERO;
+    }
+    return before.failed(failureOf(thrown), attempts, calls.after(delay));
+  }
+
+  /// {@return an exception as it is stored} For a refused request, that is the actor's reason.
+  static Failure failureOf(Throwable thrown) {
+    return Failure.of(
         thrown instanceof RequestFailedException && thrown.getCause() != null
             ? thrown.getCause()
-            : thrown;
-    if (attempts != Integer.MAX_VALUE) {
+            : thrown);
+  }
+
+  private void log(Pending before, Pending after, Throwable thrown) {
+    if (after.attempts() == FINAL) {
+      return;
+    }
+    if (!waitsForHelp || !isExhausted(after)) {
       LOG.warn(
-          "An attempt of the {} of the workflow {}:{} has failed; {}",
-          pending.call(),
-          type.name(),
-          PlainText.of(flow.name()),
-          attempts < retry.attempts() ? "it is tried again" : "it was the last one",
+          "An attempt of the {} of the workflow {} has failed; {}",
+          call,
+          calls.self,
+          isExhausted(after) ? "it was the last one" : "it is tried again",
+          thrown);
+    } else if (link.runs.showsStuck(!isExhausted(before))) {
+      LOG.error(
+          "The workflow {} is stuck at the {}, which is tried again each minute. {}",
+          calls.self,
+          call,
+          call.kind() == Kind.UNDO
+              ? "Later undos wait. Repair the cause, or skip this undo"
+              : "It is past its point of no return, so nothing is undone. Repair the cause",
           thrown);
     }
-    Duration delay =
-        attempts < retry.attempts()
-            ? retry.delays().delay(pending.attempts(), ThreadLocalRandom.current())
-            : Duration.ZERO;
-    return pending.failed(Failure.of(shown), attempts, after(delay));
   }
 }

@@ -11,7 +11,8 @@ record Call(Kind kind, String name) {
     INPUT("input"),
     /// A delivered message. The name is its class and its id.
     MESSAGE("message"),
-    /// The end of an awaited workflow. The name is the key of the wait.
+    /// The end of an awaited workflow, with the key of the wait as its name; or a
+    /// [note][Entry#note].
     ENDED("end of a workflow"),
     STEP("step"),
     ASK("ask"),
@@ -34,6 +35,11 @@ record Call(Kind kind, String name) {
     boolean isOfFunction() {
       return this != INPUT && this != MESSAGE && this != ENDED;
     }
+  }
+
+  /// {@return the call with which the function ends its workflow in this phase}
+  static Call ending(WorkflowStatus.Phase phase) {
+    return new Call(Kind.THROW, phase.name());
   }
 
   /// {@return a name that the program has given}

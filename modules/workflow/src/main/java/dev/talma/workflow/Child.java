@@ -3,73 +3,81 @@ package dev.talma.workflow;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.Cancellable;
 import dev.talma.Context;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// The keeper's side of a [Run].
 ///
+/// The system owns the runner, and not the keeper. So a keeper can move while a step finishes.
+///
 /// *Threading*: the keeper.
 final class Child {
+  private static final AtomicLong NUMBERS = new AtomicLong();
+
   final long number;
   final Run run;
   private final ActorSystem system;
-  private final Optional<RunLimit> limit;
   private final ActorRef<Run.Signal> runner;
 
   // What the runner has not been told yet.
   private final List<Entry> arrivals = new ArrayList<>();
-  private boolean knowsCancel;
+  private Run.Cancel knownCancel = Run.Cancel.NO;
 
   /// Whether the function waits, and has kept its thread.
   boolean isWaiting;
 
   /// Starts a runner, which waits for [#go].
-  <I, R> Child(
-      Context<Command> ctx,
-      WorkflowHandle<I, R> self,
-      Progress progress,
-      List<Entry> journal,
-      long number) {
-    this.number = number;
-    this.run = new Run(ctx.self());
+  ///
+  /// @param next how far earlier runs have come with the next call
+  /// @throws dev.talma.SystemClosedException if the system closes
+  Child(Context<Command> ctx, WorkflowState state, LocalRuns runs, Frontier.Next next) {
+    this.number = NUMBERS.incrementAndGet();
+    this.run = new Run(ctx.self(), next);
     this.system = ctx.system();
-    this.limit = self.type().limit(self.codecs());
+    WorkflowHandle<?, ?> self = state.self;
     Actor<Run.Signal> code =
-        new Runner<>(self, progress, List.copyOf(journal), run)
+        new Runner<>(self, state.progress(), List.copyOf(state.notebook.entries()), run, runs)
             .stopTimeout(self.type().stopTimeout());
-    this.runner =
-        Instruments.untraced(
-            system, () -> ctx.spawnMonitored(code, _ -> new Command.RunEnded(number)));
+    this.runner = Instruments.untraced(system, () -> system.spawn(nameOf(self, number), code));
+    run.startedBy(runner);
+    runs.add(run);
+    Cancellable _ = ctx.monitor(runner, _ -> new Command.RunEnded(number));
+  }
+
+  /// {@return a name that shows the workflow in logs and in the observer}
+  private static String nameOf(WorkflowHandle<?, ?> workflow, long number) {
+    String name = workflow.type().name() + "-" + workflow.name();
+    String run = "-run-" + number;
+    return name.substring(0, Math.min(name.length(), Call.LONGEST_NAME - run.length())) + run;
   }
 
   void arrived(Entry entry) {
     arrivals.add(entry);
   }
 
-  boolean hasNews(Progress progress) {
-    return !arrivals.isEmpty() || progress.isCancelled() != knowsCancel;
+  boolean hasArrivals() {
+    return !arrivals.isEmpty();
+  }
+
+  boolean knows(Run.Cancel cancel) {
+    return cancel.compareTo(knownCancel) <= 0;
   }
 
   /// Lets the function go on. As all output of a durable actor, the message leaves after the
   /// commit.
-  void go(Progress progress) {
+  void go(Run.Cancel cancel) {
     isWaiting = false;
-    knowsCancel = progress.isCancelled();
-    var go = new Run.Signal.Go(List.copyOf(arrivals), knowsCancel);
+    knownCancel = cancel;
+    var go = new Run.Signal(List.copyOf(arrivals), cancel);
     boolean _ = Instruments.untraced(system, () -> runner.trySend(go)); // the mailbox has no bound
     arrivals.clear();
   }
 
-  /// Frees the thread of a function that waits.
+  /// Frees the thread of a function when it waits.
   void stop() {
     runner.stop();
-  }
-
-  /// Interrupts a step. A step that ignores this does not keep other functions waiting.
-  void kill() {
-    runner.kill();
-    limit.ifPresent(it -> it.leave(runner));
   }
 }

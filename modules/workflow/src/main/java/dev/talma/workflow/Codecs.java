@@ -39,6 +39,10 @@ record Codecs(Storage storage, ActorType<?> owner) {
     return new Encoded(Encoded.FAILED, of(FAILURE).write(failure));
   }
 
+  Encoded skipped(String request) {
+    return new Encoded(Encoded.SKIPPED, of(ValueType.of(String.class)).write(request));
+  }
+
   Failure failure(Encoded value) {
     return of(FAILURE).read(value.json());
   }

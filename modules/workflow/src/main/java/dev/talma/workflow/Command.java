@@ -1,6 +1,8 @@
 package dev.talma.workflow;
 
+import dev.talma.Done;
 import dev.talma.Request;
+import java.util.List;
 import java.util.Optional;
 
 /// The messages of a [Keeper]. They are stored, and go to other nodes, so their names must stay.
@@ -13,7 +15,10 @@ sealed interface Command {
 
   // --- from a handle
 
-  record Start(Encoded input) implements Command, Request<Command, Answer> {}
+  /// Starts the workflow.
+  ///
+  /// @param id the id of a workflow that has to be new. An existing one with another id refuses
+  record Start(Encoded input, Optional<String> id) implements Command, Request<Command, Answer> {}
 
   /// Brings a message.
   ///
@@ -24,6 +29,13 @@ sealed interface Command {
   record Cancel() implements Command, Request<Command, Answer> {}
 
   record Abandon() implements Command, Request<Command, Answer> {}
+
+  /// Skips the undo at which the workflow is stuck.
+  ///
+  /// @param id names this request, so that a repeat skips no further undo with the same name
+  record SkipUndo(String undo, String id) implements Command, Request<Command, Answer> {}
+
+  record ShowCancellation() implements Command, Request<Command, Cancellation> {}
 
   record Show() implements Command, Request<Command, WorkflowStatus> {}
 
@@ -49,6 +61,15 @@ sealed interface Command {
   record Expire() implements Command {}
 
   // --- about the run
+
+  /// The [RunQueue] has room for the workflow.
+  record Admit() implements Command, Request<Command, Done> {}
+
+  /// A step has ended on the node from which the workflow has moved.
+  ///
+  /// @param id see [Frontier.Finishing#id()]
+  /// @param entries its result and the calls after it; empty if it has failed or was cut off
+  record StepEnded(String id, List<Entry> entries) implements Command, Request<Command, Done> {}
 
   /// The present run may have a report.
   record Look() implements Command {}

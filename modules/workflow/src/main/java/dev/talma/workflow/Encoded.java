@@ -8,8 +8,35 @@ record Encoded(String type, String json) {
   static final Encoded TIMED_OUT = new Encoded("!timeout", "null");
   static final Encoded CANCELLED = new Encoded("!cancelled", "null");
 
+  /// The cancellation of a step with an undo, before its first attempt.
+  static final Encoded CANCELLED_BEFORE = new Encoded(CANCELLED.type, "false");
+
+  // The marks of notes: see [Entry#note].
+  static final Encoded PIVOT = new Encoded("!pivot", "null");
+  static final Encoded CLOSED = new Encoded("!closed", "null");
+
   /// The mark of a [Failure].
   static final String FAILED = "!failed";
+
+  /// The mark of the [Failure] of an ask with an undo, if the actor has refused the request.
+  static final String REFUSED = "!refused";
+
+  /// The mark of an undo that an operator has skipped. The JSON is the id of that request.
+  static final String SKIPPED = "!skipped";
+
+  /// Whether a call has this mark instead of a result.
+  boolean isMark() {
+    return type.startsWith("!");
+  }
+
+  boolean isFailure() {
+    return type.equals(FAILED) || type.equals(REFUSED);
+  }
+
+  /// Whether a step with this outcome needs its undo.
+  boolean mayHaveHadEffect() {
+    return !equals(CANCELLED_BEFORE) && !type.equals(REFUSED);
+  }
 
   boolean is(Encoded mark) {
     return type.equals(mark.type);

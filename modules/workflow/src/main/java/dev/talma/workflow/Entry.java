@@ -1,6 +1,7 @@
 package dev.talma.workflow;
 
 import dev.talma.durable.JournalEntry;
+import java.util.List;
 
 /// A row of a workflow's journal. Its tag has the kind of the call, the type of the value, and the
 /// name of the call: `STEP com.example.Room hotel`.
@@ -15,6 +16,26 @@ record Entry(Call call, Encoded value) {
   /// @param type the simple name of the message's class
   static Entry ofMessage(String type, String id, Encoded message) {
     return new Entry(new Call(Call.Kind.MESSAGE, type + " " + id), message);
+  }
+
+  /// {@return an entry that is no call of the function, and no arrival} It has the kind `ENDED`,
+  /// because a node of format 2 ignores such an entry, and cannot read a new kind.
+  static Entry note(Encoded mark, String name) {
+    return new Entry(new Call(Call.Kind.ENDED, name), mark);
+  }
+
+  /// {@return the number of the function's calls in a journal}
+  static long callsIn(List<Entry> journal) {
+    return journal.stream().filter(entry -> entry.call.kind().isOfFunction()).count();
+  }
+
+  boolean isNote() {
+    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED);
+  }
+
+  /// Whether the function has started another workflow here.
+  boolean isStart() {
+    return call.kind() == Call.Kind.START && value.is(Encoded.NOTHING);
   }
 
   String tag() {

@@ -2,7 +2,7 @@ package dev.talma.workflow;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.Backoff;
+import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Translator;
@@ -12,122 +12,159 @@ import dev.talma.workflow.Call.Kind;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import javax.sql.DataSource;
 
-/// The calls of one run of the function. Each call takes its result from the [Replay], or gets one
-/// and adds it to the journal. Either way, the function sees the result as it is stored.
+/// The [Workflow] of one execution of the function.
 ///
 /// *Threading*: the runner.
 final class Flow implements Workflow {
-  private static final Retry UNDO =
-      Retry.forever().withDelays(Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(5)));
+  private static final ValueType<Instant> INSTANT = ValueType.of(Instant.class);
 
-  private final Thread thread = Thread.currentThread();
-  private final WorkflowHandle<?, ?> self;
-  private final String id;
-  private final Replay replay;
+  final Calls calls;
+  final Instruments instruments;
   private final Link link;
   private final Codecs codecs;
-  private final Attempts attempts;
-  private final Deque<Undo> undos = new ArrayDeque<>();
+  private final Waits waits;
+  private final Undos undos;
 
-  /// Whether the function has got its cancellation, or has ended.
-  private boolean ignoresCancel;
+  /// The answer of each change.
+  private final Map<String, Boolean> changes = new HashMap<>();
 
-  private record Undo(String name, Action code) {}
+  /// How a step is run and stored.
+  ///
+  /// @param decode takes a value that is no mark
+  /// @param undo the undo of the options, for a stored result that may be missing
+  private record Plan<T>(
+      Step<T> code, Function<T, Encoded> encode, Function<Encoded, T> decode, Undo<T> undo) {}
 
-  Flow(WorkflowHandle<?, ?> self, String id, Replay replay, Link link, Instruments instruments) {
-    this.self = self;
-    this.id = id;
-    this.replay = replay;
-    this.link = link;
-    this.codecs = self.codecs();
-    this.attempts = new Attempts(this, self.type(), link, instruments);
+  Flow(Calls calls, Instruments instruments) {
+    this.calls = calls;
+    this.instruments = instruments;
+    this.link = calls.link;
+    this.codecs = calls.codecs;
+    this.waits = new Waits(calls);
+    this.undos = new Undos(this, calls);
   }
 
   @Override
   public String name() {
-    return self.name();
+    return calls.self.name();
   }
 
   @Override
   public String id() {
-    return id;
+    return calls.id;
   }
 
   @Override
   public ActorSystem system() {
-    return self.system();
+    return calls.self.system();
   }
 
   // --- steps
 
   @Override
-  public <T> T step(String name, ValueType<T> type, Retry retry, Step<T> code) {
-    Objects.requireNonNull(retry, "retry");
+  public <T> T step(String name, ValueType<T> type, Step<T> code, StepOptions<? super T> options) {
     Objects.requireNonNull(code, "code");
-    Call call = named(Kind.STEP, name);
+    return step(calls.named(Kind.STEP, name), type, code, options, undoOf(options));
+  }
+
+  private <T> T step(
+      Call call, ValueType<T> type, Step<T> code, StepOptions<?> options, Undo<T> undo) {
     ValueCodec<T> _ = link.converted(() -> codecs.of(type)); // before the step has an effect
-    Encoded result =
-        resultOf(call, () -> attempt(call, retry, code, value -> codecs.write(type, value)));
-    if (result.is(Encoded.NOTHING)) {
-      throw mismatch("the " + call + " without a result", "one with a " + type);
-    }
-    return link.converted(() -> codecs.read(type, result));
+    Function<Encoded, T> decode =
+        result -> {
+          if (result.is(Encoded.NOTHING)) {
+            throw calls.mismatch("the " + call + " without a result", "one with a " + type);
+          }
+          return link.converted(() -> codecs.read(type, result));
+        };
+    return perform(call, options, new Plan<>(code, it -> codecs.write(type, it), decode, undo));
   }
 
   @Override
   public <T> T transaction(
-      String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code) {
+      String name,
+      Class<T> type,
+      DataSource source,
+      OwnTransaction.Work<T> code,
+      StepOptions<? super T> options) {
     Objects.requireNonNull(source, "source");
     Objects.requireNonNull(code, "code");
     ValueType<T> result = ValueType.of(type);
-    return step(name, result, retry, key -> SqlSteps.once(source, key, codecs.of(result), code));
+    OwnTransaction.Work<T> unlessCutOff =
+        connection -> {
+          T value = code.run(connection);
+          link.requireLive(); // the next attempt would find the result of this one
+          return value;
+        };
+    Step<T> once = key -> SqlSteps.once(source, key, codecs.of(result), unlessCutOff);
+    if (undos.allowsInside(options)) {
+      return undos.inside(new Call(Kind.STEP, Calls.checked(name)), once);
+    }
+    Call call = calls.named(Kind.STEP, name);
+    String key = calls.replay.nextKeyOf(call);
+    Undo<T> undo = undoOf(options);
+    Undo<T> ifCommitted =
+        (undoKey, stored) -> {
+          Optional<T> committed =
+              stored.isPresent() ? stored : SqlSteps.find(source, key, codecs.of(result));
+          if (committed.isPresent()) {
+            undo.run(undoKey, committed);
+          }
+        };
+    return step(call, result, once, options, ifCommitted);
   }
 
   @Override
-  public void run(String name, Retry retry, Action code) {
-    Objects.requireNonNull(retry, "retry");
-    perform(named(Kind.STEP, name), retry, Objects.requireNonNull(code, "code"));
+  public void run(String name, Action code, StepOptions<? super Done> options) {
+    Objects.requireNonNull(code, "code");
+    run(calls.named(Kind.STEP, name), code, options);
   }
 
-  private void perform(Call call, Retry retry, Action code) {
-    Step<Encoded> step =
+  private void run(Call call, Action code, StepOptions<? super Done> options) {
+    Step<Done> step =
         key -> {
           code.run(key);
-          return Encoded.NOTHING;
+          return Done.DONE;
         };
-    Encoded _ = resultOf(call, () -> attempt(call, retry, step, nothing -> nothing));
+    Plan<Done> plan = new Plan<>(step, _ -> Encoded.NOTHING, _ -> Done.DONE, undoOf(options));
+    Done _ = perform(call, options, plan);
   }
 
   @Override
   @SuppressWarnings("unchecked") // the request determines the type of the reply
-  public <M, R> R ask(String name, ActorType<M> type, String actor, Request<M, R> request) {
+  public <M, R> R ask(
+      String name,
+      ActorType<M> type,
+      String actor,
+      Request<M, R> request,
+      StepOptions<? super R> options) {
     Objects.requireNonNull(request, "request");
-    Call call = named(Kind.ASK, name);
+    Step<R> once = key -> system().actor(type, actor).askOnce(key, request);
+    if (undos.allowsInside(options)) {
+      return undos.inside(new Call(Kind.ASK, Calls.checked(name)), once);
+    }
+    Call call = calls.named(Kind.ASK, name);
     Translator replies = link.converted(() -> translatorOf(type, actor));
     List<String> names = replies.namesOf(request);
-    Encoded reply =
-        resultOf(
-            call,
-            () ->
-                attempt(
-                    call,
-                    Retry.standard(),
-                    key -> system().actor(type, actor).askOnce(key, request),
-                    value -> Codecs.checked(names.getFirst(), replies.writeReply(request, value))));
-    if (!names.contains(reply.type())) {
-      throw mismatch("the " + call + " with a " + reply.type(), "a " + names.getFirst());
-    }
-    return (R) link.converted(() -> replies.readReply(request, reply.json()));
+    Function<R, Encoded> encode =
+        value -> Codecs.checked(names.getFirst(), replies.writeReply(request, value));
+    Function<Encoded, R> decode =
+        reply -> {
+          if (!names.contains(reply.type())) {
+            throw calls.mismatch(
+                "the " + call + " with a " + reply.type(), "a " + names.getFirst());
+          }
+          return (R) link.converted(() -> replies.readReply(request, reply.json()));
+        };
+    return perform(call, options, new Plan<>(once, encode, decode, undoOf(options)));
   }
 
   private Translator translatorOf(ActorType<?> type, String actor) {
@@ -139,232 +176,161 @@ final class Flow implements Workflow {
     }
   }
 
+  /// {@return the stored result of a step, which runs if there is none} Registers its undo.
+  private <T> T perform(Call call, StepOptions<?> options, Plan<T> plan) {
+    boolean hasUndo = options.tiedUndo().isPresent();
+    if (hasUndo) { // so a program can tie the undo that open workflows have registered
+      calls.replay.skip(new Call(Kind.ADD_UNDO, call.name()));
+    }
+    Encoded result =
+        calls.stored(
+            call, () -> new Attempts<>(this, call, options, plan.code, plan.encode).make());
+    if (hasUndo && result.mayHaveHadEffect()) {
+      Optional<Encoded> value = Optional.of(result).filter(it -> !it.isMark());
+      undos.add(call.name(), key -> plan.undo.run(key, value.map(plan.decode)));
+    }
+    return plan.decode.apply(calls.successful(call, result));
+  }
+
+  private static <T> Undo<T> undoOf(StepOptions<? super T> options) {
+    return narrowed(Objects.requireNonNull(options, "options"));
+  }
+
+  private static <S, T extends S> Undo<T> narrowed(StepOptions<S> options) {
+    return (key, result) -> options.tiedUndo().orElseThrow().run(key, result.map(value -> value));
+  }
+
+  @Override
+  public Instant now() {
+    if (calls.isOwnThread() && calls.inside.isPresent()) {
+      return calls.time.now(); // the result of the step is stored
+    }
+    Encoded stored =
+        calls.resultOf(
+            calls.call(Kind.STEP, "now"),
+            () -> link.converted(() -> codecs.write(INSTANT, calls.time.now())));
+    return link.converted(() -> codecs.read(INSTANT, stored));
+  }
+
+  // --- other workflows
+
   @Override
   public <I> void start(WorkflowType<I, ?> type, String name, I input) {
     WorkflowHandle<I, ?> other = type.on(system(), name);
-    perform(
-        call(Kind.START, other.id().toString()),
-        Retry.standard(),
-        _ ->
-            other
-                .tryStart(input)
-                .ifPresent(
-                    refusal -> {
-                      throw new WorkflowFailedException(refusal);
-                    }));
+    Call call = calls.call(Kind.START, other.id().toString());
+    boolean mustBeNew = waits.hasFinished(call);
+    Action start =
+        key -> {
+          Optional<String> refusal = other.tryStart(input, Optional.of(key).filter(_ -> mustBeNew));
+          if (refusal.isPresent()) {
+            throw new WorkflowFailedException(refusal.get());
+          }
+        };
+    run(call, start, StepOptions.retry(Retry.standard()));
+    waits.started(call);
   }
 
-  private <T> Encoded attempt(Call call, Retry retry, Step<T> code, Function<T, Encoded> encode) {
-    Pending pending = pending(call, Optional.empty());
-    while (true) {
-      link.flush();
-      if (isCancelDue()) {
-        return Encoded.CANCELLED;
-      }
-      if (pending.attempts() >= retry.attempts()) {
-        return failed(pending.failure().orElseThrow());
-      }
-      if (pending.failure().isPresent() && !pending.isDue(attempts.now())) {
-        link.await(new Report.Waiting(pending, Optional.empty()));
-        continue;
-      }
-      switch (attempts.make(pending, retry, code)) {
-        case Attempts.Result.Returned<T>(T value) -> {
-          return link.converted(() -> encode.apply(value));
-        }
-        case Attempts.Result.Failed<T>(Pending next) -> pending = next;
-      }
-      if (pending.attempts() >= retry.attempts()) { // even if the workflow was cancelled meanwhile
-        return failed(pending.failure().orElseThrow());
-      }
-      link.await(new Report.Waiting(pending, Optional.empty())); // stores the attempt
+  @Override
+  public <R> R await(WorkflowType<?, R> type, String name) {
+    WorkflowHandle<?, R> other = type.on(system(), name);
+    Call call = calls.call(Kind.AWAIT, other.id().toString());
+    if (call.name().equals(calls.self.id().toString())) {
+      throw link.fault(new IllegalArgumentException("It awaits itself, and would wait for ever"));
     }
-  }
-
-  private Encoded failed(Failure failure) {
-    return link.converted(() -> codecs.write(failure));
+    var _ = link.converted(() -> translatorOf(type.actors(), name)); // the keeper sends to it
+    Encoded end = waits.await(call, other);
+    return link.converted(() -> other.codecs().read(type.result(), end));
   }
 
   // --- waits
 
   @Override
   public void sleep(String name, Duration time) {
-    Encoded _ = waitFor(named(Kind.SLEEP, name), Optional.of(time), Optional.empty(), _ -> false);
+    waits.sleep(name, calls.after(Objects.requireNonNull(time, "time")));
+  }
+
+  @Override
+  public void sleepUntil(String name, Instant time) {
+    Instant latest = calls.after(Calls.LONGEST);
+    waits.sleep(name, Objects.requireNonNull(time, "time").isAfter(latest) ? latest : time);
   }
 
   @Override
   public <M> Optional<M> receive(Class<M> type, Duration timeout) {
-    return receive(type, Optional.of(timeout));
+    Instant until = calls.after(Objects.requireNonNull(timeout, "timeout"));
+    return waits.receive(type, Optional.of(until));
   }
 
   @Override
   public <M> M receive(Class<M> type) {
-    return receive(type, Optional.empty())
+    return waits
+        .receive(type, Optional.empty())
         .orElseThrow(
-            () -> mismatch("a timeout for " + type.getSimpleName(), "a wait without a timeout"));
-  }
-
-  private <M> Optional<M> receive(Class<M> type, Optional<Duration> timeout) {
-    Call call = call(Kind.RECEIVE, type.getSimpleName());
-    if (!self.type().messageClass(call.name()).equals(Optional.of(type))) {
-      throw link.fault(
-          new IllegalArgumentException(
-              "It receives " + type.getName() + ", which withMessages does not name"));
-    }
-    Encoded result =
-        waitFor(call, timeout, Optional.empty(), _ -> link.inbox.peek(call.name()).isPresent());
-    if (result.is(Encoded.TIMED_OUT)) {
-      return Optional.empty();
-    }
-    Encoded message = link.inbox.take(call.name());
-    return Optional.of(link.converted(() -> codecs.read(ValueType.of(type), message)));
+            () ->
+                calls.mismatch(
+                    "a timeout for " + type.getSimpleName(), "a wait without a timeout"));
   }
 
   @Override
-  public <R> R await(WorkflowType<?, R> type, String name) {
-    WorkflowHandle<?, R> other = type.on(system(), name);
-    Call call = call(Kind.AWAIT, other.id().toString());
-    if (call.name().equals(self.id().toString())) {
-      throw link.fault(new IllegalArgumentException("It awaits itself, and would wait for ever"));
-    }
-    var _ = link.converted(() -> translatorOf(type.actors(), name)); // the keeper sends to it
-    Function<String, Optional<Encoded>> ends =
-        key -> link.inbox.end(key).or(() -> link.inbox.end(Recipient.Parent.keyOfStart(id, call)));
-    Encoded _ =
-        waitFor(call, Optional.empty(), Optional.of(other), key -> ends.apply(key).isPresent());
-    Encoded end = successful(call, ends.apply(replay.keyOf(call)).orElseThrow());
-    return link.converted(() -> other.codecs().read(type.result(), end));
+  public boolean tryCloseInbox() {
+    return waits.tryCloseInbox();
   }
 
-  /// @param hasArrived takes the key of the call
-  private Encoded waitFor(
-      Call call,
-      Optional<Duration> timeout,
-      Optional<WorkflowHandle<?, ?>> awaited,
-      Predicate<String> hasArrived) {
-    if (timeout.filter(Duration::isNegative).isPresent()) {
-      throw new IllegalArgumentException("The " + call + " has the negative time " + timeout.get());
-    }
-    return resultOf(
-        call,
-        () -> {
-          Pending pending = pending(call, timeout.map(attempts::after));
-          Optional<Encoded> known = outcome(pending, hasArrived);
-          while (known.isEmpty()) {
-            link.await(new Report.Waiting(pending, awaited));
-            known = outcome(pending, hasArrived);
-          }
-          link.flush(); // brings the messages and the cancellation that came during the last step
-          return outcome(pending, hasArrived).orElse(known.get());
-        });
-  }
-
-  private Optional<Encoded> outcome(Pending pending, Predicate<String> hasArrived) {
-    if (isCancelDue()) {
-      return Optional.of(Encoded.CANCELLED);
-    }
-    if (hasArrived.test(pending.key())) {
-      return Optional.of(Encoded.NOTHING);
-    }
-    return Optional.of(Encoded.TIMED_OUT).filter(_ -> pending.isDue(attempts.now()));
-  }
-
-  private Pending pending(Call call, Optional<Instant> until) {
-    return replay.takePending().orElseGet(() -> Pending.of(call, replay.keyOf(call), until));
-  }
-
-  private boolean isCancelDue() {
-    return link.isCancelled() && !ignoresCancel;
-  }
-
-  // --- undos and changes
+  // --- undos
 
   @Override
   public void undo(String name, Action code) {
     Objects.requireNonNull(code, "code");
-    Encoded _ = resultOf(named(Kind.ADD_UNDO, name), () -> Encoded.NOTHING);
-    undos.push(new Undo(name, code));
+    Encoded _ = calls.resultOf(calls.named(Kind.ADD_UNDO, name), () -> Encoded.NOTHING);
+    undos.add(name, code);
   }
 
   @Override
-  public boolean changed(String name) {
-    Call call = named(Kind.CHANGED, name);
-    if (replay.hasPassedWithout(call)) {
-      return false;
-    }
-    Encoded _ = resultOf(call, () -> Encoded.NOTHING);
-    return true;
+  public void pivot(String name) {
+    undos.pivot(calls.named(Kind.STEP, name).name());
   }
 
   /// Called when the function has thrown an exception that ends the workflow. Runs the undos.
   End fail(Phase phase, Failure why) {
-    ignoresCancel = true;
-    Encoded stored = stored(call(Kind.THROW, phase.name()), () -> failed(why));
-    for (Undo undo : undos) {
-      perform(call(Kind.UNDO, undo.name), UNDO, undo.code);
-    }
-    return End.without(phase, link.converted(() -> codecs.failure(stored)).message());
+    return undos.run(phase, why);
   }
 
-  // --- the journal
+  // --- changes
 
-  private Call named(Kind kind, String name) {
-    return call(kind, Call.checked("The name of a step", Objects.requireNonNull(name, "name")));
+  @Override
+  public boolean changed(String name) {
+    return changed(name, Optional.empty());
   }
 
-  /// Checks that the function may make a call now.
-  private Call call(Kind kind, String name) {
-    Call call = new Call(kind, name);
-    if (Thread.currentThread() != thread) {
-      var foreign =
-          new IllegalStateException(
-              "The %s of the workflow %s is called by another thread than that of its function. For parallel work, start other workflows"
-                  .formatted(call, self));
-      Link.Unwind _ = link.fault(foreign);
-      throw foreign;
-    }
-    link.requireLive();
-    Optional<Call> outer = link.run.step;
-    if (outer.isPresent()) {
-      throw link.fault(
-          new IllegalStateException(
-              "The %s is called inside the %s. Steps cannot be nested: call it before or after"
-                  .formatted(call, outer.get())));
-    }
-    return call;
+  @Override
+  public boolean changed(String name, boolean ifUnknown) {
+    return changed(name, Optional.of(ifUnknown));
   }
 
-  /// {@return the value of a call} Throws its stored failure or cancellation.
-  private Encoded resultOf(Call call, Supplier<Encoded> live) {
-    return successful(call, stored(call, live));
+  private boolean changed(String name, Optional<Boolean> ifUnknown) {
+    Call call = calls.named(Kind.CHANGED, name);
+    if (calls.replay.made() == 0) {
+      link.runs.beginsWith(call);
+    }
+    boolean isNew = calls.replay.isAtEnd() ? isNew(call, ifUnknown) : calls.replay.isNext(call);
+    changes.put(name, isNew);
+    if (isNew) {
+      Encoded _ = calls.resultOf(call, () -> Encoded.NOTHING);
+    }
+    return isNew;
   }
 
-  private Encoded stored(Call call, Supplier<Encoded> live) {
-    Optional<Encoded> replayed = link.converted(() -> replay.next(call));
-    if (replayed.isPresent()) {
-      return replayed.get();
-    }
-    boolean isEnding = call.kind() == Kind.THROW || call.kind() == Kind.UNDO || isCancelDue();
-    if (link.size() >= self.type().maxEntries() && !isEnding) {
-      throw link.fault(new IllegalStateException(self.type().journalIsFull(self)));
-    }
-    Encoded result = live.get();
-    link.add(new Entry(call, result));
-    return result;
-  }
-
-  private Encoded successful(Call call, Encoded result) {
-    if (result.is(Encoded.CANCELLED)) {
-      ignoresCancel = true;
-      throw new WorkflowCancelledException(call);
-    }
-    if (result.type().equals(Encoded.FAILED)) {
-      throw new StepFailedException(call, link.converted(() -> codecs.failure(result)));
-    }
-    return result;
-  }
-
-  private Link.Unwind mismatch(String journal, String code) {
-    return link.fault(new Replay.MismatchException(journal, code));
+  /// {@return the answer for a change after the last call of the journal} The mark of a change is
+  /// stored before the next step begins. So if that step has begun, code without the change ran it.
+  private boolean isNew(Call change, Optional<Boolean> ifUnknown) {
+    Optional<Boolean> earlier = Optional.ofNullable(changes.get(change.name()));
+    return switch (link.run.next()) {
+      case BEGUN -> false;
+      case NOT_BEGUN -> earlier.orElse(true);
+      case UNKNOWN ->
+          earlier
+              .or(() -> ifUnknown)
+              .orElseThrow(() -> link.fault(Replay.MismatchException.ofUnknown(change)));
+    };
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 final class Inbox {
   private final Map<String, Deque<Entry>> messages = new LinkedHashMap<>();
   private final Map<String, Encoded> ends = new HashMap<>();
+  private boolean isClosed;
 
   /// {@return the messages of a journal that no call has received}
   static List<Entry> unread(List<Entry> journal) {
@@ -30,9 +31,21 @@ final class Inbox {
   void add(Entry entry) {
     if (entry.call().kind() == Call.Kind.MESSAGE) {
       messages.computeIfAbsent(entry.messageClass(), _ -> new ArrayDeque<>()).add(entry);
+    } else if (entry.isNote()) {
+      isClosed |= entry.value().is(Encoded.CLOSED);
     } else if (entry.call().kind() == Call.Kind.ENDED) {
       ends.putIfAbsent(entry.call().name(), entry.value());
     }
+  }
+
+  /// Whether no message waits.
+  boolean isEmpty() {
+    return messages.values().stream().allMatch(Deque::isEmpty);
+  }
+
+  /// Whether the keeper refuses further messages.
+  boolean isClosed() {
+    return isClosed;
   }
 
   Optional<Encoded> peek(String messageClass) {

@@ -1,14 +1,17 @@
 package dev.talma.workflow;
 
-import dev.talma.ActorRef;
+import dev.talma.ActorStoppingException;
+import dev.talma.Context;
 import dev.talma.Mailbox;
 import dev.talma.TalmaException;
-import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -17,18 +20,29 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: the runner; any thread may call [#fault].
 final class Link {
   private static final Duration REMIND_AFTER = Duration.ofSeconds(10);
+  private static final Duration PAUSE = Duration.ofMillis(20);
 
   final Run run;
-  final Inbox inbox = new Inbox();
+  final LocalRuns runs;
   private final Mailbox<Run.Signal> mailbox;
-  private final ActorRef<Run.Signal> self;
-  private final Storage storage;
-  private final Optional<RunLimit> limit;
+  private final Context<Run.Signal> ctx;
   private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
-  private boolean hasEntered;
-  private boolean isCancelled;
+
+  /// All entries, also those that are not stored yet.
+  private final List<Entry> journal;
+
+  private Optional<Pending> pending;
+  private Inbox inbox = new Inbox();
+  private Run.Cancel cancel = Run.Cancel.NO;
+
+  /// Whether the store knows that the next step may have begun.
+  private boolean isAnnounced;
+
   private boolean isStopped;
-  private int size;
+
+  /// What has to happen when the function has left its [OuterTransaction]. It takes what the
+  /// function has thrown.
+  private @Nullable Consumer<Throwable> outside;
 
   /// Unwinds the function. It is an `Error`, so that `catch (Exception e)` lets it pass.
   static final class Unwind extends Error {
@@ -39,113 +53,100 @@ final class Link {
     }
   }
 
-  Link(
-      Run run,
-      Mailbox<Run.Signal> mailbox,
-      ActorRef<Run.Signal> self,
-      Storage storage,
-      Optional<RunLimit> limit) {
-    this.run = run;
+  Link(Runner<?, ?> runner, Mailbox<Run.Signal> mailbox, Context<Run.Signal> ctx) {
+    this.run = runner.run();
+    this.runs = runner.runs();
     this.mailbox = mailbox;
-    this.self = self;
-    this.storage = storage;
-    this.limit = limit;
+    this.ctx = ctx;
+    this.journal = new ArrayList<>(runner.journal());
+    this.pending = runner.progress().pending();
+    this.isAnnounced = !runner.progress().saysNotBegun(Entry.callsIn(journal));
   }
 
-  /// Waits until the keeper has stored the beginning of the run, and there is room.
-  void begin(List<Entry> journal) {
-    arrive(journal);
-    awaitKeeper();
-    enter();
+  /// {@return the journal for one execution of the function, from its beginning}
+  ///
+  /// @param id see [Workflow#id()]
+  Replay replay(String id) {
+    inbox = new Inbox();
+    journal.forEach(inbox::add);
+    return new Replay(id, journal, pending);
   }
 
-  private void arrive(List<Entry> entries) {
-    entries.forEach(inbox::add);
-    size += entries.size();
+  Inbox inbox() {
+    return inbox;
   }
 
   /// {@return the number of entries in the journal}
   int size() {
-    return size;
+    return journal.size();
   }
 
-  boolean isCancelled() {
-    return isCancelled;
+  Run.Cancel cancel() {
+    return cancel;
   }
 
   /// Adds a result. It shares a commit with whatever the function does next.
   void add(Entry entry) {
     run.add(entry);
-    size++;
+    journal.add(entry);
+    if (entry.call().kind().isOfFunction()) {
+      pending = Optional.empty();
+      cancel = cancel == Run.Cancel.NO ? cancel : Run.Cancel.YES;
+    }
   }
+
+  // --- reports
 
   /// Waits until all results are stored.
   void flush() {
-    if (run.hasEntries() || storage.isClosing()) {
-      checkpoint();
+    if (run.hasEntries()) {
+      report(new Report.Stepped());
     }
   }
 
-  /// Returns only if the keeper goes on. So an exception that a shutdown, a move or a kill has
-  /// caused is never stored.
-  void checkpoint() {
-    send(new Report.Stepped());
-    awaitKeeper();
+  /// As [#flush()], and the store then knows that the next step may have begun.
+  void announce() {
+    if (run.hasEntries() || !isAnnounced) {
+      report(new Report.Stepped());
+    }
   }
 
-  /// Stores a wait, and returns when it may be over.
-  void await(Report.Waiting wait) {
-    leave();
-    send(wait);
-    awaitKeeper();
-    enter();
+  /// Returns when the keeper has stored a report, and lets the function go on. The wait holds no
+  /// transaction of the program open: the store may need its connection.
+  void report(Report report) {
+    if (OuterTransaction.isActive()) {
+      outside = _ -> exchange(report);
+      throw new Unwind();
+    }
+    exchange(report);
   }
 
-  private void send(Report report) {
+  /// As [#report], for a caller outside of the function.
+  void exchange(Report report) {
+    requireRunning();
     boolean _ = Thread.interrupted(); // a step may have left it; the mailbox notices a kill anyway
-    try {
-      run.send(report);
-    } catch (TalmaException killed) {
-      throw stop();
+    run.leave(report);
+    if (report instanceof Report.Waiting waiting) {
+      pending = Optional.of(waiting.pending());
+    } else {
+      isAnnounced = true;
     }
+    awaitKeeper();
   }
 
-  private void awaitKeeper() {
+  /// Waits until the keeper has stored all reports, or the beginning of the run.
+  void awaitKeeper() {
     try {
-      Optional<Run.Signal> signal = mailbox.poll(REMIND_AFTER);
-      while (signal.isEmpty()) {
+      Optional<Run.Signal> signal;
+      do {
         run.remind();
         signal = mailbox.poll(REMIND_AFTER);
-      }
-      if (signal.get() instanceof Run.Signal.Go go) {
-        arrive(go.arrivals());
-        isCancelled = go.isCancelled();
-      }
-      while (storage.isClosing()) { // no further step begins; the stop ends this loop
-        Run.Signal _ = mailbox.take();
-      }
+      } while (signal.isEmpty());
+      signal.get().arrivals().forEach(inbox::add);
+      journal.addAll(signal.get().arrivals());
+      cancel = signal.get().cancel();
     } catch (TalmaException stopped) {
       throw stop();
-    }
-  }
-
-  private void enter() {
-    hasEntered = true;
-    if (limit.isPresent() && !limit.get().enter(self)) {
-      try {
-        Run.Signal _ = mailbox.take();
-      } catch (TalmaException stopped) {
-        throw stop();
-      }
-      checkpoint(); // the workflow may have been cancelled meanwhile
-    }
-  }
-
-  /// Makes room for another function.
-  void leave() {
-    if (hasEntered) {
-      hasEntered = false;
-      limit.ifPresent(it -> it.leave(self));
     }
   }
 
@@ -156,11 +157,36 @@ final class Link {
       try {
         return conversion.get();
       } catch (StoreException outage) {
-        checkpoint();
+        requireRunning();
+        boolean _ = Thread.interrupted();
+        LockSupport.parkNanos(PAUSE.toNanos());
       } catch (RuntimeException refused) {
         throw fault(refused);
       }
     }
+  }
+
+  // --- a transaction around the function
+
+  /// Leaves the function so that its transaction commits. {@return nothing}
+  ///
+  /// @param then takes what the function has thrown
+  Error commitThen(Consumer<Throwable> then) {
+    outside = then;
+    throw OuterTransaction.<RuntimeException>commit();
+  }
+
+  /// Does the work for which the function has left its transaction.
+  ///
+  /// @return false if the function has ended for another reason
+  boolean goesOn(Throwable thrown) {
+    Consumer<Throwable> work = outside;
+    outside = null;
+    if (work == null || isStopped || fault.get() != null) {
+      return false;
+    }
+    work.accept(thrown);
+    return true;
   }
 
   // --- the end of the run
@@ -171,8 +197,31 @@ final class Link {
     return new Unwind();
   }
 
-  boolean isStopped() {
-    return isStopped;
+  /// Whether Talma has unwound the function for another reason than a fault.
+  boolean isUnwinding() {
+    return isStopped || outside != null || isInterrupted();
+  }
+
+  /// Whether a shutdown or a move ends this run. An exception may then be caused by that.
+  boolean isStopping() {
+    return isStopped || isInterrupted() || run.isStopping() || runs.isDraining();
+  }
+
+  /// Whether Talma has interrupted this thread, or is about to. The [Run] and the runtime both set
+  /// their mark before the interrupt, so code that has noticed the interrupt cannot hide it.
+  private boolean isInterrupted() {
+    try {
+      var _ = ctx.sender(); // a killed actor can make no call of its context
+      return run.isCutOff();
+    } catch (ActorStoppingException _) {
+      return true;
+    }
+  }
+
+  void requireRunning() {
+    if (isStopping()) {
+      throw stop();
+    }
   }
 
   /// Makes the workflow stuck, even if its code catches the error. {@return the error to throw}
@@ -185,9 +234,15 @@ final class Link {
     return Optional.ofNullable(fault.get());
   }
 
-  /// Refuses to go on after the run has ended, for example in a `finally` block.
+  /// Lets the undos of a cancelled workflow run in spite of its fault.
+  void forgetFault() {
+    fault.set(null);
+  }
+
+  /// Refuses to go on after an interrupt of Talma, and after the function was unwound, for example
+  /// in a `finally` block.
   void requireLive() {
-    if (isStopped || fault.get() != null) {
+    if (isUnwinding() || fault.get() != null) {
       throw new Unwind();
     }
   }

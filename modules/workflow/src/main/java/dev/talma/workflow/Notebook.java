@@ -3,8 +3,11 @@ package dev.talma.workflow;
 import dev.talma.durable.Journal;
 import dev.talma.durable.JournalEntry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +28,12 @@ final class Notebook {
   private final List<Entry> entries = new ArrayList<>();
 
   private final Set<String> messageIds = new HashSet<>();
+  private final Map<Call, Integer> starts = new HashMap<>();
+
+  /// The name of the first note with each mark.
+  private final Map<Encoded, String> notes = new HashMap<>();
+
+  private long calls;
 
   Notebook(Object workflow, Journal journal) {
     this.workflow = workflow;
@@ -53,7 +62,30 @@ final class Notebook {
     entries.add(entry);
     if (entry.call().kind() == Call.Kind.MESSAGE) {
       messageIds.add(entry.messageId());
+    } else if (entry.isNote()) {
+      notes.putIfAbsent(entry.value(), entry.call().name());
+    } else if (entry.isStart()) {
+      starts.merge(entry.call(), 1, Integer::sum);
     }
+    calls += entry.call().kind().isOfFunction() ? 1 : 0;
+  }
+
+  /// {@return the number of the function's calls}
+  long calls() {
+    List<Entry> _ = entries();
+    return calls;
+  }
+
+  /// {@return how often the function has started another workflow}
+  int starts(Call start) {
+    List<Entry> _ = entries();
+    return starts.getOrDefault(start, 0);
+  }
+
+  /// {@return the name of the [note][Entry#note] with a mark}
+  Optional<String> note(Encoded mark) {
+    List<Entry> _ = entries();
+    return Optional.ofNullable(notes.get(mark));
   }
 
   boolean hasMessage(String id) {
@@ -78,5 +110,8 @@ final class Notebook {
     journal.clear();
     entries.clear();
     messageIds.clear();
+    starts.clear();
+    notes.clear();
+    calls = 0;
   }
 }

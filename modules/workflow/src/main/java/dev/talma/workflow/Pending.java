@@ -25,7 +25,12 @@ record Pending(
     return until.filter(time -> !time.isAfter(now)).isPresent();
   }
 
-  WorkflowStatus status() {
+  /// @param needsHelp whether the call has no attempts left, and must not fail
+  WorkflowStatus status(boolean needsHelp) {
+    if (needsHelp) {
+      String detail = "the " + call + " keeps failing: " + failure.orElseThrow();
+      return new WorkflowStatus(WorkflowStatus.Phase.STUCK, detail, until);
+    }
     String detail =
         failure
             .map(why -> "the next attempt of the " + call + ", after " + why)

@@ -12,6 +12,7 @@ import java.util.Optional;
 /// @param trace the trace in which the workflow was started
 /// @param isCancelled whether somebody has called [WorkflowHandle#cancel()]
 /// @param recipients the actors that have not been told of the end yet
+/// @param frontier what is known of the next call; it may be outdated
 record Progress(
     String id,
     Map<String, String> trace,
@@ -20,7 +21,10 @@ record Progress(
     boolean isCancelled,
     Restarts restarts,
     List<Recipient> recipients,
-    Optional<Encoded> result) {
+    Optional<Encoded> result,
+    Optional<Frontier> frontier) {
+
+  static final WorkflowStatus QUEUED = WorkflowStatus.of(Phase.RUNNING, "queued by withMaxRunning");
 
   static final Progress NONE = of("", Map.of(), Phase.NOT_STARTED);
 
@@ -47,7 +51,15 @@ record Progress(
   static Progress of(String id, Map<String, String> trace, Phase phase) {
     WorkflowStatus status = WorkflowStatus.of(phase, "");
     return new Progress(
-        id, trace, status, Optional.empty(), false, Restarts.NONE, List.of(), Optional.empty());
+        id,
+        trace,
+        status,
+        Optional.empty(),
+        false,
+        Restarts.NONE,
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   Phase phase() {
@@ -59,28 +71,47 @@ record Progress(
     return phase() != Phase.NOT_STARTED && !phase().isEnded();
   }
 
+  boolean isQueued() {
+    return status.equals(QUEUED);
+  }
+
+  /// Whether the state says that the call after so many calls has not begun.
+  boolean saysNotBegun(long calls) {
+    return frontier
+        .filter(it -> it.place() == calls && it.next() == Frontier.Next.NOT_BEGUN)
+        .isPresent();
+  }
+
   End end() {
     return new End(status, result);
   }
 
   Progress with(WorkflowStatus value) {
-    return new Progress(id, trace, value, pending, isCancelled, restarts, recipients, result);
+    return new Progress(
+        id, trace, value, pending, isCancelled, restarts, recipients, result, frontier);
   }
 
   Progress with(Restarts value) {
-    return new Progress(id, trace, status, pending, isCancelled, value, recipients, result);
+    return new Progress(
+        id, trace, status, pending, isCancelled, value, recipients, result, frontier);
   }
 
   Progress with(List<Recipient> value) {
-    return new Progress(id, trace, status, pending, isCancelled, restarts, value, result);
+    return new Progress(id, trace, status, pending, isCancelled, restarts, value, result, frontier);
+  }
+
+  Progress with(Frontier value) {
+    return new Progress(
+        id, trace, status, pending, isCancelled, restarts, recipients, result, Optional.of(value));
   }
 
   Progress withPending(Optional<Pending> value) {
-    return new Progress(id, trace, status, value, isCancelled, restarts, recipients, result);
+    return new Progress(
+        id, trace, status, value, isCancelled, restarts, recipients, result, frontier);
   }
 
   Progress cancelled() {
-    return new Progress(id, trace, status, pending, true, restarts, recipients, result);
+    return new Progress(id, trace, status, pending, true, restarts, recipients, result, frontier);
   }
 
   Progress ended(End end) {
@@ -92,6 +123,7 @@ record Progress(
         isCancelled,
         Restarts.NONE,
         recipients,
-        end.result());
+        end.result(),
+        Optional.empty());
   }
 }

@@ -19,8 +19,16 @@ sealed interface Recipient {
     ///
     /// @param id the id of the starting workflow
     /// @param call its start of the other workflow, or its wait for it
-    static String keyOfStart(String id, Call call) {
-      return id + " " + call.name();
+    /// @param number counts the starts of the other workflow, from 1
+    static String keyOfStart(String id, Call call, int number) {
+      return id + (number == 1 ? "" : "#" + number) + " " + call.name();
+    }
+
+    /// {@return the other workflow in a result of [#keyOfStart]; empty for any other key}
+    static Optional<String> startedBy(String id, String key) {
+      return Optional.of(key)
+          .filter(_ -> key.startsWith(id + " ") || key.startsWith(id + "#"))
+          .map(_ -> key.substring(key.indexOf(' ') + 1));
     }
   }
 

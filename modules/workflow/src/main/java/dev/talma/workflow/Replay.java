@@ -11,16 +11,30 @@ import java.util.UUID;
 final class Replay {
   private final String id;
   private final List<Entry> stored;
+  private final List<Entry> notes;
   private final Map<Call, Integer> occurrences = new HashMap<>();
   private Optional<Pending> pending;
   private int next;
+
+  /// How many calls the function has made, with those that the journal had not.
+  private int made;
 
   /// The code makes another call than the journal has.
   static final class MismatchException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private MismatchException(String message) {
+      super(message);
+    }
+
+    static MismatchException ofUnknown(Call change) {
+      return new MismatchException(
+          "an older version of Talma has not stored whether the step after the %s has begun. Check that, and give the answer as the second argument of flow.changed"
+              .formatted(change));
+    }
+
     MismatchException(String journal, String code) {
-      super(
+      this(
           "the journal has %s where the code has %s. Put the change behind flow.changed, and keep clocks and random numbers inside steps"
               .formatted(journal, code));
     }
@@ -31,6 +45,7 @@ final class Replay {
   Replay(String id, List<Entry> journal, Optional<Pending> pending) {
     this.id = id;
     this.stored = journal.stream().filter(entry -> entry.call().kind().isOfFunction()).toList();
+    this.notes = journal.stream().filter(Entry::isNote).toList();
     this.pending = pending;
   }
 
@@ -43,6 +58,7 @@ final class Replay {
       throw new MismatchException("the " + expected.get(), "the " + call);
     }
     occurrences.merge(call, 1, Integer::sum);
+    made++;
     return next < stored.size() ? Optional.of(stored.get(next++).value()) : Optional.empty();
   }
 
@@ -50,9 +66,34 @@ final class Replay {
     return next < stored.size() ? Optional.of(stored.get(next).call()) : pending.map(Pending::call);
   }
 
-  /// Whether an earlier run has come past this place without making the call.
-  boolean hasPassedWithout(Call call) {
-    return expected().filter(other -> !other.equals(call)).isPresent();
+  /// Whether an earlier run has made this call at this place.
+  boolean isNext(Call call) {
+    return expected().equals(Optional.of(call));
+  }
+
+  /// Whether no earlier run has stored a further call.
+  boolean isAtEnd() {
+    return expected().isEmpty();
+  }
+
+  int made() {
+    return made;
+  }
+
+  /// Passes a stored call that the code no longer makes, if it is the next one.
+  void skip(Call call) {
+    if (isNext(call)) {
+      Optional<Encoded> _ = next(call);
+    }
+  }
+
+  boolean has(Entry note) {
+    return notes.contains(note);
+  }
+
+  /// Whether an earlier run has thrown an exception that ends the workflow.
+  boolean hasEnding() {
+    return stored.stream().anyMatch(entry -> entry.call().kind() == Call.Kind.THROW);
   }
 
   /// {@return the deadline and attempts of a call without a stored result, if it has waited before}
@@ -65,7 +106,18 @@ final class Replay {
   /// {@return the key of the last call} It does not depend on calls with other names, so it stays
   /// the same if new code adds a step before an unfinished one.
   String keyOf(Call call) {
-    String text = id + " " + call.kind().name() + " " + occurrences.get(call) + " " + call.name();
+    return key(id, call, occurrences.getOrDefault(call, 0));
+  }
+
+  /// {@return the key that a call will have}
+  String nextKeyOf(Call call) {
+    return key(id, call, occurrences.getOrDefault(call, 0) + 1);
+  }
+
+  /// @param owner the id of the workflow, or the key of the undo that makes the call
+  /// @param occurrence how often the owner has made the call, with this time
+  static String key(String owner, Call call, int occurrence) {
+    String text = owner + " " + call.kind().name() + " " + occurrence + " " + call.name();
     return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 

@@ -5,16 +5,19 @@ import java.util.Optional;
 /// What a [Runner] tells its [Keeper]. The keeper first appends the new entries of the [Run].
 sealed interface Report {
 
-  /// The function goes on when the entries are stored.
+  /// The function has reached its next step or wait, and goes on when the entries are stored.
   record Stepped() implements Report {}
 
-  /// The function goes on when its call may have a result.
+  /// The function goes on when its call may have a result. An attempt that was cut off at its time
+  /// limit leaves this report, too.
   ///
+  /// @param needsHelp whether the call has no attempts left, and must not fail
   /// @param awaited the workflow whose end the call awaits
-  record Waiting(Pending pending, Optional<WorkflowHandle<?, ?>> awaited) implements Report {}
+  record Waiting(Pending pending, boolean needsHelp, Optional<WorkflowHandle<?, ?>> awaited)
+      implements Report {}
 
-  /// An attempt has passed its time limit. The keeper kills the runner.
-  record Overdue(Pending pending) implements Report {}
+  /// The function has received all messages that it knows of, and wants no further ones.
+  record Closing() implements Report {}
 
   /// The run has ended, and the workflow is stuck.
   ///

@@ -1,79 +1,239 @@
 package dev.talma.workflow;
 
 import dev.talma.ActorRef;
+import dev.talma.Cancellable;
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.Frontier.Next;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// What a [Keeper] shares with the [Runner] of one run of the function. Results pass through this
-/// object and not through the mailbox: a keeper that moves takes no more messages, and still stores
+/// object and not through the mailbox: a keeper that ends takes no more messages, and still stores
 /// the result of the last step.
+///
+/// Each interrupt of Talma goes through [#cutOff]. From then on, the run stores nothing more,
+/// whatever its step returns or throws.
 ///
 /// *Threading*: any thread.
 final class Run {
+  /// Completes when the runner has ended, or was cut off.
+  final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
   private final ActorRef<Command> keeper;
-  private final Queue<Entry> entries = new ConcurrentLinkedQueue<>();
-  private final AtomicReference<@Nullable Report> report = new AtomicReference<>();
+  private volatile @Nullable ActorRef<Signal> runner;
 
-  /// The step that runs now, for the status.
-  volatile Optional<Call> step = Optional.empty();
+  // The lock of this object guards these fields.
+  private final List<Entry> entries = new ArrayList<>();
+  private @Nullable Report report;
+  private Next next;
+  private @Nullable Call step;
+  private @Nullable Object attempt;
+  private RunQueue.@Nullable Permit permit;
+  private CompletableFuture<Boolean> released = CompletableFuture.completedFuture(true);
+  private boolean hasKeeper = true;
+  private boolean isStopping;
+  private boolean isCutOff;
 
-  /// The messages of a runner.
-  sealed interface Signal {
-    /// All that the runner has reported is stored.
-    ///
-    /// @param arrivals the entries that have arrived since the last such message
-    record Go(List<Entry> arrivals, boolean isCancelled) implements Signal {}
+  /// The message of a runner: all that it has reported is stored.
+  ///
+  /// @param arrivals the entries that have arrived since the last such message
+  record Signal(List<Entry> arrivals, Cancel cancel) {}
 
-    /// The [RunLimit] has room.
-    record Room() implements Signal {}
+  /// Whether a workflow was cancelled.
+  enum Cancel {
+    NO,
+    YES,
+    /// The function cannot escape this cancellation by having caught an earlier one.
+    WHILE_STUCK
   }
 
-  Run(ActorRef<Command> keeper) {
+  /// What the keeper has to store.
+  ///
+  /// @param next how far the run has come after these entries
+  /// @param step the step that runs; its result is not among the entries
+  record Taken(List<Entry> entries, Next next, Optional<Call> step) {}
+
+  Run(ActorRef<Command> keeper, Next next) {
     this.keeper = keeper;
+    this.next = next;
   }
 
-  void add(Entry entry) {
-    entries.add(entry);
-  }
+  // --- for the runner
 
-  List<Entry> takeEntries() {
-    List<Entry> taken = new ArrayList<>();
-    for (Entry entry = entries.poll(); entry != null; entry = entries.poll()) {
-      taken.add(entry);
+  /// {@return the identity of a new attempt; empty if the run may begin no step}
+  synchronized Optional<Object> beginAttempt(Call call) {
+    if (isStopping || isCutOff) {
+      return Optional.empty();
     }
-    return taken;
+    step = call;
+    next = Next.BEGUN;
+    attempt = new Object();
+    return Optional.of(attempt);
   }
 
-  boolean hasEntries() {
+  /// Ends the time limit of the attempt. Its step still counts as running, until its result is
+  /// [added][#add] or its failure is [reported][#leave].
+  synchronized void endAttempt() {
+    attempt = null;
+  }
+
+  synchronized void add(Entry entry) {
+    if (!isCutOff) {
+      entries.add(entry);
+      if (entry.call().kind().isOfFunction()) {
+        next = Next.NOT_BEGUN;
+        step = null;
+      }
+    }
+  }
+
+  synchronized boolean hasEntries() {
     return !entries.isEmpty();
   }
 
-  /// Leaves a report, which the keeper takes when the runner has ended.
-  void leave(Report last) {
-    report.set(last);
+  synchronized Next next() {
+    return next;
   }
 
-  void send(Report next) {
-    report.set(next);
-    if (!keeper.isEnding()) { // otherwise the message would be a dead letter
-      remind();
+  synchronized boolean isStopping() {
+    return isStopping;
+  }
+
+  synchronized boolean isCutOff() {
+    return isCutOff;
+  }
+
+  /// Leaves a report, which the keeper takes at its next message, or when the runner has ended.
+  synchronized void leave(Report last) {
+    if (!isCutOff) {
+      report = last;
+      step = null;
     }
   }
 
   /// Lets the keeper take a report that still waits. In a cluster, the message goes to the keeper's
   /// name, and can be lost while the members change.
   void remind() {
-    if (report.get() != null) {
+    synchronized (this) {
+      if (report == null || !hasKeeper) {
+        return;
+      }
+    }
+    if (!keeper.isEnding()) { // otherwise the message would be a dead letter
       keeper.send(new Command.Look());
     }
   }
 
-  Optional<Report> takeReport() {
-    return Optional.ofNullable(report.getAndSet(null));
+  // --- for the keeper
+
+  void startedBy(ActorRef<Signal> actor) {
+    runner = actor;
+  }
+
+  synchronized Taken take() {
+    var taken = new Taken(List.copyOf(entries), next, step());
+    entries.clear();
+    return taken;
+  }
+
+  /// As [#take()], for a keeper that ends. No further step begins.
+  synchronized Taken takeLast() {
+    hasKeeper = false;
+    isStopping = true;
+    return take();
+  }
+
+  synchronized Optional<Report> takeReport() {
+    Optional<Report> taken = Optional.ofNullable(report);
+    report = null;
+    return taken;
+  }
+
+  /// {@return the step that runs now}
+  synchronized Optional<Call> step() {
+    return Optional.ofNullable(step);
+  }
+
+  /// Lets the run keep a permit until it waits or ends.
+  void hold(RunQueue.Permit value) {
+    synchronized (this) {
+      permit = value;
+      released = new CompletableFuture<>();
+    }
+    if (ended.isDone()) {
+      releasePermit();
+    }
+  }
+
+  void releasePermit() {
+    RunQueue.Permit held;
+    CompletableFuture<Boolean> done;
+    synchronized (this) {
+      held = permit;
+      done = released;
+      permit = null;
+    }
+    if (held != null) {
+      held.release();
+      boolean _ = done.complete(true);
+    }
+  }
+
+  /// {@return completes when the function waits or has ended}
+  synchronized CompletableFuture<?> atRest() {
+    return released;
+  }
+
+  // --- the end
+
+  /// Lets the running step finish, and cuts it off after a timeout. No further step begins.
+  ///
+  /// A runner outside of a step gets no stop signal, because a [Signal] may be on its way, and
+  /// would be a dead letter. That runner ends at its next report, or its keeper stops it.
+  void stop(TimeSource time, Duration timeout) {
+    boolean isInStep;
+    synchronized (this) {
+      isStopping = true;
+      isInStep = step != null;
+    }
+    Cancellable timer = time.schedule(timeout, this::cutOff);
+    var _ = ended.thenRun(timer::cancel);
+    Optional.ofNullable(runner).filter(_ -> isInStep).ifPresent(ActorRef::stop);
+  }
+
+  /// Cuts off an attempt that has passed its time limit, unless it has ended.
+  ///
+  /// @return whether the attempt was cut off
+  boolean cutOff(Object late, Report failure) {
+    synchronized (this) {
+      if (isCutOff || !late.equals(attempt)) {
+        return false;
+      }
+      leave(failure);
+      isCutOff = true;
+    }
+    cutOff();
+    return true;
+  }
+
+  /// Interrupts the runner. A step that ignores the interrupt keeps no other function waiting.
+  void cutOff() {
+    synchronized (this) {
+      isCutOff = true;
+    }
+    Optional.ofNullable(runner).ifPresent(ActorRef::kill);
+    end();
+  }
+
+  void end() {
+    synchronized (this) {
+      step = null;
+    }
+    boolean _ = ended.complete(true);
+    releasePermit();
   }
 }

@@ -9,55 +9,90 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.List;
 import java.util.Optional;
 
-/// The child of a [Keeper] that runs the function once: from its beginning to its end, or to a long
+/// The actor that runs the function for a [Keeper]: from its beginning to its end, or to a long
 /// wait.
 ///
 /// @param progress the state at the beginning of the run
 /// @param journal the entries at the beginning of the run
-record Runner<I, R>(WorkflowHandle<I, R> self, Progress progress, List<Entry> journal, Run run)
+record Runner<I, R>(
+    WorkflowHandle<I, R> self, Progress progress, List<Entry> journal, Run run, LocalRuns runs)
     implements Actor<Run.Signal> {
 
   @Override
   public void run(Mailbox<Run.Signal> mailbox, Context<Run.Signal> ctx) {
-    WorkflowType<I, R> type = self.type();
-    var link =
-        new Link(run, mailbox, ctx.self(), self.codecs().storage(), type.limit(self.codecs()));
+    var link = new Link(this, mailbox, ctx);
     var instruments =
-        new Instruments(BehaviourContext.of(ctx), type.name(), self.name(), progress.trace());
+        new Instruments(
+            BehaviourContext.of(ctx), self.type().name(), self.name(), progress.trace());
     try {
-      link.begin(journal);
-      run.leave(new Report.Finished(execute(link, instruments)));
+      link.awaitKeeper();
+      End end = executeUntilEnd(link, instruments);
+      link.requireLive();
+      run.leave(new Report.Finished(end));
     } catch (Throwable thrown) {
-      if (!link.isStopped()) {
-        stuck(link, link.fault().orElse(thrown));
+      if (!link.isStopping()) {
+        stuck(link.fault().orElse(thrown));
       }
     } finally {
-      link.leave();
+      run.end();
     }
   }
 
-  private End execute(Link link, Instruments instruments) throws Exception {
+  /// Executes the function again each time that it has left an [OuterTransaction].
+  private End executeUntilEnd(Link link, Instruments instruments) throws Throwable {
+    while (true) {
+      try {
+        return execute(link, instruments);
+      } catch (Throwable thrown) {
+        if (!link.goesOn(thrown)) {
+          throw thrown;
+        }
+      }
+    }
+  }
+
+  private End execute(Link link, Instruments instruments) throws Throwable {
     WorkflowType<I, R> type = self.type();
     Codecs codecs = self.codecs();
-    var replay = new Replay(progress.id(), journal, progress.pending());
-    var flow = new Flow(self, progress.id(), replay, link, instruments);
-    requireKnown(link.inbox);
+    var calls = new Calls(self, progress.id(), link);
+    var flow = new Flow(calls, instruments);
+    requireKnown(link.inbox());
     I input = link.converted(() -> codecs.read(type.input(), journal.getFirst().value()));
-    End end;
     try {
       R result = type.body().run(input, flow);
       link.requireLive();
-      end =
-          new End(
-              WorkflowStatus.of(Phase.DONE, ""),
-              Optional.of(link.converted(() -> codecs.write(type.result(), present(result)))));
-    } catch (WorkflowFailedException failed) {
-      end = flow.fail(Phase.FAILED, Failure.of(failed));
-    } catch (WorkflowCancelledException cancelled) {
-      end = flow.fail(Phase.CANCELLED, Failure.of(cancelled));
+      calls.replay.requireEnd();
+      return new End(
+          WorkflowStatus.of(Phase.DONE, ""),
+          Optional.of(link.converted(() -> codecs.write(type.result(), present(result)))));
+    } catch (Throwable thrown) {
+      if (link.isUnwinding()) {
+        throw thrown;
+      }
+      Throwable cause = link.fault().orElse(thrown);
+      Phase phase = phaseAfter(cause, calls).orElseThrow(() -> thrown);
+      link.forgetFault();
+      boolean isOwn = cause instanceof WorkflowCancelledException || phase == Phase.FAILED;
+      Failure why = Failure.of(cause);
+      End end = flow.fail(phase, isOwn ? why : Failure.of("Cancelled after " + why));
+      calls.replay.requireEnd();
+      return end;
     }
-    replay.requireEnd();
-    return end;
+  }
+
+  /// {@return how the workflow ends after an exception of its function; empty if it is stuck}
+  private Optional<Phase> phaseAfter(Throwable cause, Calls calls) {
+    if (cause instanceof WorkflowCancelledException
+        || calls.replay.isNext(Call.ending(Phase.CANCELLED))) {
+      return Optional.of(Phase.CANCELLED);
+    }
+    if (cause instanceof WorkflowFailedException) {
+      return Optional.of(Phase.FAILED);
+    }
+    // Only code that has come as far as the earlier runs has registered all undos.
+    boolean knowsUndos =
+        !isChange(cause) && calls.replay.isAtEnd() && run.next() != Frontier.Next.BEGUN;
+    return Optional.of(Phase.CANCELLED).filter(_ -> knowsUndos && calls.isCancelDue());
   }
 
   private static <R> R present(R result) {
@@ -78,20 +113,17 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Progress progress, List<Entry> jo
     }
   }
 
-  private void stuck(Link link, Throwable cause) {
-    try {
-      link.checkpoint();
-    } catch (Link.Unwind _) {
-      return; // the shutdown or the move may have caused the exception
-    }
-    boolean isChange =
-        cause instanceof Replay.MismatchException || cause instanceof UnreadableStateException;
+  private static boolean isChange(Throwable cause) {
+    return cause instanceof Replay.MismatchException || cause instanceof UnreadableStateException;
+  }
+
+  private void stuck(Throwable cause) {
     Failure failure = Failure.of(cause);
-    String detail = isChange ? failure.message() : failure.toString();
+    String detail = isChange(cause) ? failure.message() : failure.toString();
     run.leave(
-        new Report.Stuck(detail, isChange ? "changed code" : cause.getClass().getSimpleName()));
-    boolean isNew = progress.phase() != Phase.STUCK;
-    if (self.type().showsStuck(self, isNew)) {
+        new Report.Stuck(
+            detail, isChange(cause) ? "changed code" : cause.getClass().getSimpleName()));
+    if (runs.showsStuck(progress.phase() != Phase.STUCK)) {
       throw new WorkflowStuckException(self, detail, cause);
     }
   }

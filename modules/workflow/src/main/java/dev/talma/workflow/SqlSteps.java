@@ -20,10 +20,9 @@ final class SqlSteps {
   /// {@return the result of the code, or that of an earlier attempt}
   static <T> T once(DataSource source, String key, ValueCodec<T> codec, OwnTransaction.Work<T> code)
       throws Exception {
-    Optional<String> earlier =
-        OwnTransaction.runWithTable(source, CREATE, connection -> resultOf(connection, key));
+    Optional<T> earlier = find(source, key, codec);
     if (earlier.isPresent()) {
-      return codec.read(earlier.get());
+      return earlier.get();
     }
     return OwnTransaction.run(
         source,
@@ -39,6 +38,12 @@ final class SqlSteps {
           write(connection, "update talma_step set result = ? where id = ?", json, key);
           return result;
         });
+  }
+
+  /// {@return the result of a committed attempt; empty if there is none}
+  static <T> Optional<T> find(DataSource source, String key, ValueCodec<T> codec) throws Exception {
+    return OwnTransaction.runWithTable(source, CREATE, connection -> resultOf(connection, key))
+        .map(codec::read);
   }
 
   private static Optional<String> resultOf(Connection connection, String key) throws SQLException {

@@ -2,10 +2,12 @@ package dev.talma.workflow;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -22,9 +24,13 @@ import javax.sql.DataSource;
 /// *Cancellation*: after [WorkflowHandle#cancel()], the next step or wait throws a
 /// [WorkflowCancelledException], once.
 ///
+/// *Transactions*: if the function runs in Spring's `@Transactional`, each step gets a transaction
+/// of its own. Talma leaves the function after the step, lets the transaction commit, and replays.
+///
 /// *Threading*: only the thread of the function may call these methods, and not inside a step.
-/// Otherwise the workflow is [stuck][WorkflowStatus.Phase#STUCK]. Every thread may call [#name()],
-/// [#id()] and [#system()].
+/// Otherwise the workflow is [stuck][WorkflowStatus.Phase#STUCK]. A step may call [#now()], and an
+/// undo may also call `ask` and `transaction`. Every thread may call [#name()], [#id()] and
+/// [#system()].
 ///
 /// A name of a step, wait, undo or change has 1 to 255 characters. Names may repeat. Programs do
 /// not implement this interface.
@@ -42,6 +48,7 @@ public interface Workflow {
 
   /// Runs a step, unless the journal has its result. The earlier steps are stored before the code
   /// begins. The code can run again until its result is stored, so pass its key to other services.
+  /// After an interrupt of Talma, whatever the code returns or throws is ignored.
   ///
   /// @param name names the step in the journal
   /// @param type the type of the result
@@ -51,7 +58,31 @@ public interface Workflow {
   /// @return the result, as it is read from the journal
   /// @throws StepFailedException if the last attempt has failed, or the code has thrown a
   ///   [WorkflowFailedException]
-  <T> T step(String name, ValueType<T> type, Retry retry, Step<T> code);
+  default <T> T step(String name, ValueType<T> type, Retry retry, Step<T> code) {
+    return step(name, type, code, StepOptions.retry(retry));
+  }
+
+  /// As [#step(String, ValueType, Retry, Step)], with options such as an undo.
+  ///
+  /// @param name names the step and its undo in the journal
+  /// @param type the type of the result
+  /// @param code the code
+  /// @param options the attempts and the undo
+  /// @param <T> the type of the result
+  /// @return the result
+  <T> T step(String name, ValueType<T> type, Step<T> code, StepOptions<? super T> options);
+
+  /// As [#step(String, ValueType, Step, StepOptions)], for a class without type parameters.
+  ///
+  /// @param name names the step and its undo in the journal
+  /// @param type the class of the result
+  /// @param code the code
+  /// @param options the attempts and the undo
+  /// @param <T> the type of the result
+  /// @return the result
+  default <T> T step(String name, Class<T> type, Step<T> code, StepOptions<? super T> options) {
+    return step(name, ValueType.of(type), code, options);
+  }
 
   /// As [#step(String, ValueType, Retry, Step)], with the [standard attempts][Retry#standard()].
   ///
@@ -99,8 +130,27 @@ public interface Workflow {
   /// @param <T> the type of the result
   /// @return the result
   /// @throws StepFailedException if the last attempt has failed
+  default <T> T transaction(
+      String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code) {
+    return transaction(name, type, source, code, StepOptions.retry(retry));
+  }
+
+  /// As [#transaction(String, Class, Retry, DataSource, OwnTransaction.Work)], with options such as
+  /// an undo. The undo runs only if the transaction was committed, and always gets its result.
+  ///
+  /// @param name names the step and its undo in the journal
+  /// @param type the class of the result
+  /// @param source leads to the database
+  /// @param code runs the SQL; it must not commit
+  /// @param options the attempts and the undo
+  /// @param <T> the type of the result
+  /// @return the result
   <T> T transaction(
-      String name, Class<T> type, Retry retry, DataSource source, OwnTransaction.Work<T> code);
+      String name,
+      Class<T> type,
+      DataSource source,
+      OwnTransaction.Work<T> code,
+      StepOptions<? super T> options);
 
   /// As [#transaction(String, Class, Retry, DataSource, OwnTransaction.Work)], with the [standard
   /// attempts][Retry#standard()].
@@ -121,7 +171,16 @@ public interface Workflow {
   /// @param name names the step in the journal
   /// @param retry the attempts, and their time limit
   /// @param code the code
-  void run(String name, Retry retry, Action code);
+  default void run(String name, Retry retry, Action code) {
+    run(name, code, StepOptions.retry(retry));
+  }
+
+  /// As [#step(String, ValueType, Step, StepOptions)], for a step without a result.
+  ///
+  /// @param name names the step and its undo in the journal
+  /// @param code the code
+  /// @param options the attempts and the undo
+  void run(String name, Action code, StepOptions<? super Done> options);
 
   /// As [#run(String, Retry, Action)], with the [standard attempts][Retry#standard()].
   ///
@@ -143,18 +202,49 @@ public interface Workflow {
   /// @return the reply
   /// @throws StepFailedException if the actor has failed the request. Also thrown if the actor has
   ///   crashed or given no reply five times
-  <M, R> R ask(String name, ActorType<M> type, String actor, Request<M, R> request);
+  default <M, R> R ask(String name, ActorType<M> type, String actor, Request<M, R> request) {
+    return ask(name, type, actor, request, StepOptions.retry(Retry.standard()));
+  }
+
+  /// As [#ask(String, ActorType, String, Request)], with options such as an undo. If an ask with an
+  /// undo may have begun, a cancellation waits for its reply. The undo does not run if the actor
+  /// has failed the request. It gets no reply only if the actor has crashed or given none.
+  ///
+  /// @param name names the step and its undo in the journal
+  /// @param type the type of the actor; durable
+  /// @param actor the name of the actor
+  /// @param request the request
+  /// @param options the attempts and the undo
+  /// @param <M> the type of the actor's messages
+  /// @param <R> the type of the reply
+  /// @return the reply
+  <M, R> R ask(
+      String name,
+      ActorType<M> type,
+      String actor,
+      Request<M, R> request,
+      StepOptions<? super R> options);
+
+  /// {@return the time of the system's clock} It is stored as a step with the name `now`, so each
+  /// replay gets the same time. The call needs no commit of its own.
+  Instant now();
 
   /// Waits for a time. The deadline is stored, and the workflow holds no thread meanwhile.
   ///
   /// @param name names the wait in the journal
-  /// @param time zero or longer
+  /// @param time the time; a negative time is no wait
   void sleep(String name, Duration time);
+
+  /// As [#sleep], until a point in time.
+  ///
+  /// @param name names the wait in the journal
+  /// @param time the end of the wait; a time in the past is no wait
+  void sleepUntil(String name, Instant time);
 
   /// Waits for the next [delivered][WorkflowHandle#deliver] message of a class.
   ///
   /// @param type one of the classes of [WorkflowType#withMessages]
-  /// @param timeout the longest wait; zero or longer. The deadline is stored
+  /// @param timeout the longest wait; a negative time is no wait. The deadline is stored
   /// @param <M> the type of the message
   /// @return the message; empty after the timeout
   <M> Optional<M> receive(Class<M> type, Duration timeout);
@@ -166,6 +256,19 @@ public interface Workflow {
   /// @return the message
   <M> M receive(Class<M> type);
 
+  /// Refuses all further messages, unless one waits. With this call, a function ends without losing
+  /// a confirmed message:
+  ///
+  /// {@snippet :
+  /// while (!flow.tryCloseInbox()) {
+  ///   all.append(flow.receive(Note.class).text());
+  /// }
+  /// }
+  ///
+  /// @return false if a message of any class waits. If true, each later [WorkflowHandle#deliver]
+  ///   throws an exception
+  boolean tryCloseInbox();
+
   /// Starts another workflow, as a step. The other workflow runs in parallel, and goes on if this
   /// workflow fails or is cancelled.
   ///
@@ -173,10 +276,12 @@ public interface Workflow {
   /// @param name its name
   /// @param input its input
   /// @param <I> the type of the input
-  /// @throws StepFailedException if a workflow with this name has another input
+  /// @throws StepFailedException if a workflow with this name has another input. Also thrown if
+  ///   this workflow has started and awaited it before, and its retention still keeps the name
   <I> void start(WorkflowType<I, ?> type, String name, I input);
 
-  /// Waits for the end of another workflow.
+  /// Waits for the end of another workflow. If this workflow has started it, that is the end of the
+  /// last start.
   ///
   /// @param type the type of the other workflow
   /// @param name its name
@@ -185,19 +290,47 @@ public interface Workflow {
   /// @throws StepFailedException if it has ended without a result, or was not started
   <R> R await(WorkflowType<?, R> type, String name);
 
-  /// Registers code that runs if the function fails or is cancelled. The undos run in reverse
-  /// order, as steps, until they succeed. Register an undo **before** its step, because a step can
-  /// take effect and lose its answer. So an undo must tolerate that nothing has happened.
+  /// Registers code that runs if the function fails or is cancelled, whatever happens after this
+  /// call. To take back one step, prefer [StepOptions#undo], which knows whether the step has
+  /// begun.
+  ///
+  /// The undos run in reverse order, as steps, until they succeed. After five attempts or a
+  /// [WorkflowFailedException], the workflow is stuck at that undo: Talma tries it each minute, and
+  /// an operator can [skip][WorkflowHandle#skipUndo] it.
   ///
   /// @param name names the undo in the journal
   /// @param code the code; its key differs from the keys of all steps
   void undo(String name, Action code);
 
-  /// Marks a change of the function, for workflows that are running during a deploy.
+  /// Marks the point of no return. Call it before the first step that cannot be taken back. From
+  /// here on:
+  ///
+  /// - the undos so far are dropped;
+  /// - a cancellation is refused, also one that has come during the last step;
+  /// - a step without attempts left makes the workflow stuck, and is tried again each minute. Only
+  ///   its [WorkflowFailedException], or a refused ask, causes a [StepFailedException].
+  ///
+  /// Adding this call needs no [#changed(String)].
+  ///
+  /// @param name names the point in the journal
+  void pivot(String name);
+
+  /// Marks a change of the function, for workflows that are running during a deploy. Within one
+  /// workflow, later calls with the same name give the answer of the first call.
   ///
   /// @param name names the change in the journal
-  /// @return false if this workflow has passed this place with code that lacked the call
+  /// @return false if this workflow has passed this place with code that lacked the call, also if
+  ///   the step after it was cut off
   boolean changed(String name);
+
+  /// As [#changed(String)], for workflows that an older version of Talma has left at this place. It
+  /// has not always stored whether the next step has begun. Without an answer, such a workflow is
+  /// stuck.
+  ///
+  /// @param name names the change in the journal
+  /// @param ifUnknown the answer for these workflows; false repeats the old step with its key
+  /// @return whether the workflow takes the new way
+  boolean changed(String name, boolean ifUnknown);
 
   /// The function of a workflow.
   ///
@@ -226,6 +359,20 @@ public interface Workflow {
     /// @return the result; not null
     /// @throws Exception the attempt has failed. A [WorkflowFailedException] ends the attempts
     T run(String key) throws Exception;
+  }
+
+  /// The code of an undo that is [tied][StepOptions#withUndo] to a step.
+  ///
+  /// @param <T> the type of the step's result
+  @FunctionalInterface
+  interface Undo<T> {
+    /// Makes one attempt.
+    ///
+    /// @param key the idempotency key of the undo
+    /// @param result the stored result of the step. If it is empty, the step has failed or was cut
+    ///   off, and may or may not have had an effect
+    /// @throws Exception the attempt has failed
+    void run(String key, Optional<T> result) throws Exception;
   }
 
   /// The code of a step without a result, or of an undo.

@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -63,7 +64,7 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalArgumentException if the input or the type of the result cannot be stored
   /// @throws IllegalStateException if the workflow was started with another input
   public WorkflowHandle<I, R> start(I input) {
-    require(tryStart(input));
+    require(tryStart(input, Optional.empty()));
     return this;
   }
 
@@ -97,8 +98,8 @@ public final class WorkflowHandle<I, R> {
   ///   with the same id
   /// @param message an object of one of the classes of [WorkflowType#withMessages]
   /// @throws IllegalArgumentException if the message has another class, or cannot be stored
-  /// @throws IllegalStateException if the workflow was not started, has ended, or has a full
-  ///   journal
+  /// @throws IllegalStateException if the workflow was not started, has ended, has [closed its
+  ///   inbox][Workflow#tryCloseInbox()], or has a full journal
   public void deliver(String id, Object message) {
     String _ = Call.checked("The id of a message", Objects.requireNonNull(id, "id"));
     Class<?> declared = type.classOf(Objects.requireNonNull(message, "message"));
@@ -111,11 +112,49 @@ public final class WorkflowHandle<I, R> {
   }
 
   /// Cancels the workflow: its present wait or next step throws a [WorkflowCancelledException]. A
-  /// running step finishes first. Does nothing if the workflow has ended.
+  /// running step finishes first. Does nothing if the workflow has ended. [#cancel(Duration)] also
+  /// says what has become of the cancellation.
   ///
-  /// @throws IllegalStateException if the workflow was not started
+  /// A stuck workflow runs its undos if its code still makes the calls of its journal. A queued
+  /// workflow that has not begun ends at once.
+  ///
+  /// @throws IllegalStateException if the workflow was not started, or has passed its [point of no
+  ///   return][Workflow#pivot]
   public void cancel() {
     require(ask(new Command.Cancel(), "the cancellation").refusal());
+  }
+
+  /// As [#cancel()], and waits for the end of the workflow. A repeated call gives the present
+  /// answer.
+  ///
+  /// @param timeout the longest wait for the end; zero for no wait
+  /// @return what has become of the cancellation
+  /// @throws IllegalStateException if the workflow was not started
+  public Cancellation cancel(Duration timeout) {
+    Objects.requireNonNull(timeout, "timeout");
+    Optional<String> refusal = ask(new Command.Cancel(), "the cancellation").refusal();
+    if (refusal.isPresent() && status().phase() == WorkflowStatus.Phase.NOT_STARTED) {
+      require(refusal);
+    }
+    if (refusal.isEmpty() && timeout.isPositive()) {
+      try {
+        End _ = awaitEnd(timeout);
+      } catch (AskTimeoutException _) {
+        // the answer says where the workflow stands
+      }
+    }
+    return ask(new Command.ShowCancellation(), "the cancellation");
+  }
+
+  /// Skips the undo at which the workflow is stuck, so that its other undos run. Call this when the
+  /// work of the undo is done by hand, or is not needed. The journal and the final status name the
+  /// skipped undo. After a timeout, look at the [#status()] before you repeat the call.
+  ///
+  /// @param undo the name of the undo
+  /// @throws IllegalStateException if the workflow is not stuck at an undo with this name
+  public void skipUndo(String undo) {
+    String _ = Call.checked("The name of an undo", Objects.requireNonNull(undo, "undo"));
+    require(ask(new Command.SkipUndo(undo, UUID.randomUUID().toString()), "the skip").refusal());
   }
 
   /// Ends the workflow at once, even if it is stuck. A running step is interrupted, and no further
@@ -126,7 +165,7 @@ public final class WorkflowHandle<I, R> {
     require(ask(new Command.Abandon(), "its end").refusal());
   }
 
-  /// {@return where the workflow stands} A slow step does not delay the answer.
+  /// {@return where the workflow stands} A slow step does not delay the answer, also during a move.
   public WorkflowStatus status() {
     return ask(new Command.Show(), "its status");
   }
@@ -255,8 +294,10 @@ public final class WorkflowHandle<I, R> {
   }
 
   /// {@return the refusal}
-  Optional<String> tryStart(I input) {
-    return ask(new Command.Start(encodedInput(input)), "its start").refusal();
+  ///
+  /// @param id see [Command.Start#id()]
+  Optional<String> tryStart(I input, Optional<String> id) {
+    return ask(new Command.Start(encodedInput(input), id), "its start").refusal();
   }
 
   Encoded encodedInput(I input) {

@@ -18,8 +18,9 @@ public record WorkflowStatus(Phase phase, String detail, Optional<Instant> until
     RUNNING,
     /// The workflow waits for a time, a message, another workflow, or the next attempt of a step.
     WAITING,
-    /// The code differs from the journal, or has thrown an exception outside of a step. Nothing is
-    /// undone. Talma tries again each minute.
+    /// The code differs from the journal, or has thrown an exception outside of a step. Or an undo,
+    /// or a step after the [point of no return][Workflow#pivot], has no attempts left. Nothing more
+    /// is undone. Talma tries again each minute.
     STUCK,
     /// The function has returned its result.
     DONE,

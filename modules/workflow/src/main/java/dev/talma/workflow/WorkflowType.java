@@ -9,13 +9,11 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,18 +34,12 @@ public final class WorkflowType<I, R> {
   /// How much longer than its runner a keeper may take to stop: it stores the last result.
   private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
 
-  private static final long SHOW_STUCK_AGAIN = Duration.ofSeconds(50).toNanos();
-
   private final String name;
   private final ValueType<I> input;
   private final ValueType<R> result;
   private final Workflow.Body<I, R> body;
   private final Options options;
   private final ActorType<Command> keepers;
-
-  // For each system.
-  private final Map<Storage, RunLimit> limits = Collections.synchronizedMap(new WeakHashMap<>());
-  private final Map<Storage, Long> shownStuck = new WeakHashMap<>();
 
   private WorkflowType(
       String name,
@@ -66,14 +58,14 @@ public final class WorkflowType<I, R> {
             .withConstantInitialState()
             .withIdleTimeout(IDLE)
             .durable()
-            .withJournal();
+            .withJournal()
+            .withCompanion(system -> new LocalRuns(this, system));
     this.keepers = options.role.map(anywhere::withRole).orElse(anywhere);
   }
 
   private Actor<Command> keeper(String workflow) {
     return Actor.handler(Command.class, () -> Keeper.handler(this, workflow))
-        .stopTimeout(options.stopTimeout.plus(LAST_COMMIT))
-        .stopsChildrenTogether();
+        .stopTimeout(options.stopTimeout.plus(LAST_COMMIT));
   }
 
   private WorkflowType<I, R> with(Consumer<Options> change) {
@@ -133,7 +125,8 @@ public final class WorkflowType<I, R> {
   }
 
   /// {@return a copy of this type with a limit for the functions that run on each node} Waiting
-  /// workflows do not count. The others queue in memory. By default, there is no limit.
+  /// workflows do not count. The others queue in the store, and need no memory. By default, there
+  /// is no limit.
   ///
   /// @param value at least 1
   public WorkflowType<I, R> withMaxRunning(int value) {
@@ -160,12 +153,15 @@ public final class WorkflowType<I, R> {
   }
 
   /// {@return a copy of this type in which a move or a shutdown waits this long for a running step}
-  /// Then the step is interrupted, and runs again later. The default is 10 s.
+  /// Then the step is interrupted, whatever it returns or throws is ignored, and it runs again
+  /// later. The default is 10 s. If the program has set a shorter [shutdown
+  /// timeout][dev.talma.SystemSettings#withShutdownTimeout], that timeout limits a shutdown, and
+  /// the log says so at the start.
   ///
   /// @param value a positive duration
   public WorkflowType<I, R> withStopTimeout(Duration value) {
     requirePositive(value.isPositive(), "stop timeout", value);
-    return with(copy -> copy.stopTimeout = value);
+    return with(copy -> copy.stopTimeout = Calls.bounded(value));
   }
 
   /// {@return a copy of this type whose workflows run only on nodes with this role}
@@ -346,22 +342,8 @@ public final class WorkflowType<I, R> {
             .formatted(name, options.messages.keySet(), message.getClass().getName()));
   }
 
-  Optional<RunLimit> limit(Codecs codecs) {
-    return options.maxRunning.map(
-        most -> limits.computeIfAbsent(codecs.storage(), _ -> new RunLimit(most)));
-  }
-
-  /// Whether a stuck workflow is logged. Of those that are still stuck, one is logged each minute.
-  boolean showsStuck(WorkflowHandle<?, ?> workflow, boolean isNew) {
-    long now = workflow.system().settings().timeSource().nanoTime();
-    synchronized (shownStuck) {
-      Long last = shownStuck.get(workflow.codecs().storage());
-      boolean shows = isNew || last == null || now - last >= SHOW_STUCK_AGAIN;
-      if (shows) {
-        shownStuck.put(workflow.codecs().storage(), now);
-      }
-      return shows;
-    }
+  Optional<Integer> maxRunning() {
+    return options.maxRunning;
   }
 
   /// The optional settings of a type. The fields do not change after the type has been created.

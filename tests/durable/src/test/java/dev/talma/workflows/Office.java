@@ -9,6 +9,7 @@ import dev.talma.SystemSettings;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Store;
+import dev.talma.observation.ActorSnapshot.State;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -107,8 +109,8 @@ abstract class Office {
   /// Kills all actors, so that none stores anything more.
   @AfterEach
   void crash() {
-    if (system instanceof Cluster node) {
-      cluster.crash(node);
+    if (system instanceof Cluster) {
+      List.copyOf(cluster.nodes()).forEach(cluster::crash);
       cluster.close();
     } else if (system != null) {
       Thread.currentThread().interrupt();
@@ -116,6 +118,35 @@ abstract class Office {
       boolean _ = Thread.interrupted();
     }
     system = null;
+  }
+
+  /// Closes the system in order, and lets the stop timeouts of running steps pass.
+  void close() {
+    ActorSystem closing = system();
+    Thread _ = Thread.ofVirtual().start(closing::close);
+    advanceUntil("the system has closed", closing::isTerminated);
+    crash();
+  }
+
+  void advanceUntil(String what, BooleanSupplier condition) {
+    Await.until(
+        what,
+        PATIENCE,
+        () -> {
+          boolean isTrue = condition.getAsBoolean();
+          time.advance(Duration.ofMillis(isTrue ? 0 : 200));
+          return isTrue;
+        });
+  }
+
+  /// Waits until a move or a shutdown has told a running step to finish.
+  static void awaitStoppingStep(ActorSystem node) {
+    Await.until(
+        "a step is told to finish",
+        PATIENCE,
+        () ->
+            node.snapshot().children().stream()
+                .anyMatch(it -> it.path().contains("-run-") && it.state() == State.STOPPING));
   }
 
   void crashAndRestart() {

@@ -16,6 +16,7 @@ import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -88,14 +89,19 @@ class TestkitTest {
       WorkflowType.of("trip", Trip.class, Ticket.class, this::book).withMessages(Approved.class);
 
   Ticket book(Trip trip, Workflow flow) {
-    flow.undo("hotel", _ -> hotels.cancel(trip.id()));
-    Room room = flow.step("hotel", Room.class, Retry.upTo(8), key -> hotels.book(trip, key));
+    Room room =
+        flow.step(
+            "hotel",
+            Room.class,
+            key -> hotels.book(trip, key),
+            StepOptions.retry(Retry.upTo(8)).withUndo((_, _) -> hotels.cancel(trip.id())));
     if (flow.receive(Approved.class, Duration.ofDays(3)).isEmpty()) {
       throw new WorkflowFailedException("not approved");
     }
     if (flow.changed("cooling off")) {
       flow.sleep("cooling off", Duration.ofDays(1));
     }
+    flow.pivot("confirmed");
     int balance = flow.ask("pay", ACCOUNT, trip.customer(), new Account.Withdraw(room.price()));
     return new Ticket(room, balance);
   }

@@ -15,6 +15,7 @@ import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -253,7 +254,7 @@ class WaitsTest extends Office {
           "b",
           _ -> {
             if (attempts.incrementAndGet() <= failuresOfUndo) {
-              throw new WorkflowFailedException("attempt " + attempts.get() + ".");
+              throw new IOException("attempt " + attempts.get() + ".");
             }
             effect("undo b");
           });
@@ -267,7 +268,9 @@ class WaitsTest extends Office {
   void undosRunInReverseUntilTheySucceedEvenIfCancelled() {
     start(failsAndUndoes(7));
     for (int attempt = 1; attempt <= 7; attempt++) {
-      WorkflowStatus wait = await(Phase.WAITING, "undo \"b\", after attempt " + attempt + ".");
+      WorkflowStatus wait =
+          await(attempt < 5 ? Phase.WAITING : Phase.STUCK, "IOException: attempt " + attempt + ".");
+      assertContains("undo \"b\"", wait);
       if (attempt == 2) {
         job().cancel();
         crashAndRestart();

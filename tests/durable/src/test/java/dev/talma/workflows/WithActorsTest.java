@@ -186,10 +186,7 @@ class WithActorsTest extends Office {
     ActorSystem first = system();
     Cluster second = cluster == null ? null : cluster.add();
     first.terminate();
-    Await.until(
-        "a workflow waits for its step",
-        PATIENCE,
-        () -> first.snapshot().toString().contains("STOPPING"));
+    awaitStoppingStep(first);
     gate.open();
     Await.until("the system has closed", PATIENCE, first::isTerminated);
     if (second == null) {

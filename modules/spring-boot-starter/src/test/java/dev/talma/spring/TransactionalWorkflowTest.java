@@ -1,0 +1,170 @@
+package dev.talma.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.talma.ActorSystem;
+import dev.talma.Backoff;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepFailedException;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// The function of a workflow is a method of a bean with `@Transactional`. The store and the bean
+/// share a small pool without auto-commit.
+@Tag("WF-26")
+class TransactionalWorkflowTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Retry QUICK =
+      Retry.upTo(2).withDelays(Backoff.between(Duration.ofMillis(1), Duration.ofMillis(2)));
+
+  @Transactional(rollbackFor = Exception.class)
+  static class Orders {
+    public String run(Workflow.Body<String, String> body, String input, Workflow flow)
+        throws Exception {
+      return body.run(input, flow);
+    }
+  }
+
+  @Configuration(proxyBeanMethods = false)
+  @EnableTransactionManagement
+  static class Transactions {}
+
+  private interface Scenario {
+    void run(ActorSystem system) throws Exception;
+  }
+
+  private final HikariDataSource pool = new HikariDataSource();
+  private final JdbcTemplate sql = new JdbcTemplate(pool);
+  private final DataSourceTransactionManager manager = new DataSourceTransactionManager(pool);
+  private final List<String> attempts = new CopyOnWriteArrayList<>();
+  private volatile Workflow.Body<String, String> code = (input, _) -> input;
+
+  private final WorkflowType<String, String> type =
+      WorkflowType.of("order", String.class, String.class, (input, flow) -> code.run(input, flow));
+
+  private void inTransaction(Workflow.Body<String, String> body, Scenario scenario)
+      throws SQLException {
+    pool.setDataSource(TestPostgres.newSchema());
+    pool.setMaximumPoolSize(4);
+    pool.setAutoCommit(false);
+    new TransactionTemplate(manager)
+        .executeWithoutResult(
+            _ -> sql.execute("create table line (id text unique deferrable initially deferred)"));
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
+        .withUserConfiguration(Transactions.class)
+        .withPropertyValues("talma.cluster.enabled=false", "talma.ask-timeout=40s")
+        .withBean(DataSource.class, () -> pool)
+        .withBean(PlatformTransactionManager.class, () -> manager)
+        .withBean(Orders.class)
+        .withBean(WorkflowType.class, () -> type)
+        .run(
+            context -> {
+              code = (input, flow) -> context.getBean(Orders.class).run(body, input, flow);
+              scenario.run(context.getBean(ActorSystem.class));
+            });
+  }
+
+  private void insert(String id) {
+    attempts.add(id);
+    sql.update("insert into line values (?)", id);
+  }
+
+  private List<String> lines() {
+    return sql.queryForList("select id from line order by id", String.class);
+  }
+
+  @Test
+  void eachStepIsCommittedOnceAlsoWithMoreWorkflowsThanConnections() throws SQLException {
+    List<String> names = IntStream.range(10, 30).mapToObj(String::valueOf).toList();
+    inTransaction(
+        (name, flow) -> {
+          flow.run("a", _ -> insert(name + "a"));
+          flow.sleep("cooling off", Duration.ofMillis(50));
+          flow.run("b", _ -> insert(name + "b"));
+          return name;
+        },
+        system -> {
+          names.forEach(name -> type.on(system, name).start(name));
+          names.forEach(name -> assertEquals(name, type.on(system, name).result(PATIENCE)));
+          assertEquals(
+              names.stream().flatMap(it -> Stream.of(it + "a", it + "b")).toList(), lines());
+          assertEquals(2 * names.size(), attempts.size());
+        });
+  }
+
+  @Test
+  void failedAttemptsAndFailedCommitsLeaveNothingAndKeepEarlierSteps() throws SQLException {
+    inTransaction(
+        (_, flow) -> {
+          flow.run("a", _ -> insert("a"), StepOptions.undo((_, _) -> attempts.add("undo")));
+          try {
+            flow.run(
+                "b",
+                QUICK,
+                _ -> {
+                  insert("b");
+                  throw new IOException("after the insert");
+                });
+          } catch (StepFailedException _) {
+            flow.run("c", _ -> insert("c"));
+          }
+          flow.run("again", QUICK, _ -> insert("a")); // only the commit notices the duplicate
+          return "placed";
+        },
+        system -> {
+          var order = type.on(system, "1").start("in");
+          String why =
+              assertThrows(WorkflowFailedException.class, () -> order.result(PATIENCE))
+                  .getMessage();
+          assertTrue(why.contains("The step \"again\" has failed"), why);
+          assertEquals(List.of("a", "c"), lines());
+          assertEquals(List.of("a", "b", "b", "c", "a", "a", "undo"), attempts);
+        });
+  }
+
+  @Test
+  void stepWhoseTransactionCannotCommitIsStuck() throws SQLException {
+    inTransaction(
+        (input, _) -> input,
+        system -> {
+          code =
+              (input, flow) -> {
+                new TransactionTemplate(manager)
+                    .executeWithoutResult(_ -> flow.run("a", _ -> insert("a")));
+                return input;
+              };
+          var order = type.on(system, "1").start("in");
+          Await.until("it is stuck", PATIENCE, () -> order.status().phase() == Phase.STUCK);
+          assertTrue(order.status().detail().contains("Begin the transaction inside the step"));
+          assertEquals(List.of(), lines());
+        });
+  }
+}

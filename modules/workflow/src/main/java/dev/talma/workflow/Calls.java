@@ -1,0 +1,152 @@
+package dev.talma.workflow;
+
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.Call.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What all calls of one execution of the function share. Each call takes its result from the
+/// [Replay], or gets one and adds it to the journal. Either way, the function sees the result as it
+/// is stored.
+///
+/// *Threading*: the runner.
+final class Calls {
+  /// Longer waits are cut to this time, so that their deadlines can be stored.
+  static final Duration LONGEST = Duration.ofDays(100 * 365);
+
+  final WorkflowHandle<?, ?> self;
+  final String id;
+  final Link link;
+  final Replay replay;
+  final Codecs codecs;
+  final TimeSource time;
+  private final Thread thread = Thread.currentThread();
+
+  /// The step or undo whose code runs now.
+  Optional<Pending> inside = Optional.empty();
+
+  boolean isPastPivot;
+
+  /// Whether the function has ended, and its undos run.
+  boolean isEnding;
+
+  private boolean hasGotCancel;
+
+  /// @param id see [Workflow#id()]
+  Calls(WorkflowHandle<?, ?> self, String id, Link link) {
+    this.self = self;
+    this.id = id;
+    this.link = link;
+    this.replay = link.replay(id);
+    this.codecs = self.codecs();
+    this.time = self.system().settings().timeSource();
+  }
+
+  /// {@return the end of a wait that begins now} A negative time is no wait.
+  Instant after(Duration wait) {
+    return time.now().plus(bounded(wait));
+  }
+
+  static Duration bounded(Duration wait) {
+    if (wait.isNegative()) {
+      return Duration.ZERO;
+    }
+    return wait.compareTo(LONGEST) > 0 ? LONGEST : wait;
+  }
+
+  boolean isCancelDue() {
+    return !isEnding
+        && !isPastPivot
+        && (link.cancel() == Run.Cancel.WHILE_STUCK
+            || (link.cancel() == Run.Cancel.YES && !hasGotCancel));
+  }
+
+  // --- checks
+
+  /// Whether the caller is the function itself, or the code of one of its steps.
+  boolean isOwnThread() {
+    return Thread.currentThread() == thread;
+  }
+
+  static String checked(String name) {
+    return Call.checked("The name of a step", Objects.requireNonNull(name, "name"));
+  }
+
+  /// As [#call], with a name that the program has given.
+  Call named(Kind kind, String name) {
+    return call(kind, checked(name));
+  }
+
+  /// Checks that the function may make a call now.
+  Call call(Kind kind, String name) {
+    Call call = new Call(kind, name);
+    if (!isOwnThread()) {
+      var foreign =
+          new IllegalStateException(
+              "The %s of the workflow %s is called by another thread than that of its function. For parallel work, start other workflows"
+                  .formatted(call, self));
+      Link.Unwind _ = link.fault(foreign);
+      throw foreign;
+    }
+    link.requireLive();
+    if (inside.isPresent()) {
+      Call outer = inside.get().call();
+      String advice =
+          outer.kind() == Kind.UNDO
+              ? "An undo can only call ask and transaction, without an undo of their own"
+              : "Steps cannot be nested: call it before or after";
+      throw link.fault(
+          new IllegalStateException(
+              "The %s is called inside the %s. %s".formatted(call, outer, advice)));
+    }
+    return call;
+  }
+
+  Link.Unwind mismatch(String journal, String code) {
+    return link.fault(new Replay.MismatchException(journal, code));
+  }
+
+  // --- results
+
+  /// {@return the last call, with the deadline and attempts of earlier runs}
+  Pending pending(Call call, Optional<Instant> until) {
+    return replay.takePending().orElseGet(() -> Pending.of(call, replay.keyOf(call), until));
+  }
+
+  /// {@return the value of a call} Throws its stored failure or cancellation.
+  Encoded resultOf(Call call, Supplier<Encoded> live) {
+    return successful(call, stored(call, live));
+  }
+
+  /// {@return the value or the mark of a call}
+  Encoded stored(Call call, Supplier<Encoded> live) {
+    Optional<Encoded> replayed = link.converted(() -> replay.next(call));
+    if (replayed.isPresent()) {
+      return replayed.get();
+    }
+    if (link.size() >= self.type().maxEntries() && !isEnding && !isCancelDue()) {
+      throw link.fault(new IllegalStateException(self.type().journalIsFull(self)));
+    }
+    Encoded result = live.get();
+    link.add(new Entry(call, result));
+    return result;
+  }
+
+  Encoded successful(Call call, Encoded result) {
+    if (result.is(Encoded.CANCELLED)) {
+      hasGotCancel = true;
+      throw new WorkflowCancelledException(call);
+    }
+    if (result.isFailure()) {
+      throw new StepFailedException(call, link.converted(() -> codecs.failure(result)));
+    }
+    return result;
+  }
+
+  Encoded failed(Failure failure) {
+    return link.converted(() -> codecs.write(failure));
+  }
+}
