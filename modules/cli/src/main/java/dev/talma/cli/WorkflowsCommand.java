@@ -1,6 +1,7 @@
 package dev.talma.cli;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Intervention.Action;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.observer.StoredWorkflow;
@@ -8,14 +9,16 @@ import dev.talma.observer.StoredWorkflow.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "workflows", description = "Lists, shows and ends workflows.")
+@Command(
+    name = "workflows",
+    description = "Lists, shows and ends workflows, and skips a stuck undo.")
 final class WorkflowsCommand {
   private static final int ALL_EVENTS = Integer.MAX_VALUE - 1;
 
@@ -138,7 +141,27 @@ final class WorkflowsCommand {
       @Mixin Requests requests,
       @Mixin Output output)
       throws InterruptedException {
-    return end(Action.CANCEL, new ActorId(type, name), database, requests, output);
+    ActorId workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      StoredWorkflow before = findOpen(store, workflow);
+      if (before.timeline().stream().anyMatch(event -> event.kind().equals("pivot"))) {
+        throw CommandFailure.failed(
+            "The workflow " + workflow + " has passed its point of no return, and goes on");
+      }
+      // A stuck workflow may be cancelled a second time, so the mark alone says nothing.
+      BooleanSupplier isDone =
+          () ->
+              find(store, workflow, 1).status().isCancelled()
+                  && store.requested().stream()
+                      .noneMatch(it -> it.type().equals(type) && it.name().equals(name));
+      var change = new Requests.Change(Action.CANCEL, type, name, isDone);
+      int exit = requests.make(List.of(change), store, output);
+      if (exit == 0 && find(store, workflow, 1).status().phase().equals("STUCK")) {
+        output.remark(
+            "The workflow is still stuck. Its undos run unless its code differs from its journal; abandon ends it at once.");
+      }
+      return exit;
+    }
   }
 
   @Command(description = "Lets the running program end a workflow at once, without its undos.")
@@ -149,32 +172,52 @@ final class WorkflowsCommand {
       @Mixin Requests requests,
       @Mixin Output output)
       throws InterruptedException {
-    return end(Action.ABANDON, new ActorId(type, name), database, requests, output);
+    ActorId workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      StoredWorkflow _ = findOpen(store, workflow);
+      BooleanSupplier isDone = () -> find(store, workflow, 1).status().phase().equals("ABANDONED");
+      var change = new Requests.Change(Action.ABANDON, type, name, isDone);
+      return requests.make(List.of(change), store, output);
+    }
   }
 
-  private static int end(
-      Action action, ActorId workflow, Database database, Requests requests, Output output)
+  @Command(
+      name = "skip-undo",
+      description = "Lets the running program skip the undo at which a workflow is stuck.")
+  int skipUndo(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "UNDO") String undo,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
       throws InterruptedException {
+    ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      Status before = find(store, workflow, 1).status();
-      if (!before.isOpen()) {
-        throw CommandFailure.failed("The workflow " + workflow + " has ended as " + before.phase());
+      StoredWorkflow before = findOpen(store, workflow);
+      StoredWorkflow.Event last = before.timeline().getLast();
+      if (!last.outcome().equals("stuck") || !last.name().equals(undo)) {
+        throw CommandFailure.failed(
+            "The workflow %s is not stuck at the undo \"%s\". It is %s: %s"
+                .formatted(workflow, undo, before.status().phase(), before.status().detail()));
       }
-      Predicate<Status> isDone =
-          action == Action.CANCEL ? Status::isCancelled : it -> it.phase().equals("ABANDONED");
-      var change =
-          new Requests.Change(
-              action,
-              workflow.type(),
-              workflow.name(),
-              () -> isDone.test(find(store, workflow, 1).status()));
-      int exit = requests.make(List.of(change), store, output);
-      if (exit == 0 && find(store, workflow, 1).status().phase().equals("STUCK")) {
-        output.remark(
-            "The workflow is still stuck. Its undos run when its code is mended; abandon ends it at once.");
-      }
-      return exit;
+      BooleanSupplier isDone =
+          () ->
+              find(store, workflow, ALL_EVENTS).timeline().stream()
+                  .anyMatch(it -> it.number() >= last.number() && it.outcome().equals("skipped"));
+      Intervention skip = Intervention.skipUndo(type, name, undo, "");
+      var change = new Requests.Change(skip.action(), type, skip.name(), isDone);
+      return requests.make(List.of(change), store, output);
     }
+  }
+
+  private static StoredWorkflow findOpen(StoreAdmin store, ActorId workflow) {
+    StoredWorkflow found = find(store, workflow, ALL_EVENTS);
+    if (!found.status().isOpen()) {
+      throw CommandFailure.failed(
+          "The workflow " + workflow + " has ended as " + found.status().phase());
+    }
+    return found;
   }
 
   private static StoredWorkflow find(StoreAdmin store, ActorId workflow, int events) {

@@ -9,11 +9,13 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Retries;
 import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Files;
@@ -54,11 +56,21 @@ class StoreCommandsTest {
           String.class,
           String.class,
           (city, flow) -> {
+            flow.undo(NAME, _ -> cancelFlight(city));
             String room = flow.step("hotel", String.class, _ -> "a room in " + city);
+            if (city.equals("Oslo")) {
+              flow.pivot("checked in");
+            }
             flow.sleep("nap", Duration.ofMillis(1));
             flow.sleep("cooling off", Duration.ofDays(1));
             return room;
           });
+
+  private static void cancelFlight(String city) {
+    if (city.equals("Atlantis")) {
+      throw new WorkflowFailedException("the airline is gone");
+    }
+  }
 
   private Actor<Payment> payment() {
     return Actor.stateful(
@@ -133,6 +145,33 @@ class StoreCommandsTest {
       Await.until("the trip has ended", () -> trip.status().phase() == Phase.CANCELLED);
       Run.of("workflows", "abandon", "trip", "4711", store).fails(1, "has ended as CANCELLED");
       Run.of("workflows", "show", "trip", "4712", store).fails(3, "no workflow trip:4712");
+    }
+  }
+
+  @Test
+  void operatorSkipsStuckUndoAndCannotCancelPastPivot() {
+    Path file = folder.resolve("shop.db");
+    String store = "--sqlite=" + file;
+    try (ActorSystem shop = shop(Stores.sqlite(file))) {
+      var oslo = trips.on(shop, "north").start("Oslo");
+      var trip = trips.on(shop, "a/b").start("Atlantis");
+      Await.until(
+          "the trips wait",
+          () ->
+              trip.status().detail().contains("cooling off")
+                  && oslo.status().detail().contains("cooling off"));
+      Run.of("workflows", "cancel", "trip", "north", store).fails(1, "point of no return");
+      assertFalse(
+          new Intervention(Intervention.Action.CANCEL, "trip", "north", "a test").carryOut(shop));
+      Run.of("workflows", "skip-undo", "trip", "a/b", NAME, store).fails(1, "It is WAITING");
+      trip.cancel();
+      Await.until("the undo is stuck", () -> trip.status().phase() == Phase.STUCK);
+      Run.of("workflows", "show", "trip", "a/b", store).prints("stuck", "the airline is gone");
+      Run.of("workflows", "skip-undo", "trip", "a/b", "hotel", store).fails(1, "is not stuck at");
+      assertFalse(Intervention.skipUndo("trip", "a/b", "hotel", "a test").carryOut(shop));
+      Run.of("workflows", "skip-undo", "trip", "a/b", NAME, store).prints("Done: skip the undo");
+      Await.until("the trip has ended", () -> trip.status().phase() == Phase.CANCELLED);
+      Run.of("workflows", "show", "trip", "a/b", "--json", store).prints("\"outcome\":\"skipped\"");
     }
   }
 

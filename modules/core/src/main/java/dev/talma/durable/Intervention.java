@@ -2,8 +2,10 @@ package dev.talma.durable;
 
 import dev.talma.ActorSystem;
 import dev.talma.internal.Interventions;
+import dev.talma.internal.StuckUndo;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 
 /// A change of stored work that an operator wants. The observer and `talma-cli` make their changes
 /// in this way, so the log of the program has each change.
@@ -11,7 +13,8 @@ import java.util.Objects;
 /// @param action the change
 /// @param type the type of the workflow. For parked work, the type of its sender, or of the
 ///   reminder's actor
-/// @param name the name of the workflow, or the [id][ParkedWork.Item#id()] of the parked work
+/// @param name the name of the workflow, or the [id][ParkedWork.Item#id()] of the parked work.
+///   [#skipUndo] makes the name of an undo
 /// @param by the operator and the tool, for the log
 public record Intervention(Action action, String type, String name, String by) {
 
@@ -19,7 +22,7 @@ public record Intervention(Action action, String type, String name, String by) {
   public enum Action {
     /// See [ParkedWork#retry].
     RETRY,
-    /// See [ParkedWork#discard].
+    /// See [ParkedWork#discard] and [#skipUndo].
     DISCARD,
     /// Cancels a workflow, whose undos then run.
     CANCEL,
@@ -35,10 +38,21 @@ public record Intervention(Action action, String type, String name, String by) {
     Objects.requireNonNull(by, "by");
   }
 
+  /// {@return a change that skips the undo at which a workflow is stuck} Its action is
+  /// [Action#DISCARD], and its name is `undo/`, the URL-encoded undo, `/`, and the workflow.
+  ///
+  /// @param type the type of the workflow
+  /// @param workflow the name of the workflow
+  /// @param undo the name of the undo
+  /// @param by the operator and the tool, for the log
+  public static Intervention skipUndo(String type, String workflow, String undo, String by) {
+    return new Intervention(Action.DISCARD, type, new StuckUndo(workflow, undo).id(), by);
+  }
+
   /// Makes the change, waits until it is stored, and logs it.
   ///
   /// @param system a system that knows the type
-  /// @return false if there is no such parked work, or no such open workflow
+  /// @return false if there is no such parked work, no such open workflow, or the workflow refuses
   /// @throws IllegalStateException if the system has no store, or does not know the type
   /// @throws IllegalArgumentException if the action is for workflows, and the type is no workflow
   /// @throws StoreException if the store cannot be reached
@@ -50,6 +64,11 @@ public record Intervention(Action action, String type, String name, String by) {
   /// {@return the action and its object, such as `cancel the workflow trip:4711`}
   @Override
   public String toString() {
+    Optional<StuckUndo> undo = StuckUndo.of(this);
+    if (undo.isPresent()) {
+      return "skip the undo \"%s\" of the workflow %s:%s"
+          .formatted(undo.get().name(), type, undo.get().workflow());
+    }
     String verb = action.name().toLowerCase(Locale.ROOT);
     return action == Action.RETRY || action == Action.DISCARD
         ? verb + " the parked work " + name

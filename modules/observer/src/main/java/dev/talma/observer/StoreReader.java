@@ -142,7 +142,8 @@ record StoreReader(ActorSystem system) {
     String by = ask.by().orElse("the observer");
     return new Intervention(ask.action(), ask.actorType(), ask.name(), by).carryOut(system)
         ? new Reply.Done()
-        : new Reply.Failed("Nothing has changed: the work is no longer parked, or has ended");
+        : new Reply.Failed(
+            "Nothing has changed: the work is no longer parked or stuck, has ended, or has passed its point of no return");
   }
 
   // --- one actor

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -20,7 +21,8 @@ import tools.jackson.core.json.JsonFactory;
 /// without starting it.
 ///
 /// @param status where the workflow stands
-/// @param timeline what has happened, in order; the journal has no times
+/// @param timeline what has happened, in order; the journal has no times. If the workflow is stuck
+///   at an undo, that undo is the last event
 /// @param hasMore whether the journal has further entries after the timeline
 /// @param result the result as JSON; empty unless the workflow is done
 public record StoredWorkflow(
@@ -60,9 +62,9 @@ public record StoredWorkflow(
   /// An entry of the journal.
   ///
   /// @param number its place, from 1
-  /// @param kind such as `input`, `step`, `sleep`, `message` or `undo`
+  /// @param kind such as `input`, `step`, `sleep`, `message`, `pivot` or `undo`
   /// @param name the name of the step, wait or message
-  /// @param outcome `ok`, `failed`, `timeout` or `cancelled`
+  /// @param outcome `ok`, `failed`, `timeout` or `cancelled`; for an undo also `skipped` or `stuck`
   /// @param value the result or message as JSON, or the exception of a failure; may be an empty
   ///   text
   public record Event(long number, String kind, String name, String outcome, String value) {
@@ -71,10 +73,14 @@ public record StoredWorkflow(
     private static Event of(JournalEntry entry) {
       String[] tag = entry.tag().split(" ", 3);
       String type = tag.length == 3 ? tag[1] : "";
+      if (type.equals("!pivot") || type.equals("!closed")) { // a note has its kind in its mark
+        return new Event(entry.number(), type.substring(1), tag[2], "ok", "");
+      }
+      type = type.equals("!refused") ? "!failed" : type;
       String value =
           switch (type) {
-            case "!failed" -> exception(values(entry.json()));
-            case "-", "!timeout", "!cancelled" -> "";
+            case "!failed" -> exception(values(entry.json()), "");
+            case "-", "!timeout", "!cancelled", "!skipped" -> "";
             default -> entry.json();
           };
       boolean isOk = !type.startsWith("!") || (tag[0].equals("SLEEP") && type.equals("!timeout"));
@@ -86,8 +92,19 @@ public record StoredWorkflow(
           value);
     }
 
-    private static String exception(Map<String, String> failure) {
-      return failure.getOrDefault("/exception", "") + ": " + failure.getOrDefault("/message", "");
+    /// {@return the undo that waits for its next attempt, if there is one}
+    private static Optional<Event> ofPendingUndo(long number, Map<String, String> state) {
+      return Optional.ofNullable(state.get("/pending/call/name"))
+          .filter(_ -> "UNDO".equals(state.get("/pending/call/kind")))
+          .map(
+              name ->
+                  new Event(number, "undo", name, "stuck", exception(state, "/pending/failure")));
+    }
+
+    private static String exception(Map<String, String> values, String path) {
+      return values.getOrDefault(path + "/exception", "")
+          + ": "
+          + values.getOrDefault(path + "/message", "");
     }
   }
 
@@ -105,12 +122,17 @@ public record StoredWorkflow(
     if (entries.isEmpty() || !entries.getFirst().tag().startsWith("INPUT ")) {
       return Optional.empty();
     }
+    Map<String, String> values = values(state);
+    boolean hasMore = entries.size() > limit;
+    Optional<Event> stuck =
+        Event.ofPendingUndo(entries.size() + 1L, values)
+            .filter(_ -> !hasMore && status.orElseThrow().phase().equals(StoreAdmin.STUCK));
     return Optional.of(
         new StoredWorkflow(
             status.orElseThrow(),
-            entries.stream().limit(limit).map(Event::of).toList(),
-            entries.size() > limit,
-            Optional.ofNullable(values(state).get("/result/json"))));
+            Stream.concat(entries.stream().limit(limit).map(Event::of), stuck.stream()).toList(),
+            hasMore,
+            Optional.ofNullable(values.get("/result/json"))));
   }
 
   /// {@return the texts, numbers and booleans in a JSON text, by their paths}

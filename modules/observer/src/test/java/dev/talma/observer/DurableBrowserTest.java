@@ -20,6 +20,7 @@ import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
@@ -95,6 +96,11 @@ class DurableBrowserTest {
 
   private static String trip(String city, Workflow flow) {
     flow.undo("hotel", _ -> {});
+    flow.undo(
+        "flight / 1+1",
+        _ -> {
+          throw new WorkflowFailedException("The airline is gone");
+        });
     String room = flow.step("hotel", String.class, _ -> "room 12 in " + city);
     if (city.equals("Atlantis")) {
       throw new IllegalArgumentException("No flight leads to " + city);
@@ -148,8 +154,9 @@ class DurableBrowserTest {
       browser.get(Observer.open(north, ObserverSettings::withControl).address().toString());
       retriesAndDiscards(north);
       ends("/trip:rome", "Cancel workflow");
+      ends("/trip:rome", "Skip undo");
       Await.until("the trip is cancelled", SOON, () -> rome.status().phase() == Phase.CANCELLED);
-      shows(".details", "undo hotel", "cancelled");
+      shows(".details", "undo hotel", "skipped", "cancelled");
       picture("cancelled");
       ends("/trip:atlantis", "Abandon");
       Await.until("the trip has ended", SOON, () -> atlantis.status().phase() == Phase.ABANDONED);
@@ -296,7 +303,7 @@ class DurableBrowserTest {
 
   private void assertLogHasEachChangeOnOneLine() {
     String lines = String.join("\n", log.messages());
-    for (String action : List.of("retry", "discard", "cancel", "abandon")) {
+    for (String action : List.of("retry", "discard", "cancel", "skip", "abandon")) {
       assertTrue(lines.contains("(the observer, from 127.0.0.1) has asked to " + action), lines);
     }
     for (String kind : List.of("parked_work", "stuck_workflows", "store_down", "no_quorum")) {

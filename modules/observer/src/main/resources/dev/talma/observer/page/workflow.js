@@ -24,6 +24,10 @@ export function workflow(state, act, { actorType, name, stored }) {
   const isOpen = OPEN.includes(status.phase);
   const change = (/** @type {"CANCEL" | "ABANDON"} */ action) => () =>
     act.intervene(action, actorType, name, `the workflow ${actorType}:${name}`);
+  const undo = timeline.find(({ outcome }) => outcome === "stuck")?.name;
+  const skip = (/** @type {string} */ stuck) => () =>
+    act.intervene("DISCARD", actorType, `undo/${encodeURIComponent(stuck)}/${name}`, `the undo "${stuck}" of the workflow ${actorType}:${name}`);
+  const isPastPivot = timeline.some(({ kind }) => kind === "pivot");
   return section(
     null,
     h3(null, "Timeline"),
@@ -42,11 +46,25 @@ export function workflow(state, act, { actorType, name, stored }) {
     result === null ? null : pre(null, result),
     state.control && isOpen
       ? [
-          p(null, button({ onClick: change("CANCEL") }, "Cancel workflow"), " ", button({ class: "danger", onClick: change("ABANDON") }, "Abandon")),
-          p({ class: "soft" }, "Cancel lets the undos run, so a stuck workflow first needs mended code. Abandon ends it at once."),
+          p(
+            null,
+            undo === undefined ? null : [button({ onClick: skip(undo) }, "Skip undo"), " "],
+            undo !== undefined || isPastPivot ? null : [button({ onClick: change("CANCEL") }, "Cancel workflow"), " "],
+            button({ class: "danger", onClick: change("ABANDON") }, "Abandon"),
+          ),
+          p({ class: "soft" }, `${advice(undo !== undefined, isPastPivot)} Abandon ends the workflow at once, without undos.`),
         ]
       : null,
   );
+}
+
+/**
+ * @param {boolean} isAtUndo
+ * @param {boolean} isPastPivot
+ */
+function advice(isAtUndo, isPastPivot) {
+  if (isAtUndo) return "Skip undo gives this one undo up, and lets the others run.";
+  return isPastPivot ? "The workflow has passed its point of no return." : "Cancel lets the undos run, unless the code differs from the journal.";
 }
 
 /** @param {Event} entry */
