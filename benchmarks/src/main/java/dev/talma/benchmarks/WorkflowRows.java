@@ -5,6 +5,7 @@ import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
 
 import dev.talma.benchmarks.durable.WorkflowProbe;
+import dev.talma.benchmarks.durable.WorkflowQueueProbe;
 import dev.talma.benchmarks.durable.WorkflowSizeProbe;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,7 @@ final class WorkflowRows {
   private WorkflowRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(rates(), sizes());
+    return Stream.of(rates(), sizes(), queue());
   }
 
   private static Row rates() {
@@ -67,6 +68,30 @@ final class WorkflowRows {
             size(job, "heap", "  heap while they sleep", "MB")
                 .target(EVENTS, new Target.AtMost(128)),
             size(job, "woken", "  all due at once: ends", "1/s")));
+  }
+
+  private static Row queue() {
+    var job =
+        new Job.Probe(
+            WorkflowQueueProbe.class.getName(),
+            List.of("1000000"),
+            List.of("-Xms256m", "-Xmx256m"),
+            Duration.ofMinutes(20));
+    return new Row(
+        "workflows-queue",
+        "a million queued workflows with 256 MB, on PostgreSQL",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            queued(job, "started", "a million queued workflows: starts", "1/s"),
+            queued(job, "heap", "  heap", "MB").target(EVENTS, new Target.AtMost(256)),
+            queued(job, "restarted", "  heap after a restart", "MB")
+                .target(EVENTS, new Target.AtMost(256)),
+            queued(job, "ended", "  100 at a time: ends", "1/s")));
+  }
+
+  private static Line queued(Job job, String metric, String title, String unit) {
+    return Line.of("workflows-queue-" + metric, title, unit).with(EVENTS, job, metric);
   }
 
   private static Line size(Job job, String metric, String title, String unit) {
