@@ -2,6 +2,7 @@ package dev.talma.examples.practical;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.Stores;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
@@ -21,9 +22,14 @@ final class Checkout {
   }
 
   String checkout(Order order, Workflow flow) {
-    flow.undo("charge", key -> shop.post("/refund", key, flow.name())); // if a later step fails
-    String payment = flow.step("charge", String.class, key -> shop.post("/charge", key, order));
+    String payment =
+        flow.step(
+            "charge",
+            String.class,
+            key -> shop.post("/charge", key, order),
+            StepOptions.undo((key, _) -> shop.post("/refund", key, flow.name())));
     flow.sleep("time to cancel", Duration.ofSeconds(1)); // or days: it holds no thread
+    flow.pivot("shipping"); // from here on, no refund: a failing step is reported and retried
     String parcel = flow.step("ship", String.class, key -> shop.post("/ship", key, payment));
     flow.run("mail", key -> shop.post("/mail", key, parcel));
     return parcel;
