@@ -22,8 +22,6 @@ import java.lang.classfile.attribute.ModuleAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.constant.ClassDesc;
 import java.lang.reflect.AccessFlag;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +43,7 @@ import java.util.stream.Stream;
 /// later version must not add one to a released type.
 ///
 /// The API is what is public or protected in the packages that the module exports to all. This
-/// class needs only the JDK, so that `java ApiListing.java FOLDER JAR...` runs it.
+/// class needs only the JDK, so that `java ApiListing.java FOLDER MODULE...` runs it.
 final class ApiListing {
   static final String MUST_IMPLEMENT = ": must implement ";
 
@@ -68,19 +66,24 @@ final class ApiListing {
             .flatMap(info -> info.findAttribute(Attributes.module()));
   }
 
-  /// Writes a listing for each jar.
+  /// Writes a listing for each module that has an API.
   ///
-  /// @param args the folder for the listings, and then the jars
+  /// @param args a new folder for the listings, and then the folders of the compiled modules
   public static void main(String[] args) throws IOException {
-    for (String jar : List.of(args).subList(1, args.length)) {
-      String name = Path.of(jar).getFileName().toString().replaceAll("^talma-|-\\d.*", "");
-      try (FileSystem content = FileSystems.newFileSystem(Path.of(jar))) {
-        SortedSet<String> listing = of(content.getPath("/"));
-        if (!listing.isEmpty()) { // jars of sources and javadoc have no classes
-          Files.writeString(Path.of(args[0], name + ".txt"), String.join("\n", listing) + "\n");
-        }
+    Path folder = Files.createDirectory(Path.of(args[0]));
+    for (Path module : Stream.of(args).skip(1).map(Path::of).toList()) {
+      SortedSet<String> listing = ofModule(module);
+      if (!listing.isEmpty()) {
+        Files.writeString(
+            folder.resolve(module.getFileName() + ".txt"), String.join("\n", listing) + "\n");
       }
     }
+  }
+
+  /// {@return the API of a Maven module; empty if it has no sources} Fails unless it is compiled.
+  static SortedSet<String> ofModule(Path module) throws IOException {
+    boolean hasSources = Files.isDirectory(module.resolve("src/main/java"));
+    return hasSources ? of(module.resolve("target/classes")) : new TreeSet<>();
   }
 
   /// {@return the API of the classes in a folder}

@@ -12,17 +12,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Compares the API of each published module with its listing in `src/test/resources/released-api`.
-/// Only a release changes the listings: `docs/releasing.md` has the command.
+/// Compares the API of each published module with its listings in
+/// `src/test/resources/released-api`, which has a folder for each release. No listing ever changes:
+/// `docs/releasing.md` has the command that adds a folder.
 class ReleasedApiTest {
   private static final Path LISTINGS = Path.of("src/test/resources/released-api");
+  private static final Path PUBLISHED = Path.of("../../modules");
 
   /// The interfaces that programs call, but only Talma implements. They may get abstract methods.
   private static final Set<String> ONLY_TALMA_IMPLEMENTS =
@@ -36,26 +40,54 @@ class ReleasedApiTest {
           "dev.talma.ReplyTo",
           "dev.talma.cluster.Cluster",
           "dev.talma.cluster.Lease",
-          "dev.talma.spi.BehaviourContext");
+          "dev.talma.durable.Journal",
+          "dev.talma.durable.ParkedWork",
+          "dev.talma.durable.Storage",
+          "dev.talma.durable.Transactions",
+          "dev.talma.observation.LoadRecording",
+          "dev.talma.observation.Problems",
+          "dev.talma.spi.BehaviourContext",
+          "dev.talma.workflow.Workflow");
 
   @TempDir Path folder;
 
-  static List<String> modules() throws IOException {
-    try (Stream<Path> files = Files.list(LISTINGS)) {
-      return files.map(file -> file.getFileName().toString().replace(".txt", "")).sorted().toList();
+  static List<Path> listings() throws IOException {
+    try (Stream<Path> files = Files.walk(LISTINGS)) {
+      return files.filter(file -> file.toString().endsWith(".txt")).sorted().toList();
     }
   }
 
+  private static String moduleOf(Path listing) {
+    return listing.getFileName().toString().replace(".txt", "");
+  }
+
   @ParameterizedTest
-  @MethodSource("modules")
-  void moduleKeepsItsReleasedApi(String module) throws IOException {
+  @MethodSource("listings")
+  void moduleKeepsItsReleasedApi(Path listing) throws IOException {
     List<String> breaks =
         breaks(
-            Files.readAllLines(LISTINGS.resolve(module + ".txt")),
-            ApiListing.of(Path.of("../../modules", module, "target/classes")));
+            Files.readAllLines(listing), ApiListing.ofModule(PUBLISHED.resolve(moduleOf(listing))));
     assertTrue(
         breaks.isEmpty(),
-        () -> "These changes of " + module + " break programs:\n" + String.join("\n", breaks));
+        () ->
+            "These changes break programs that use %s:\n%s"
+                .formatted(LISTINGS.relativize(listing), String.join("\n", breaks)));
+  }
+
+  @Test
+  void eachPublishedModuleWithAnApiHasAListing() throws IOException {
+    Set<String> withApi = new TreeSet<>();
+    try (Stream<Path> modules = Files.list(PUBLISHED)) {
+      for (Path module : modules.toList()) {
+        if (!ApiListing.ofModule(module).isEmpty()) {
+          withApi.add(module.getFileName().toString());
+        }
+      }
+    }
+    assertEquals(
+        withApi,
+        new TreeSet<>(listings().stream().map(ReleasedApiTest::moduleOf).toList()),
+        "Each module with an API needs a listing. docs/releasing.md has the command");
   }
 
   @ParameterizedTest

@@ -1,4 +1,4 @@
-/// Checks that the published modules keep the API of the last release.
+/// Checks that the published modules keep the API of each release.
 @NullMarked
 package dev.talma.api;
 
