@@ -3,80 +3,26 @@ package dev.talma.upgrade;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
-import dev.talma.durable.Store;
-import dev.talma.store.Stores;
-import dev.talma.support.TestPostgres;
-import dev.talma.testkit.Await;
-import dev.talma.testkit.VirtualTime;
 import dev.talma.upgrade.Wallet.Deposit;
 import dev.talma.upgrade.Wallet.Read;
 import dev.talma.upgrade.Wallet.State;
 import dev.talma.upgrade.Wallet.Transfer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Opens the databases that released versions of Talma have written with [ReleasedDataWriter], and
-/// goes on with their work. The clock is virtual, and begins at the instant of the last write.
+/// Goes on with the states, reminders, undelivered messages and request ids of each release.
 @ParameterizedClass
 @MethodSource("databases")
-class ReleasedDataTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final Duration HOUR = Duration.ofHours(1);
-  private static final Duration MINUTE = Duration.ofMinutes(1);
+class ReleasedDataTest extends ReleasedDatabase {
 
-  private final VirtualTime time = new VirtualTime();
-  private Supplier<Store> store;
-  private @Nullable ActorSystem system;
-
-  @Parameter Path released;
-
-  static Stream<Path> databases() throws IOException {
-    try (Stream<Path> versions = Files.list(Path.of("src/test/resources/released"))) {
-      return versions.sorted().toList().stream()
-          .flatMap(each -> Stream.of(each.resolve("sqlite.db"), each.resolve("postgres.sql")));
-    }
-  }
-
-  @BeforeEach
-  void copyDatabase(@TempDir Path folder) throws IOException, SQLException {
-    if (released.endsWith("sqlite.db")) {
-      Path file = Files.copy(released, folder.resolve("sqlite.db"));
-      store = () -> Stores.sqlite(file);
-    } else {
-      DataSource source = TestPostgres.newDatabase(Files.readString(released));
-      store = () -> Stores.postgres(source);
-    }
-  }
-
-  @AfterEach
-  void close() {
-    if (system != null) {
-      system.close();
-    }
-  }
-
-  /// Starts a system on the database, after a time in which no system runs.
-  private void startAfter(Duration outage) {
-    close();
-    time.advance(outage);
-    system = Wallet.system(store.get(), time);
+  static List<Path> databases() throws IOException {
+    return since(1);
   }
 
   private ActorRef<Wallet> wallet(String name) {
@@ -87,15 +33,9 @@ class ReleasedDataTest {
     return wallet.askAsync(new Read(), Duration.ofDays(1)).join();
   }
 
-  /// Waits until a wallet has exactly these entries. Moves the clock in small steps, because the
-  /// system uses timers to look for stored work.
+  /// Waits until a wallet has exactly these entries.
   private void awaitEntries(String name, String... entries) {
-    Await.untilPasses(
-        PATIENCE,
-        () -> {
-          time.advance(Duration.ofMillis(200));
-          assertEquals(List.of(entries), read(wallet(name)).entries());
-        });
+    advanceUntil(() -> assertEquals(List.of(entries), read(wallet(name)).entries()));
   }
 
   @Test

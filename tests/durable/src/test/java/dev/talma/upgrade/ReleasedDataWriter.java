@@ -20,50 +20,91 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Writes the data of [ReleasedDataTest] into a new folder: `sqlite.db` and `postgres.sql`. The
-/// data are those of a process that was killed while it had work to do. All times in them are those
-/// of a new [VirtualTime]. `docs/releasing.md` has the command.
+/// Writes the data of the [ReleasedDatabase] tests into a new folder: `sqlite.db` and
+/// `postgres.sql`, and beside each the attempts of its workflows. The data are those of a process
+/// that was killed while it had work to do, at the first instant of a new [VirtualTime].
+/// `docs/releasing.md` has the command.
 final class ReleasedDataWriter {
   private ReleasedDataWriter() {}
 
-  public static void main(String[] args) throws IOException, SQLException {
-    Path folder = Files.createDirectory(Path.of(args[0]));
+  public static void main(String[] args) {
+    int exitCode = 0;
+    try {
+      writeInto(Files.createDirectory(Path.of(args[0])));
+    } catch (Throwable failure) {
+      failure.printStackTrace();
+      exitCode = 1;
+    }
+    Runtime.getRuntime().halt(exitCode); // the systems cannot close: their stores drop changes
+  }
 
+  private static void writeInto(Path folder) throws IOException, SQLException {
     Path file = Files.createTempDirectory("talma-released").resolve("sqlite.db");
-    write(Stores.sqlite(file));
-    try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+    Path sqlite = folder.resolve("sqlite.db");
+    write(() -> Stores.sqlite(file), ReleasedDatabase.sqlite(file), sqlite);
+    try (Connection connection = ReleasedDatabase.sqlite(file).getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute("pragma wal_checkpoint(truncate)"); // moves all changes into the one file
     }
-    Files.copy(file, folder.resolve("sqlite.db"));
+    Files.copy(file, sqlite);
+    requireNoPath(sqlite);
 
     try (PostgresServer server = PostgresServer.start()) {
       PGSimpleDataSource source = new PGSimpleDataSource();
       source.setUrl(server.url());
-      write(Stores.postgres(source));
-      Files.write(folder.resolve("postgres.sql"), dump(server));
+      Path postgres = folder.resolve("postgres.sql");
+      write(() -> Stores.postgres(source), source, postgres);
+      Files.write(postgres, dump(server));
+      requireNoPath(postgres);
     }
-    Runtime.getRuntime().halt(0); // the systems cannot close, because their stores drop changes
   }
 
-  private static void write(Store store) {
+  /// The files are published, so they must say nothing about this machine.
+  private static void requireNoPath(Path file) throws IOException {
+    String content = Files.readString(file, StandardCharsets.ISO_8859_1);
+    for (String property : List.of("user.dir", "user.home", "java.home", "java.io.tmpdir")) {
+      String path = System.getProperty(property);
+      if (content.contains(path)) {
+        throw new IOException(file + " contains the path " + path);
+      }
+    }
+  }
+
+  private static void write(Supplier<Store> stores, DataSource source, Path database)
+      throws IOException, SQLException {
+    OpenWork work = new OpenWork();
+    work.writeAndClose(stores.get(), source);
+
     Set<String> frozen = ConcurrentHashMap.newKeySet();
     Predicate<Change> isLost =
         change ->
-            frozen.contains(change.actor().name())
+            work.isLost(change)
+                || frozen.contains(change.actor().name())
                 || (change.actor().name().equals("carol") && !change.confirmed().isEmpty());
-    ActorSystem system = Wallet.system(losing(store, isLost), new VirtualTime());
+    ActorSystem system =
+        Wallet.system(losing(stores.get(), isLost), new VirtualTime(), work.types());
+    work.write(system);
+    writeWallets(system, frozen);
+    Files.write(
+        ReleasedDatabase.attemptsOf(database),
+        work.attempts().stream().map(Jobs.Attempt::toString).toList());
+  }
 
+  /// @param frozen takes the names of the wallets whose changes the store has to drop
+  private static void writeWallets(ActorSystem system, Set<String> frozen) {
     ActorRef<Wallet> ada = system.actor(Wallet.TYPE, "ada");
     ActorRef<Wallet> bob = system.actor(Wallet.TYPE, "bob");
     ada.askOnce("payment 1", new Deposit("first", 100));
@@ -96,14 +137,17 @@ final class ReleasedDataWriter {
             return method.invoke(store, arguments);
           }
           List<?> changes = (List<?>) arguments[0];
-          return changes.stream()
-              .map(Change.class::cast)
-              .map(
-                  change ->
-                      isLost.test(change)
-                          ? new Store.Outcome.NotOwner()
-                          : store.commit(List.of(change)).getFirst())
-              .toList();
+          List<Object> outcomes = new ArrayList<>();
+          for (int i = 0; i < changes.size(); i++) {
+            int index = i; // each argument is a list with an element for each change
+            Object[] one =
+                Stream.of(arguments).map(each -> List.of(((List<?>) each).get(index))).toArray();
+            outcomes.add(
+                isLost.test((Change) changes.get(i))
+                    ? new Store.Outcome.NotOwner()
+                    : ((List<?>) method.invoke(store, one)).getFirst());
+          }
+          return outcomes;
         };
     return (Store)
         Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, handler);

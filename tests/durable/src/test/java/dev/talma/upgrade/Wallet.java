@@ -77,10 +77,11 @@ sealed interface Wallet {
         .durable();
   }
 
-  static ActorSystem system(Store store, TimeSource time) {
+  static ActorSystem system(Store store, TimeSource time, ActorType<?>... otherTypes) {
+    ActorType<?>[] types =
+        Stream.concat(Stream.of(TYPE, GUEST), Stream.of(otherTypes)).toArray(ActorType<?>[]::new);
     return ActorSystem.create(
-        "wallets",
-        settings -> settings.withStore(store).withTimeSource(time).withTypes(TYPE, GUEST));
+        "wallets", settings -> settings.withStore(store).withTimeSource(time).withTypes(types));
   }
 
   static Profile profile(ActorRef<Wallet> partner) {

@@ -1,0 +1,100 @@
+package dev.talma.upgrade;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.durable.Store;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.sqlite.SQLiteDataSource;
+
+/// The base of tests that open a copy of a database, which a released version of Talma has written
+/// with [ReleasedDataWriter]. The clock is virtual, and begins at the instant of the last write.
+abstract class ReleasedDatabase {
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration HOUR = Duration.ofHours(1);
+  static final Duration MINUTE = Duration.ofMinutes(1);
+
+  final VirtualTime time = new VirtualTime();
+  DataSource source;
+  ActorSystem system;
+  private Supplier<Store> store;
+
+  @Parameter Path released;
+
+  /// {@return the databases of a version of the data, and of all later versions}
+  static List<Path> since(int version) throws IOException {
+    try (Stream<Path> folders = Files.list(Path.of("src/test/resources/released"))) {
+      return folders
+          .filter(each -> Integer.parseInt(each.toString().replaceAll(".*version-", "")) >= version)
+          .sorted()
+          .flatMap(each -> Stream.of(each.resolve("sqlite.db"), each.resolve("postgres.sql")))
+          .toList();
+    }
+  }
+
+  /// {@return the file with the attempts that the workflows in a database have made}
+  static Path attemptsOf(Path database) {
+    return database.resolveSibling(
+        database.getFileName().toString().replaceAll("\\..*", "-attempts.txt"));
+  }
+
+  static DataSource sqlite(Path file) {
+    var source = new SQLiteDataSource();
+    source.setUrl("jdbc:sqlite:" + file + "?busy_timeout=20000&journal_mode=WAL");
+    return source;
+  }
+
+  @BeforeEach
+  void copyDatabase(@TempDir Path folder) throws IOException, SQLException {
+    if (released.endsWith("sqlite.db")) {
+      Path file = Files.copy(released, folder.resolve("sqlite.db"));
+      source = sqlite(file);
+      store = () -> Stores.sqlite(file);
+    } else {
+      source = TestPostgres.newDatabase(Files.readString(released));
+      store = () -> Stores.postgres(source);
+    }
+  }
+
+  @AfterEach
+  void close() {
+    if (system != null) {
+      system.close();
+    }
+  }
+
+  /// Starts a system on the database, after a time in which no system runs.
+  ///
+  /// @param types the types beside those of [Wallet]
+  void startAfter(Duration outage, ActorType<?>... types) {
+    close();
+    time.advance(outage);
+    system = Wallet.system(store.get(), time, types);
+  }
+
+  /// Moves the clock in small steps until a check passes, because the system uses timers to look
+  /// for stored work.
+  void advanceUntil(Runnable check) {
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          time.advance(Duration.ofMillis(200));
+          check.run();
+        });
+  }
+}
