@@ -14,6 +14,8 @@ jobs:
     timeout-minutes: 330
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # ReleasedNodeTest compiles the last release from the history
       - uses: actions/setup-java@v5
         with:
           distribution: temurin

@@ -18,6 +18,20 @@ public final class JavaProcess {
   /// @throws IOException if no process can be started
   public static Process start(Class<?> main, ProcessBuilder.Redirect errors, String... args)
       throws IOException {
+    return start(System.getProperty("java.class.path"), main, errors, args);
+  }
+
+  /// {@return a new JVM with another class path} Otherwise as [#start(Class,
+  /// ProcessBuilder.Redirect, String...)].
+  ///
+  /// @param classPath the class path
+  /// @param main the class
+  /// @param errors the destination of the JVM's error output
+  /// @param args the arguments
+  /// @throws IOException if no process can be started
+  public static Process start(
+      String classPath, Class<?> main, ProcessBuilder.Redirect errors, String... args)
+      throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -28,7 +42,7 @@ public final class JavaProcess {
         command.add("-D" + property + "=" + value);
       }
     }
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(List.of(args));
     return new ProcessBuilder(command).redirectError(errors).start();
   }

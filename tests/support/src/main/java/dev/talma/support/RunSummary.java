@@ -26,7 +26,11 @@ public final class RunSummary {
 
   /// Parts of the reasons for a skip that no installation can remove.
   private static final List<String> EXPECTED_SKIPS =
-      List.of("./talma soak runs it", "this user can read every folder", "OPTIONAL requirement");
+      List.of(
+          "./talma soak runs it",
+          "this user can read every folder",
+          "OPTIONAL requirement",
+          "this checkout has no git history");
 
   private final Map<String, Double> secondsByClass = new HashMap<>();
   private final Map<String, List<String>> skippedByReason = new TreeMap<>();

@@ -64,4 +64,10 @@ class RunSummaryTest {
   void testOfTheSoakMayBeSkipped() throws IOException {
     assertTrue(succeeds("<skipped message=\"long: ./talma soak runs it\"/>", true, true));
   }
+
+  @Test
+  void testThatNeedsTheGitHistoryMayBeSkipped() throws IOException {
+    String skip = "<skipped>Assumption failed: this checkout has no git history with it</skipped>";
+    assertTrue(succeeds(skip, true, true));
+  }
 }

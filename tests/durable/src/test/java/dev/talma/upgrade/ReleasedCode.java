@@ -1,0 +1,151 @@
+package dev.talma.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.talma.cluster.Cluster;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import javax.tools.ToolProvider;
+
+/// The classes of the last release. They are compiled from the git history, against the present
+/// versions of the libraries, and kept in `target`.
+final class ReleasedCode {
+  /// The commit of the last release. `docs/releasing.md` says when to change it.
+  static final String COMMIT = "95c412dd187ca8c570dafd753e0b8b8ebf8f8e7d";
+
+  private static final List<String> MODULES =
+      List.of("core", "codec", "store", "cluster", "workflow");
+  private static final Path ROOT = Path.of("../..");
+  private static final Path FOLDER = Path.of("target", "released-" + COMMIT).toAbsolutePath();
+
+  /// The folder with the classes and resources of the release.
+  static final Path CLASSES = FOLDER.resolve("classes");
+
+  private ReleasedCode() {}
+
+  /// {@return a class path with the release, the tests and the libraries} Skips the test if the
+  /// checkout lacks the commit.
+  ///
+  /// @param work an empty folder for the sources
+  static String classPath(Path work) throws IOException {
+    List<String> libraries =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(ReleasedCode::isLibrary)
+            .toList();
+    String path = String.join(File.pathSeparator, libraries);
+    if (!Files.exists(CLASSES)) {
+      assumeTrue(
+          hasCommit(),
+          "this checkout has no git history with the last release. In a shallow clone, run `git fetch --unshallow`");
+      compile(path, work);
+    }
+    return String.join(File.pathSeparator, CLASSES.toString(), locationOf(Jobs.class), path);
+  }
+
+  /// {@return the folder or jar from which a class was loaded}
+  private static String locationOf(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// {@return whether an entry of the class path is a jar without classes of Talma}
+  private static boolean isLibrary(String entry) {
+    if (!entry.endsWith(".jar")) {
+      return false;
+    }
+    try (ZipFile jar = new ZipFile(entry)) {
+      return jar.stream().noneMatch(each -> each.getName().startsWith("dev/talma/"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean hasCommit() {
+    try {
+      git(List.of("cat-file", "-e", COMMIT));
+      return true;
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /// The folder [#CLASSES] appears only when it is complete.
+  private static void compile(String libraries, Path work) throws IOException {
+    Path archive = work.resolve("sources.zip");
+    List<String> export = new ArrayList<>(List.of("archive", "--output=" + archive, COMMIT));
+    MODULES.forEach(module -> export.add("modules/" + module + "/src/main"));
+    git(export);
+
+    Path classes = Files.createTempDirectory(Files.createDirectories(FOLDER), "incomplete");
+    copyScaleCube(classes);
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn"));
+    arguments.addAll(List.of("-cp", classes + File.pathSeparator + libraries));
+    arguments.addAll(List.of("-d", classes.toString()));
+    try (FileSystem content = FileSystems.newFileSystem(archive);
+        Stream<Path> files = Files.walk(content.getPath("/"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        String name = file.subpath(5, file.getNameCount()).toString(); // modules/*/src/main/*/name
+        boolean isSource = name.endsWith(".java");
+        Path copy = copy(file, (isSource ? work : classes).resolve(name));
+        if (isSource && !name.equals("module-info.java")) {
+          arguments.add(copy.toString());
+        }
+      }
+    }
+    var errors = new ByteArrayOutputStream();
+    int exitCode =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, errors, arguments.toArray(String[]::new));
+    assertEquals(0, exitCode, () -> "The release does not compile:\n" + errors.toString(UTF_8));
+    Files.move(classes, CLASSES, ATOMIC_MOVE);
+  }
+
+  /// The library ScaleCube has no jar on the class path: the build copies its classes into the
+  /// module of clusters. Talma's own classes in its packages begin with `Talma`.
+  private static void copyScaleCube(Path classes) throws IOException {
+    Path module = Path.of(locationOf(Cluster.class));
+    try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module)) {
+      Path root = jar == null ? module : jar.getPath("/");
+      try (Stream<Path> files = Files.walk(root.resolve("io/scalecube"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          if (!file.getFileName().toString().startsWith("Talma")) {
+            Path _ = copy(file, classes.resolve(root.relativize(file).toString()));
+          }
+        }
+      }
+    }
+  }
+
+  private static Path copy(Path from, Path to) throws IOException {
+    Files.createDirectories(to.getParent());
+    return Files.copy(from, to, REPLACE_EXISTING);
+  }
+
+  private static void git(List<String> arguments) throws IOException {
+    List<String> command = Stream.concat(Stream.of("git"), arguments.stream()).toList();
+    Process git =
+        new ProcessBuilder(command).directory(ROOT.toFile()).redirectErrorStream(true).start();
+    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
+    if (git.onExit().join().exitValue() != 0) {
+      throw new IOException(String.join(" ", command) + " has failed: " + output);
+    }
+  }
+}
