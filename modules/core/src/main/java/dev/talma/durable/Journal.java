@@ -11,6 +11,8 @@ import java.util.Optional;
 /// output of that step, or not at all. The journal stays when the state is deleted or expires.
 ///
 /// *Threading*: only the actor itself may call these methods.
+///
+/// Programs do not implement this interface.
 public interface Journal {
 
   /// Appends an entry. The entries of an actor have the numbers 1, 2, 3, and so on.

@@ -12,6 +12,8 @@ import java.util.Optional;
 ///
 /// *Failure*: each method throws a [StoreException] if the store cannot be reached.
 ///
+/// Programs do not implement this interface.
+///
 /// @see dev.talma.ActorSystem#parkedWork()
 public interface ParkedWork {
 

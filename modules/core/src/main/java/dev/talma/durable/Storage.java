@@ -11,6 +11,8 @@ import java.util.List;
 /// *Threading*: any thread. The first call for a type waits for the store. A durable actor waits as
 /// long as the store needs. Other callers get a [StoreException] after the [timeout of
 /// asks][dev.talma.SystemSettings#askTimeout()].
+///
+/// Programs do not implement this interface.
 public interface Storage {
 
   /// {@return the storage of a system} All calls for one system return the same object.

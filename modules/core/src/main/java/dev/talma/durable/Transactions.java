@@ -21,6 +21,8 @@ import java.sql.Connection;
 /// [parked][ParkedWork], with the receiver as its sender.
 ///
 /// *Threading*: any thread.
+///
+/// Programs do not implement this interface.
 public interface Transactions {
   /// {@return the transactions of a system}
   ///

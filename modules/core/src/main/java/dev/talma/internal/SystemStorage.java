@@ -123,7 +123,7 @@ public final class SystemStorage implements Storage {
     requireJournal(type);
     durable.learn(type);
     Dispatcher.aboutToBlock();
-    return store.labelled(type.name(), label, after, limit);
+    return durable.callNow(it -> it.labelled(type.name(), label, after, limit));
   }
 
   @Override

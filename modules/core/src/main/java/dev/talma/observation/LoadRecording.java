@@ -12,6 +12,8 @@ import java.util.stream.IntStream;
 /// message a little slower until the recording is closed.
 ///
 /// *Threading*: any thread.
+///
+/// Programs do not implement this interface.
 public interface LoadRecording extends AutoCloseable {
 
   /// {@return a new recording}

@@ -12,6 +12,8 @@ import java.util.List;
 ///
 /// *Threading*: any thread. No method waits.
 ///
+/// Programs do not implement this interface.
+///
 /// @see dev.talma.ActorSystem#problems()
 public interface Problems {
 

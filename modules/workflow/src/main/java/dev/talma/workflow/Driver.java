@@ -299,7 +299,7 @@ final class Driver {
     pause(pending.status(waiting.needsHelp()));
     present.isWaiting = true;
     present.run.releasePermit();
-    if (present.run.ended.isDone()) {
+    if (present.run.isCutOff()) {
       child = null;
     }
     boolean isLong =

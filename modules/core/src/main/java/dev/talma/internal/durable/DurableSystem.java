@@ -128,6 +128,17 @@ public final class DurableSystem {
     return writer.insist(null, call);
   }
 
+  /// Calls the store in the calling thread. The system closes the store only afterwards, so that no
+  /// connection keeps a file open when `close()` has returned.
+  public <T> T callNow(Function<Store, T> call) {
+    writer.beginWork();
+    try {
+      return call.apply(store);
+    } finally {
+      writer.endWork();
+    }
+  }
+
   public CompletableFuture<Translator> translator(ActorType<?> type) {
     return writer.translator(type);
   }
