@@ -148,6 +148,11 @@ final class WorkflowsCommand {
         throw CommandFailure.failed(
             "The workflow " + workflow + " has passed its point of no return, and goes on");
       }
+      if (before.timeline().getLast().outcome().equals("stuck")) {
+        throw CommandFailure.failed(
+            "The workflow %s runs its undos already, and is stuck at the undo \"%s\". Repair its cause, or call skip-undo"
+                .formatted(workflow, before.timeline().getLast().name()));
+      }
       // A stuck workflow may be cancelled a second time, so the mark alone says nothing.
       BooleanSupplier isDone =
           () ->

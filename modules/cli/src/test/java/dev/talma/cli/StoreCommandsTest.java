@@ -167,6 +167,7 @@ class StoreCommandsTest {
       trip.cancel();
       Await.until("the undo is stuck", () -> trip.status().phase() == Phase.STUCK);
       Run.of("workflows", "show", "trip", "a/b", store).prints("stuck", "the airline is gone");
+      Run.of("workflows", "cancel", "trip", "a/b", store).fails(1, "call skip-undo");
       Run.of("workflows", "skip-undo", "trip", "a/b", "hotel", store).fails(1, "is not stuck at");
       assertFalse(Intervention.skipUndo("trip", "a/b", "hotel", "a test").carryOut(shop));
       Run.of("workflows", "skip-undo", "trip", "a/b", NAME, store).prints("Done: skip the undo");

@@ -26,14 +26,21 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.MatchAlwaysTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /// The function of a workflow is a method of a bean with `@Transactional`. The store and the bean
@@ -147,6 +154,47 @@ class TransactionalWorkflowTest {
           assertTrue(why.contains("The step \"again\" has failed"), why);
           assertEquals(List.of("a", "c"), lines());
           assertEquals(List.of("a", "b", "b", "c", "a", "a", "undo"), attempts);
+        });
+  }
+
+  /// Calls a body through a second proxy, which is a transactional bean, or has no transaction.
+  private Workflow.Body<String, String> through(String proxy, Workflow.Body<String, String> body) {
+    var factory = new ProxyFactory(body);
+    if (proxy.equals("transactional")) {
+      factory.addAdvice(
+          new TransactionInterceptor(
+              (TransactionManager) manager, new MatchAlwaysTransactionAttributeSource()));
+    }
+    @SuppressWarnings("unchecked") // the proxy has the interfaces of the body
+    var wrapped = (Workflow.Body<String, String>) factory.getProxy();
+    return proxy.equals("none") ? body : wrapped;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "transactional", "plain"})
+  void stepIsCommittedOrFailsAlsoBehindSecondProxy(String proxy) throws SQLException {
+    Workflow.Body<String, String> body =
+        (_, flow) -> {
+          flow.run("a", _ -> insert("a"));
+          flow.sleep("cooling off", Duration.ofMillis(50));
+          flow.run(
+              "b",
+              QUICK,
+              _ -> {
+                insert("b");
+                assertThrows(DataAccessException.class, () -> sql.execute("select 1 / 0"));
+              });
+          return "placed";
+        };
+    inTransaction(
+        through(proxy, body),
+        system -> {
+          var order = type.on(system, "1").start("in");
+          String why =
+              assertThrows(WorkflowFailedException.class, () -> order.result(PATIENCE))
+                  .getMessage();
+          assertTrue(why.contains("Its transaction cannot commit"), why);
+          assertEquals(List.of("a"), lines());
         });
   }
 

@@ -3,6 +3,7 @@ package dev.talma.workflow;
 import dev.talma.Cancellable;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
+import dev.talma.TargetStoppedException;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.Call.Kind;
 import java.time.Duration;
@@ -75,9 +76,16 @@ final class Attempts<T> {
         return hasUndo && !mayHaveBegun ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
       }
       if (pending.failure().isEmpty() || pending.isDue(calls.time.now())) {
-        Optional<Encoded> result = attempt();
+        OuterTransaction.Way way =
+            call.kind() == Kind.STEP
+                ? link.converted(() -> OuterTransaction.way(link.runs.hasLostCommit))
+                : OuterTransaction.Way.NONE;
+        Optional<Encoded> result = attempt(way == OuterTransaction.Way.OWN);
         if (result.isPresent()) {
-          return stored(result.get());
+          if (way == OuterTransaction.Way.JOINED) {
+            throw storeAfterCommit(result.get());
+          }
+          return result.get();
         }
       }
       // A transaction around the function has to roll back what a last attempt has done in it.
@@ -85,9 +93,15 @@ final class Attempts<T> {
         link.report(waiting(pending));
       }
     }
-    Encoded failure = calls.failed(pending.failure().orElseThrow());
-    boolean isRefused = hasUndo && call.kind() == Kind.ASK && pending.attempts() == FINAL;
-    return isRefused ? new Encoded(Encoded.REFUSED, failure.json()) : failure;
+    Failure why = pending.failure().orElseThrow();
+    // After a crash, the actor has stored nothing of the request, or it would not have taken it.
+    boolean hasNoEffect =
+        pending.attempts() == FINAL
+            || why.exception().equals(TargetStoppedException.class.getName());
+    Encoded failure = calls.failed(why);
+    return hasUndo && call.kind() == Kind.ASK && hasNoEffect
+        ? new Encoded(Encoded.REFUSED, failure.json())
+        : failure;
   }
 
   private boolean isOver() {
@@ -104,7 +118,9 @@ final class Attempts<T> {
   }
 
   /// Makes one attempt. {@return its result; empty if it has failed}
-  private Optional<Encoded> attempt() {
+  ///
+  /// @param isOwn whether the attempt gets a new transaction
+  private Optional<Encoded> attempt(boolean isOwn) {
     link.requireRunning();
     Object attempt = link.run.beginAttempt(call).orElseThrow(link::stop);
     if (calls.replay.made() == 1) {
@@ -120,13 +136,13 @@ final class Attempts<T> {
     T result = null;
     Throwable thrown = null;
     try {
-      StepInterceptor interceptor = calls.self.type().interceptor();
-      result = interceptor.around(flow, call.name(), before.key(), () -> code.run(before.key()));
+      result = isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before);
     } catch (Throwable any) {
       thrown = any;
     }
     link.run.endAttempt();
     limit.cancel();
+    pending = calls.inside.orElseThrow();
     calls.inside = Optional.empty();
     flow.instruments.end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
     link.requireLive();
@@ -143,20 +159,39 @@ final class Attempts<T> {
     return Optional.of(link.converted(() -> encode.apply(value)));
   }
 
-  /// {@return the result of a step} Within an [OuterTransaction], the step counts only after the
-  /// commit, so this method leaves the function instead.
-  private Encoded stored(Encoded result) {
-    if (call.kind() != Kind.STEP || !OuterTransaction.isActive()) {
-      return result;
-    }
+  private T run(Pending step) throws Exception {
+    StepInterceptor interceptor = calls.self.type().interceptor();
+    return interceptor.around(flow, call.name(), step.key(), () -> code.run(step.key()));
+  }
+
+  private T runUnlessCutOff(Pending step) throws Exception {
+    T result = run(step);
+    link.requireLive();
+    return result;
+  }
+
+  /// Leaves the function, and stores the result if its transaction commits. {@return nothing}
+  private Error storeAfterCommit(Encoded result) {
     BooleanSupplier isCommitted = link.converted(OuterTransaction::watch);
-    throw link.commitThen(
+    boolean hasOtherWay =
+        link.converted(() -> OuterTransaction.way(true)) == OuterTransaction.Way.OWN;
+    return link.commitThen(
         thrown -> {
+          boolean hasFailed = thrown instanceof Exception && !OuterTransaction.isCommit(thrown);
           if (isCommitted.getAsBoolean()) {
             link.add(new Entry(call, result));
-          } else if (thrown instanceof Exception && !OuterTransaction.isCommit(thrown)) {
-            fail(thrown); // the commit has failed
+            if (hasFailed) {
+              LOG.warn(
+                  "The {} of the workflow {} is committed, but code after its commit has failed",
+                  call,
+                  calls.self,
+                  thrown);
+            }
+          } else if (hasFailed) {
+            fail(thrown);
             link.exchange(waiting(pending));
+          } else if (hasOtherWay) {
+            link.runs.hasLostCommit = true; // the replay runs the step again
           } else {
             throw link.fault(
                 new IllegalStateException(

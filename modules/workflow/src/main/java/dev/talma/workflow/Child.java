@@ -35,7 +35,7 @@ final class Child {
   /// @throws dev.talma.SystemClosedException if the system closes
   Child(Context<Command> ctx, WorkflowState state, LocalRuns runs, Frontier.Next next) {
     this.number = NUMBERS.incrementAndGet();
-    this.run = new Run(ctx.self(), next);
+    this.run = new Run(state.self, ctx.self(), next);
     this.system = ctx.system();
     WorkflowHandle<?, ?> self = state.self;
     Actor<Run.Signal> code =

@@ -18,7 +18,7 @@ record Encoded(String type, String json) {
   /// The mark of a [Failure].
   static final String FAILED = "!failed";
 
-  /// The mark of the [Failure] of an ask with an undo, if the actor has refused the request.
+  /// The mark of the [Failure] of an ask with an undo, if the request has had no effect.
   static final String REFUSED = "!refused";
 
   /// The mark of an undo that an operator has skipped. The JSON is the id of that request.

@@ -247,6 +247,10 @@ final class Keeper {
       driver.resume();
       return ACCEPTED;
     }
+    if (notebook.entries().stream()
+        .anyMatch(it -> it.call().equals(undo) && it.value().type().equals(Encoded.SKIPPED))) {
+      return ACCEPTED;
+    }
     return Optional.of(
         "The workflow %s is not stuck at the %s, and nothing was skipped. It is %s"
             .formatted(self, undo, PlainText.of(driver.status().toString())));

@@ -145,6 +145,7 @@ final class Link {
       signal.get().arrivals().forEach(inbox::add);
       journal.addAll(signal.get().arrivals());
       cancel = signal.get().cancel();
+      var _ = mailbox.poll(Duration.ZERO); // or an interrupt would make the signal a dead letter
     } catch (TalmaException stopped) {
       throw stop();
     }

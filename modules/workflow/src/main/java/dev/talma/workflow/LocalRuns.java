@@ -10,8 +10,10 @@ import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,9 @@ final class LocalRuns implements Companion, RunQueue.Effects {
   private final Storage storage;
   private final TimeSource time;
 
+  /// Whether an [OuterTransaction.Commit] has not reached the transaction of a function.
+  volatile boolean hasLostCommit;
+
   // What the functions of this system have called first.
   private volatile boolean hasBegunWithStep;
   private volatile boolean hasBegunWithChange;
@@ -50,7 +55,7 @@ final class LocalRuns implements Companion, RunQueue.Effects {
 
   // The lock of this object guards these fields.
   private final Set<Run> runs = new HashSet<>();
-  private final Set<CompletableFuture<?>> handoffs = new HashSet<>();
+  private final Map<String, CompletableFuture<?>> handoffs = new HashMap<>();
   private @Nullable Duration drainTimeout;
   private long nextSearch;
   private long nextStuck;
@@ -180,7 +185,7 @@ final class LocalRuns implements Companion, RunQueue.Effects {
   void handOff(WorkflowHandle<?, ?> workflow, Run run, String id) {
     var done = new CompletableFuture<Boolean>();
     synchronized (this) {
-      handoffs.add(done);
+      handoffs.put(id, done);
     }
     Runnable tell =
         () -> {
@@ -188,7 +193,7 @@ final class LocalRuns implements Companion, RunQueue.Effects {
             tell(workflow, new Command.StepEnded(id, run.take().entries()));
           } finally {
             synchronized (this) {
-              handoffs.remove(done);
+              handoffs.remove(id);
             }
             done.complete(true);
           }
@@ -245,13 +250,13 @@ final class LocalRuns implements Companion, RunQueue.Effects {
         .handle(
             (_, late) -> {
               if (late != null) {
-                running.stream().filter(run -> !run.atRest().isDone()).forEach(Run::cutOff);
+                running.stream().filter(run -> !run.atRest().isDone()).forEach(Run::giveUp);
               }
               return true;
             });
   }
 
   private synchronized CompletableFuture<?> handoffs() {
-    return CompletableFuture.allOf(handoffs.toArray(CompletableFuture<?>[]::new));
+    return CompletableFuture.allOf(handoffs.values().toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -1,6 +1,8 @@
 package dev.talma.workflow;
 
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /// A call that has waited, and has no result yet. It stands in the state, so that endless attempts
@@ -10,15 +12,27 @@ import java.util.Optional;
 /// @param until the deadline, or the time of the next attempt
 /// @param attempts how many attempts have failed
 /// @param failure the exception of the last attempt
+/// @param refusals for an undo, how often an actor has refused each of its asks
 record Pending(
-    Call call, String key, Optional<Instant> until, int attempts, Optional<Failure> failure) {
+    Call call,
+    String key,
+    Optional<Instant> until,
+    int attempts,
+    Optional<Failure> failure,
+    Map<String, Integer> refusals) {
 
   static Pending of(Call call, String key, Optional<Instant> until) {
-    return new Pending(call, key, until, 0, Optional.empty());
+    return new Pending(call, key, until, 0, Optional.empty(), Map.of());
   }
 
   Pending failed(Failure why, int failedAttempts, Instant next) {
-    return new Pending(call, key, Optional.of(next), failedAttempts, Optional.of(why));
+    return new Pending(call, key, Optional.of(next), failedAttempts, Optional.of(why), refusals);
+  }
+
+  Pending refused(String ask) {
+    Map<String, Integer> more = new HashMap<>(refusals);
+    more.merge(ask, 1, Integer::sum);
+    return new Pending(call, key, until, attempts, failure, Map.copyOf(more));
   }
 
   boolean isDue(Instant now) {

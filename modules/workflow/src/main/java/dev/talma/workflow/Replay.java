@@ -115,7 +115,7 @@ final class Replay {
   }
 
   /// @param owner the id of the workflow, or the key of the undo that makes the call
-  /// @param occurrence how often the owner has made the call, with this time
+  /// @param occurrence tells apart the calls of the owner that have the same name
   static String key(String owner, Call call, int occurrence) {
     String text = owner + " " + call.kind().name() + " " + occurrence + " " + call.name();
     return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();

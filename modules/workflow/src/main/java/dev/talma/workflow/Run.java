@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// What a [Keeper] shares with the [Runner] of one run of the function. Results pass through this
 /// object and not through the mailbox: a keeper that ends takes no more messages, and still stores
@@ -20,9 +22,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: any thread.
 final class Run {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
   /// Completes when the runner has ended, or was cut off.
   final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
+  private final WorkflowHandle<?, ?> workflow;
   private final ActorRef<Command> keeper;
   private volatile @Nullable ActorRef<Signal> runner;
 
@@ -57,7 +62,8 @@ final class Run {
   /// @param step the step that runs; its result is not among the entries
   record Taken(List<Entry> entries, Next next, Optional<Call> step) {}
 
-  Run(ActorRef<Command> keeper, Next next) {
+  Run(WorkflowHandle<?, ?> workflow, ActorRef<Command> keeper, Next next) {
+    this.workflow = workflow;
     this.keeper = keeper;
     this.next = next;
   }
@@ -200,9 +206,21 @@ final class Run {
       isStopping = true;
       isInStep = step != null;
     }
-    Cancellable timer = time.schedule(timeout, this::cutOff);
+    Cancellable timer = time.schedule(timeout, this::giveUp);
     var _ = ended.thenRun(timer::cancel);
     Optional.ofNullable(runner).filter(_ -> isInStep).ifPresent(ActorRef::stop);
+  }
+
+  /// Called when the stop timeout is over.
+  void giveUp() {
+    Optional<Call> running = step();
+    cutOff();
+    running.ifPresent(
+        call ->
+            LOG.warn(
+                "The {} of the workflow {} has not finished within its stop timeout. It is interrupted, and runs again",
+                call,
+                workflow));
   }
 
   /// Cuts off an attempt that has passed its time limit, unless it has ended.

@@ -1,12 +1,14 @@
 package dev.talma.workflow;
 
 import dev.talma.RequestFailedException;
+import dev.talma.spi.PlainText;
 import dev.talma.workflow.Call.Kind;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 
 /// The undos of one execution of the function.
 ///
@@ -18,8 +20,8 @@ final class Undos {
   private final Calls calls;
   private final Deque<Registered> undos = new ArrayDeque<>();
 
-  /// How often the present attempt of an undo has made each call.
-  private final Map<Call, Integer> nested = new HashMap<>();
+  /// The names of the calls that the present attempt of an undo has made.
+  private final Set<String> nested = new HashSet<>();
 
   private record Registered(String name, Workflow.Action code) {}
 
@@ -79,14 +81,22 @@ final class Undos {
   }
 
   /// Runs an ask or a transaction as a part of the present attempt of an undo. It needs no entry in
-  /// the journal: its key is the same in each attempt, so it takes effect once.
+  /// the journal: its key is the same in each attempt, so it takes effect once. Only a refusal,
+  /// which the actor would repeat for ever, gives the next attempt a new key.
   <T> T inside(Call call, Workflow.Step<T> code) {
     calls.link.requireLive();
-    String key =
-        Replay.key(calls.inside.orElseThrow().key(), call, nested.merge(call, 1, Integer::sum));
+    Pending undo = calls.inside.orElseThrow();
+    if (!nested.add(call.name())) { // a count would be wrong if a later attempt left a call out
+      throw new WorkflowFailedException(
+          "It makes two calls with the name \"%s\". Give each call in an undo its own name, for example with the id of its item"
+              .formatted(PlainText.of(call.name())));
+    }
     try {
-      return code.run(key);
+      return code.run(Replay.key(undo.key(), call, undo.refusals().getOrDefault(call.name(), 0)));
     } catch (RequestFailedException refused) {
+      if (call.kind() == Kind.ASK) {
+        calls.inside = Optional.of(undo.refused(call.name()));
+      }
       throw new StepFailedException(call, Attempts.failureOf(refused));
     } catch (RuntimeException failure) {
       throw failure;

@@ -29,8 +29,8 @@ import javax.sql.DataSource;
 ///
 /// *Threading*: only the thread of the function may call these methods, and not inside a step.
 /// Otherwise the workflow is [stuck][WorkflowStatus.Phase#STUCK]. A step may call [#now()], and an
-/// undo may also call `ask` and `transaction`. Every thread may call [#name()], [#id()] and
-/// [#system()].
+/// undo may also call `ask` and `transaction`, each with a name of its own. Every thread may call
+/// [#name()], [#id()] and [#system()].
 ///
 /// A name of a step, wait, undo or change has 1 to 255 characters. Names may repeat. Programs do
 /// not implement this interface.
@@ -208,7 +208,8 @@ public interface Workflow {
 
   /// As [#ask(String, ActorType, String, Request)], with options such as an undo. If an ask with an
   /// undo may have begun, a cancellation waits for its reply. The undo does not run if the actor
-  /// has failed the request. It gets no reply only if the actor has crashed or given none.
+  /// has failed the request, or has crashed at it. It gets no reply only if the actor has given
+  /// none.
   ///
   /// @param name names the step and its undo in the journal
   /// @param type the type of the actor; durable

@@ -148,7 +148,8 @@ public final class WorkflowHandle<I, R> {
 
   /// Skips the undo at which the workflow is stuck, so that its other undos run. Call this when the
   /// work of the undo is done by hand, or is not needed. The journal and the final status name the
-  /// skipped undo. After a timeout, look at the [#status()] before you repeat the call.
+  /// skipped undo. A repeated call does nothing, unless the workflow is stuck at a further undo
+  /// with this name.
   ///
   /// @param undo the name of the undo
   /// @throws IllegalStateException if the workflow is not stuck at an undo with this name

@@ -53,7 +53,12 @@ class InterruptsTest extends Office {
   void fallbackAfterInterruptOfShutdownIsIgnored() {
     start((_, flow) -> flow.step("copy", String.class, this::swallowing));
     gate.awaitArrival();
-    close();
+    ActorSystem closed = system();
+    try (var log = new LoggedErrors(Level.WARN)) {
+      close();
+      assertContains("The step \"copy\" of the workflow job:1 has not finished", log.messages());
+    }
+    assertEquals(0, closed.counters().deadLettersTotal());
     assertStepRunsAgain();
   }
 

@@ -55,6 +55,9 @@ class UndosTest extends Office {
 
   private Integer add(Integer balance, Add add, Context<Add> ctx) throws InterruptedException {
     bank.pass();
+    if (add.cents() == -13) {
+      throw new IllegalStateException("an unlucky amount");
+    }
     if (balance + add.cents() < 0) {
       ctx.fail(add, new IllegalArgumentException("too little money"));
       return balance;
@@ -225,6 +228,55 @@ class UndosTest extends Office {
   }
 
   @Test
+  @Tag("WF-22")
+  void undoOfAskAtWhichTheActorCrashesDoesNotRun() {
+    start((_, flow) -> withdraw(flow, 13));
+    advanceUntil("the workflow has ended", () -> job().status().phase().isEnded());
+    await(Phase.FAILED, "an unlucky amount");
+    assertEquals(List.of(), effects);
+    assertEquals(100, balance());
+  }
+
+  @Test
+  @Tag("WF-22")
+  void refusedAskOfUndoSucceedsWhenItsCauseIsRepaired() {
+    start(
+        (_, flow) -> {
+          flow.undo(
+              "loan",
+              _ -> {
+                flow.ask("fee", accounts, "ada", new Add(-1));
+                flow.ask("take back", accounts, "ada", new Add(-150));
+                if (effect("taken") != null && effects.size() == 1) {
+                  throw new IOException("after the ask");
+                }
+              });
+          throw new WorkflowFailedException("no security");
+        });
+    WorkflowStatus stuck = await(Phase.STUCK, "too little money");
+    crashAndRestart();
+    assertEquals(399, system().actor(accounts, "ada").ask(new Add(300)));
+    pass(stuck);
+    pass(await(Phase.STUCK, "after the ask"));
+    await(Phase.FAILED, "no security");
+    assertEquals(249, balance());
+  }
+
+  @Test
+  @Tag("WF-17")
+  void undoThatRepeatsTheNameOfCallIsStuck() {
+    start(
+        (_, flow) -> {
+          flow.undo(
+              "all",
+              _ -> List.of(1, 2).forEach(it -> flow.ask("refund", accounts, "ada", new Add(it))));
+          throw new WorkflowFailedException("sold out");
+        });
+    await(Phase.STUCK, "Give each call in an undo its own name");
+    assertEquals(101, balance());
+  }
+
+  @Test
   @Tag("WF-17")
   void stepInsideUndoIsStuck() {
     start(
@@ -272,7 +324,7 @@ class UndosTest extends Office {
     await(
         Phase.FAILED, "no flight; the undo \"hotel\" was skipped; the undo \"hotel\" was skipped");
     assertEquals(1, Collections.frequency(effects, "refund"));
-    assertThrows(IllegalStateException.class, () -> job().skipUndo("hotel"));
+    job().skipUndo("hotel"); // a repeat does nothing
   }
 
   // --- the point of no return
