@@ -1,5 +1,7 @@
 package dev.talma.contract;
 
+import dev.talma.ExitReason;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -136,6 +138,7 @@ class ForwardTest extends StyledContract {
     ActorRef<Cue> forgets = start("forgets");
     ActorRef<Cue> stops = start("stops");
     Gate gate = hold(stops);
+    var crashed = crashes.onExit(); // completes after the actor has released its asks
     var answer =
         middle.askAsync(
             Cue.question(
@@ -150,9 +153,9 @@ class ForwardTest extends StyledContract {
                   ctx.forward(IGNORED, stops);
                 }),
             AGES);
-    awaitEnd(crashes);
+    settled(middle); // first: only now has each receiver got its request
     settled(forgets);
-    settled(middle);
+    assertInstanceOf(ExitReason.Crashed.class, crashed.join());
     assertFalse(answer.isDone());
     stops.kill();
     TargetStoppedException stopped = failure(TargetStoppedException.class, answer);
