@@ -61,7 +61,7 @@ public interface ActorRefs<M> {
       String name, Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message);
 
   /// Sends a message to a durable actor within the present `@Transactional` method. After the commit,
-  /// the actor handles it once. After a rollback, it never does. See
+  /// the actor handles it once. After a rollback, it never does. A listener after the commit or rollback stores its message at once. See
   /// [dev.talma.durable.Transactions].
   ///
   /// @param name the name of the actor

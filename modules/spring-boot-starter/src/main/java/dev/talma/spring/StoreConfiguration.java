@@ -9,6 +9,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -46,23 +47,27 @@ class StoreConfiguration {
 
   /// {@return a new store; empty if the application has no database}
   private static Optional<Store> open(StoreProperties properties, BeanFactory beans) {
-    boolean shared = beans.containsBean(ClusterConfiguration.FACTORY);
+    // The nodes of a cluster on one machine share the file.
+    Function<Path, Store> shared =
+        properties.flush() ? Stores::sharedSqlite : Stores::sharedSqliteWithoutFlush;
+    Function<Path, Store> sqlite =
+        beans.containsBean(ClusterConfiguration.FACTORY) ? shared : Stores::sqlite;
     if (properties.file() != null) {
-      return Optional.of(sqlite(properties.file(), shared));
+      return Optional.of(sqlite.apply(properties.file()));
     }
-    return dataSource(properties, beans).map(source -> open(source, shared));
+    return dataSource(properties, beans).map(source -> open(source, sqlite));
   }
 
   static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {
     return DataSources.find(properties.dataSource(), DATA_SOURCE, "durable actors use", beans);
   }
 
-  private static Store open(DataSource source, boolean shared) {
+  private static Store open(DataSource source, Function<Path, Store> sqlite) {
     String product;
     try (Connection connection = source.getConnection()) {
       product = connection.getMetaData().getDatabaseProductName();
       if (product.equals("SQLite")) {
-        return sqlite(file(connection), shared);
+        return sqlite.apply(file(connection));
       }
     } catch (SQLException e) {
       throw new IllegalStateException("The store of the actors cannot reach its database", e);
@@ -90,10 +95,5 @@ class StoreConfiguration {
       }
       return Path.of(file);
     }
-  }
-
-  /// {@return a store in a file} The nodes of a cluster on one machine share the file.
-  private static Store sqlite(Path file, boolean shared) {
-    return shared ? Stores.sharedSqlite(file) : Stores.sqlite(file);
   }
 }

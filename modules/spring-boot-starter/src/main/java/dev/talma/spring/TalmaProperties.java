@@ -59,8 +59,13 @@ record TalmaProperties(
   /// @param enabled Whether durable actors keep their state in the application's database.
   /// @param dataSource Name of the DataSource bean with the state. Needed if there are several.
   /// @param file SQLite file with the state, instead of a DataSource.
+  /// @param flush Whether a cluster node on SQLite waits for the disk. All other stores always
+  ///   wait.
   record StoreProperties(
-      @DefaultValue("true") boolean enabled, @Nullable String dataSource, @Nullable Path file) {
+      @DefaultValue("true") boolean enabled,
+      @Nullable String dataSource,
+      @Nullable Path file,
+      @DefaultValue("true") boolean flush) {
 
     StoreProperties {
       dataSource = valueOf(dataSource);

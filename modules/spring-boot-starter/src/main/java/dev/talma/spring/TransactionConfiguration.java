@@ -2,8 +2,6 @@ package dev.talma.spring;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,7 +11,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.ConnectionHolder;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -24,7 +21,13 @@ import org.springframework.util.function.SingletonSupplier;
 class TransactionConfiguration {
 
   @Bean
-  CurrentTransaction talmaCurrentTransaction(TalmaProperties properties, BeanFactory beans) {
+  static TransactionPhases talmaTransactionPhases() {
+    return new TransactionPhases();
+  }
+
+  @Bean
+  CurrentTransaction talmaCurrentTransaction(
+      TalmaProperties properties, TransactionPhases phases, BeanFactory beans) {
     Supplier<ActorSystem> system = SingletonSupplier.of(() -> beans.getBean(ActorSystem.class));
     Supplier<Optional<DataSource>> source =
         SingletonSupplier.of(() -> StoreConfiguration.dataSource(properties.store(), beans));
@@ -34,45 +37,28 @@ class TransactionConfiguration {
             "Nothing was sent, because no transaction is active. Mark the method with @Transactional, and call it from another bean");
       }
       return system.get().settings().store().orElse(null) instanceof MemoryStore
-          ? inMemory()
-          : bound(source.get());
+          ? SendingConnections.inMemory()
+          : bound(source.get(), phases);
     };
   }
 
-  private static Connection bound(Optional<DataSource> source) {
+  private static Connection bound(Optional<DataSource> source, TransactionPhases phases) {
     if (source.map(TransactionSynchronizationManager::getResource).orElse(null)
         instanceof ConnectionHolder holder) {
-      return holder.getConnection();
+      return switch (phases.of(holder)) {
+        case OPEN -> holder.getConnection();
+        case ENDED -> SendingConnections.committing(holder.getConnection());
+        case FOREIGN -> throw foreign();
+        case UNKNOWN ->
+            throw new IllegalStateException(
+                "Nothing was sent, because the transaction may have ended. Send before the commit, or in a new transaction of a transaction manager that is a bean");
+      };
     }
-    throw new IllegalStateException(
+    throw foreign();
+  }
+
+  private static IllegalStateException foreign() {
+    return new IllegalStateException(
         "Nothing was sent, because the active transaction does not use the DataSource of the actors' store. Use its transaction manager, or set talma.store.data-source");
-  }
-
-  private static Connection inMemory() {
-    InvocationHandler handler =
-        (_, method, arguments) ->
-            switch (method.getName()) {
-              case "getAutoCommit" -> false;
-              case "afterCommit" -> afterCommit((Runnable) arguments[0]);
-              default ->
-                  throw new UnsupportedOperationException(
-                      "With a store in memory, this connection serves only to send");
-            };
-    return (Connection)
-        Proxy.newProxyInstance(
-            MemoryStore.class.getClassLoader(),
-            new Class<?>[] {Connection.class, MemoryStore.Transaction.class},
-            handler);
-  }
-
-  private static boolean afterCommit(Runnable code) {
-    TransactionSynchronizationManager.registerSynchronization(
-        new TransactionSynchronization() {
-          @Override
-          public void afterCommit() {
-            code.run();
-          }
-        });
-    return true;
   }
 }

@@ -3,9 +3,12 @@ package dev.talma.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.talma.Actor;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.durable.Transactions;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -14,10 +17,13 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,8 +40,14 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 class TransactionalTest {
   sealed interface Till {
@@ -80,6 +92,11 @@ class TransactionalTest {
       tills.sendInTransaction("1", new Till.Sold(item));
     }
 
+    @TransactionalEventListener(phase = TransactionPhase.AFTER_COMPLETION)
+    void whenEnded(Runnable code) {
+      code.run();
+    }
+
     String read() {
       return tills.get("1").ask(new Till.Read());
     }
@@ -122,19 +139,126 @@ class TransactionalTest {
     }
   }
 
-  @ParameterizedTest
-  @Tag("DA-4")
-  @CsvSource({"jpa,false", "jdbc,false", "jdbc,true"})
-  void messageSharesTheFateOfTheRows(String manager, boolean isInMemory) throws SQLException {
-    DataSource source = TestPostgres.newSchema();
-    new ApplicationContextRunner()
+  private static ApplicationContextRunner runner(
+      String manager, boolean isInMemory, DataSource source) {
+    return new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withUserConfiguration(Application.class)
         .withBean(DataSource.class, () -> source)
         .withBean(
             SystemSettingsCustomizer.class,
             () -> settings -> isInMemory ? settings.withStore(new MemoryStore()) : settings)
-        .withPropertyValues("manager=" + manager)
+        .withPropertyValues("manager=" + manager);
+  }
+
+  private static DataSource pool(boolean autoCommit) throws SQLException {
+    var pool = new HikariDataSource();
+    pool.setDataSource(TestPostgres.newSchema());
+    pool.setAutoCommit(autoCommit);
+    return pool; // the context closes it
+  }
+
+  private record InEachPhase(Shop shop) implements TransactionSynchronization {
+    @Override
+    public void beforeCommit(boolean readOnly) {
+      shop.sendOnly("1");
+    }
+
+    @Override
+    public void beforeCompletion() {
+      shop.sendOnly("2");
+    }
+
+    @Override
+    public void afterCommit() {
+      shop.sendOnly("3");
+    }
+  }
+
+  @ParameterizedTest
+  @Tag("DA-4")
+  @CsvSource({"jpa,false,false", "jpa,false,true", "jdbc,false,false", "jdbc,true,true"})
+  void sendArrivesFromEachPhase(String manager, boolean isInMemory, boolean autoCommit)
+      throws SQLException {
+    runner(manager, isInMemory, pool(autoCommit))
+        .run(
+            context -> {
+              Shop shop = context.getBean(Shop.class);
+              var joined =
+                  new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+              var fresh = new TransactionTemplate(joined.getTransactionManager());
+              fresh.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+              joined.executeWithoutResult(
+                  _ ->
+                      TransactionSynchronizationManager.registerSynchronization(
+                          new InEachPhase(shop)));
+              Runnable listener =
+                  () -> {
+                    shop.sendOnly("4");
+                    fresh.executeWithoutResult(
+                        status -> {
+                          shop.sendOnly("never");
+                          status.setRollbackOnly();
+                        });
+                    joined.executeWithoutResult(_ -> shop.sendOnly("5"));
+                  };
+              joined.executeWithoutResult(_ -> context.publishEvent(listener));
+              joined.executeWithoutResult(
+                  status -> {
+                    shop.sendOnly("never");
+                    context.publishEvent((Runnable) () -> shop.sendOnly("6"));
+                    status.setRollbackOnly();
+                  });
+              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 3 4 5 6 "));
+            });
+  }
+
+  @ParameterizedTest
+  @Tag("DA-6")
+  @CsvSource({"jpa", "jdbc"})
+  void sendThatNoCommitWouldStoreThrows(String manager) throws SQLException {
+    DataSource source = pool(false);
+    var other = new JdbcTransactionManager(TestPostgres.newSchema());
+    runner(manager, false, source)
+        .withBean("other", JdbcTransactionManager.class, () -> other)
+        .run(
+            context -> {
+              Shop shop = context.getBean(Shop.class);
+              var reading =
+                  new TransactionTemplate(
+                      context.getBean("transactionManager", PlatformTransactionManager.class));
+              reading.setReadOnly(true);
+              assertThatThrownBy(() -> reading.executeWithoutResult(_ -> shop.sendOnly("x")))
+                  .hasMessageContaining("read-only");
+              new TransactionTemplate(other)
+                  .executeWithoutResult(
+                      _ -> {
+                        String item =
+                            JdbcClient.create(source)
+                                .sql("select 'x'")
+                                .query(String.class)
+                                .single();
+                        assertThatThrownBy(() -> shop.sendOnly(item))
+                            .hasMessageContaining("does not use the DataSource");
+                      });
+              var noBean = new TransactionTemplate(new JdbcTransactionManager(source));
+              assertThatThrownBy(
+                      () ->
+                          noBean.executeWithoutResult(
+                              _ ->
+                                  TransactionSynchronizationManager.registerSynchronization(
+                                      new InEachPhase(shop))))
+                  .hasMessageContaining("may have ended");
+              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 "));
+            });
+  }
+
+  @ParameterizedTest
+  @Tag("DA-4")
+  @CsvSource({"jpa,false", "jdbc,false", "jdbc,true"})
+  void messageSharesTheFateOfTheRows(String manager, boolean isInMemory) throws SQLException {
+    DataSource source = TestPostgres.newSchema();
+    runner(manager, isInMemory, source)
         .run(
             context -> {
               Shop shop = context.getBean(Shop.class);
@@ -152,6 +276,47 @@ class TransactionalTest {
                           .query(String.class)
                           .list())
                   .containsExactlyInAnyOrder("tea", "milk");
+            });
+  }
+
+  @Test
+  @Tag("DA-4")
+  void poolOfTheGuideReadsAndSendsOnSqlite(@TempDir Path folder) {
+    var pool = new HikariDataSource();
+    pool.setJdbcUrl(
+        "jdbc:sqlite:"
+            + folder.resolve("shop.db")
+            + "?transaction_mode=IMMEDIATE&busy_timeout=30000");
+    new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
+        .withBean(DataSource.class, () -> pool)
+        .withPropertyValues("talma.cluster.enabled=false")
+        .run(
+            context -> {
+              ActorSystem system = context.getBean(ActorSystem.class);
+              ActorType<Till> type = new Application().till();
+              var transaction = new TransactionTemplate(new JdbcTransactionManager(pool));
+              for (int i = 0; i < 50; i++) {
+                transaction.executeWithoutResult(
+                    _ -> {
+                      String item =
+                          JdbcClient.create(pool)
+                              .sql("select 'x' from talma_epoch")
+                              .query(String.class)
+                              .single();
+                      system.actor(type, "busy").send(new Till.Sold(item));
+                      Transactions.of(system)
+                          .send(
+                              context.getBean(CurrentTransaction.class).connection(),
+                              type,
+                              "1",
+                              new Till.Sold(item));
+                    });
+              }
+              Await.untilPasses(
+                  () ->
+                      assertThat(system.actor(type, "1").ask(new Till.Read()))
+                          .isEqualTo("x ".repeat(50)));
             });
   }
 }

@@ -95,7 +95,7 @@ final class InboxRows implements InboxStore {
       if (database.lacksTable(failure)) {
         throw elsewhere(to, failure);
       }
-      throw failure;
+      throw database instanceof Sqlite ? Sqlite.explained(failure) : failure;
     }
   }
 

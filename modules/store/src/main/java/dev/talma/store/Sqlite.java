@@ -34,11 +34,14 @@ final class Sqlite implements Database {
   private final boolean isForTool;
 
   Sqlite(Path file, boolean shared) {
+    this(file, shared, true);
+  }
+
+  /// @param flushes whether a commit waits for the disk
+  Sqlite(Path file, boolean shared, boolean flushes) {
     this.file = file.toAbsolutePath().normalize();
     config.setJournalMode(JournalMode.WAL);
-    // If nodes share the file, only one node at a time can write, so each commit must be fast. With
-    // `NORMAL`, a commit does not wait for the disk.
-    config.setSynchronous(shared ? SynchronousMode.NORMAL : SynchronousMode.FULL);
+    config.setSynchronous(flushes ? SynchronousMode.FULL : SynchronousMode.NORMAL);
     config.setBusyTimeout((int) BUSY.toMillis());
     config.setCacheSize(-64 * 1024); // 64 MiB
     // 12,000 pages are 48 MB. Each remembered id changes about two pages, and a checkpoint copies a
@@ -200,6 +203,18 @@ final class Sqlite implements Database {
       case SQLITE_CORRUPT -> "Restore a backup of the file";
       default -> "Check the disk and the file";
     };
+  }
+
+  /// {@return the failure of a send in a transaction of the program, with its remedy}
+  static SQLException explained(SQLException failure) {
+    return code(failure) != SQLiteErrorCode.SQLITE_BUSY
+        ? failure
+        : new SQLException(
+            failure.getMessage()
+                + ". A transaction of SQLite that reads before it writes has to take the write lock at its begin: call setTransactionMode(\"IMMEDIATE\") on a SQLiteDataSource, or add ?transaction_mode=IMMEDIATE&busy_timeout=30000 to the URL of a pool",
+            failure.getSQLState(),
+            failure.getErrorCode(),
+            failure);
   }
 
   private static SQLiteErrorCode code(SQLException failure) {

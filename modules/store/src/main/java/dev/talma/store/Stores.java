@@ -41,24 +41,33 @@ public final class Stores {
   /// @throws dev.talma.durable.StoreException if the file cannot be opened, or if another system
   ///   uses the file
   public static Store sqlite(Path file) {
-    return sqlite(file, false);
+    return open(new Sqlite(file, false));
   }
 
   /// Opens a store in a file of SQLite, for the nodes of a cluster that all run on one machine. Use
   /// this store only for development and demonstrations, because only one node at a time can write.
-  /// The changes survive the crash of all nodes, but a loss of power can undo the last changes. All
-  /// nodes have to open the file with this method. In all other respects, this store is like the
-  /// store of [#sqlite(Path)].
+  /// All nodes have to open the file with this method. In all other respects, this store is like
+  /// the store of [#sqlite(Path)].
   ///
   /// @param file the file
   /// @return the store
   /// @throws dev.talma.durable.StoreException if the file cannot be opened
   public static Store sharedSqlite(Path file) {
-    return sqlite(file, true);
+    return open(new Sqlite(file, true));
   }
 
-  private static Store sqlite(Path file, boolean shared) {
-    JdbcStore store = new JdbcStore(new Sqlite(file, shared));
+  /// As [#sharedSqlite(Path)], but a commit does not wait for the disk. Confirmed changes survive
+  /// the crash of all nodes, but a loss of power can undo the last ones.
+  ///
+  /// @param file the file
+  /// @return the store
+  /// @throws dev.talma.durable.StoreException if the file cannot be opened
+  public static Store sharedSqliteWithoutFlush(Path file) {
+    return open(new Sqlite(file, true, false));
+  }
+
+  private static Store open(Sqlite database) {
+    JdbcStore store = new JdbcStore(database);
     try {
       store.open();
       return store;

@@ -134,7 +134,7 @@ class BankTest {
     isInMemory = kind.equals("memory");
     Store memory = new MemoryStore();
     return switch (kind) {
-      case "sqlite" -> () -> Stores.sharedSqlite(file);
+      case "sqlite" -> () -> Stores.sharedSqliteWithoutFlush(file);
       case "postgres" -> () -> Stores.postgres(source);
       default -> () -> memory;
     };
