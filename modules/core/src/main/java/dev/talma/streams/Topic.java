@@ -7,6 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Done;
+import dev.talma.internal.TopicDelivery;
 import dev.talma.internal.TopicMessages.Published;
 import dev.talma.spi.SystemMessages;
 import java.util.List;
@@ -51,6 +52,9 @@ public final class Topic<E> {
   /// the actor restarts, moves or ends, so subscribe at its start. Until then, the actor is not
   /// idle.
   ///
+  /// A bounded mailbox keeps its rule. With [dev.talma.Overflow#BLOCK], messages queue before it.
+  /// If the actor stays 1,000 messages behind for 3 s, the older ones become dead letters.
+  ///
   /// @param ctx the context of the actor
   /// @param toMessage turns a message of the topic into a message of the actor. It runs in a child
   ///   of the actor, so it must not use the actor's state
@@ -60,8 +64,8 @@ public final class Topic<E> {
   public <M> Cancellable subscribe(Context<M> ctx, Function<? super E, ? extends M> toMessage) {
     Objects.requireNonNull(toMessage, "toMessage");
     ActorRef<?> _ = actor(); // a cluster refuses an unknown type
-    ActorRef<M> self = ctx.self();
-    Consumer<E> pass = message -> self.send(toMessage.apply(message));
+    Consumer<M> self = TopicDelivery.to(ctx);
+    Consumer<E> pass = message -> self.accept(toMessage.apply(message));
     ActorRef<Object> child = ctx.spawn(Actor.handler(() -> new TopicSubscriber<>(this, pass)));
     try {
       Done _ = child.ask(new TopicSubscriber.Confirm());

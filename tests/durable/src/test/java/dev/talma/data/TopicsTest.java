@@ -13,6 +13,7 @@ import dev.talma.AskException;
 import dev.talma.AskInterruptedException;
 import dev.talma.Cancellable;
 import dev.talma.Done;
+import dev.talma.Overflow;
 import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.cluster.Cluster;
@@ -223,6 +224,33 @@ class TopicsTest {
             gold.publish(new Price(-1));
             assertEquals(-1, seen.getLast().price.cents);
           });
+    }
+  }
+
+  @Test
+  @Tag("DA-13")
+  void subscriberThatStaysBehindLosesItsOldestMessagesAndDelaysNoOther() {
+    try (TestSystem system = TestSystem.create("market")) {
+      List<Seen> quick = subscribe(system, "gold");
+      List<Integer> slow = Collections.synchronizedList(new ArrayList<>());
+      var confirmed = new CompletableFuture<Done>();
+      var release = new CompletableFuture<Done>();
+      Actor<Price> stuck =
+          (mailbox, ctx) -> {
+            Cancellable _ = PRICES.on(ctx.system(), "gold").subscribe(ctx, price -> price);
+            confirmed.complete(Done.DONE);
+            release.join();
+            mailbox.forEach(price -> slow.add(price.cents));
+          };
+      system.spawn(stuck.bounded(10, Overflow.BLOCK));
+      confirmed.join();
+      List<Integer> all = IntStream.range(0, 3_000).boxed().toList();
+      all.forEach(cents -> PRICES.on(system, "gold").publish(new Price(cents)));
+      awaitPrices(all, quick);
+      Await.untilPasses(PATIENCE, () -> assertEquals(1_990, system.counters().deadLettersTotal()));
+      release.complete(Done.DONE);
+      var kept = all.stream().filter(cents -> cents < 10 || cents >= 2_000).toList();
+      Await.untilPasses(PATIENCE, () -> assertEquals(kept, List.copyOf(slow)));
     }
   }
 }
