@@ -201,9 +201,9 @@ public interface Actor<M> {
     return Blueprint.of(Actor.<M>handler(factory)).withProtocol(protocol);
   }
 
-  /// {@return an actor of the event-driven style whose state is an immutable value} For each
-  /// message, the step function returns the next state. If a named actor moves to another node, it
-  /// takes its state along.
+  /// {@return an actor of the event-driven style whose state is one value} For each message, the
+  /// step function returns the next state. If a named actor moves to another node, it takes its
+  /// state along.
   ///
   /// {@snippet :
   /// Actor<Counter> counter = Actor.stateful(() -> 0, (count, message, ctx) -> switch (message) {
@@ -227,9 +227,9 @@ public interface Actor<M> {
     return Blueprint.handler(() -> new StatefulHandler<>(ctx -> initial.get(), step), step);
   }
 
-  /// {@return an actor whose state is an immutable value} This method does the same as
-  /// [#stateful(Supplier, Step)], but also tells the compiler the type of the messages. The start
-  /// function can use the context: it can set timers, start children or monitor other actors.
+  /// {@return an actor whose state is one value} This method does the same as [#stateful(Supplier,
+  /// Step)], but also tells the compiler the type of the messages. The start function can use the
+  /// context: it can set timers, start children or monitor other actors.
   ///
   /// {@snippet :
   /// system.spawn(
@@ -257,8 +257,7 @@ public interface Actor<M> {
         .withProtocol(protocol);
   }
 
-  /// The code of an actor whose state is an immutable value: handles one message and returns the
-  /// next state.
+  /// The code of an actor whose state is one value: handles one message and returns the next state.
   ///
   /// @param <M> the type of the messages
   /// @param <S> the type of the state

@@ -218,7 +218,7 @@ public interface Context<M> extends ActorOwner {
   /// }
   /// }
   ///
-  /// @param state an immutable value; the actor must not change it after this call
+  /// @param state the state. A durable actor also stores later changes inside of this object
   void save(Object state);
 
   /// {@return the state that this named actor [saved][#save(Object)] on its former node, before it
@@ -565,6 +565,12 @@ public interface Context<M> extends ActorOwner {
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
   default List<Reminder<M>> reminders() {
     throw new UnsupportedOperationException(getClass().getName() + " has no reminders");
+  }
+
+  /// {@return when the reminder whose message this actor is handling was due; empty for other
+  /// messages} The time stays the same if the message comes late, or is retried.
+  default Optional<Instant> dueTime() {
+    return Optional.empty();
   }
 
   /// A reminder of a durable actor.

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// A handler whose state is an immutable value: each message can replace this value.
+/// A handler whose state is one value: each message can replace this value.
 final class StatefulHandler<M, S> implements Handler<M> {
   private final Function<? super Context<M>, ? extends S> start;
   private final Actor.Step<M, S> step;
@@ -20,7 +20,7 @@ final class StatefulHandler<M, S> implements Handler<M> {
   @SuppressWarnings("unchecked") // an actor of the same type has saved this state
   public void init(Context<M> ctx) {
     state = Objects.requireNonNull(start.apply(ctx), "the initial state");
-    BehaviourContext.of(ctx).stateFrom(() -> state);
+    BehaviourContext.of(ctx).stateFrom(() -> state, former -> state = (S) former);
     ctx.saved(Object.class).ifPresent(left -> state = (S) left);
   }
 

@@ -179,6 +179,21 @@ public final class JsonTranslator implements Translator {
   }
 
   @Override
+  public Optional<Snapshot> snapshot(Object state, boolean isLoaded) {
+    return states().snapshot(state, isLoaded);
+  }
+
+  @Override
+  public Object copyMessage(Object message) {
+    return json.messages().copy(message);
+  }
+
+  @Override
+  public Object copyReply(Request<?, ?> request, Object reply) {
+    return json.replies(request.getClass()).map(kind -> kind.copy(reply)).orElse(reply);
+  }
+
+  @Override
   public String writeMessage(Object message) {
     return write(json.messages(), message);
   }

@@ -2,6 +2,7 @@ package dev.talma.durable;
 
 import dev.talma.Request;
 import java.util.List;
+import java.util.Optional;
 
 /// Converts the states, messages and replies of one actor type to text, and back. Every thread may
 /// use a translator.
@@ -53,6 +54,51 @@ public interface Translator {
   /// @param text as for [#readState(String)]
   default LoadedState loadState(String text) {
     return new LoadedState(readState(text), stateWriter());
+  }
+
+  /// A state that the program may change in place, with a copy that it cannot reach.
+  interface Snapshot {
+    /// {@return the object that the program has}
+    Object state();
+
+    /// {@return the content of the state when the snapshot was taken} For an immutable state, this
+    /// is the state itself.
+    Object copy();
+
+    /// {@return whether the state differs from the copy}
+    boolean hasChanged();
+
+    /// {@return the snapshot of the actor's next state}
+    ///
+    /// @param state the same object as before, or another one
+    Snapshot next(Object state);
+
+    /// {@return a snapshot with the same copy, and a new state with the content of that copy}
+    Snapshot restored();
+  }
+
+  /// {@return the first snapshot of an actor's state; empty if no state of the type can change in
+  /// place} By default, it is empty: override this method unless all states are immutable.
+  ///
+  /// @param state the state
+  /// @param isLoaded whether the state comes from [#loadState(String)]. Then it becomes the copy
+  default Optional<Snapshot> snapshot(Object state, boolean isLoaded) {
+    return Optional.empty();
+  }
+
+  /// {@return a message that later changes in place do not reach} By default, the message itself.
+  ///
+  /// @param message a message to an actor of the type
+  default Object copyMessage(Object message) {
+    return message;
+  }
+
+  /// {@return as [#copyMessage(Object)], for a reply}
+  ///
+  /// @param request the request to which the reply belongs
+  /// @param reply the reply
+  default Object copyReply(Request<?, ?> request, Object reply) {
+    return reply;
   }
 
   /// {@return the text of a message to an actor of the type}

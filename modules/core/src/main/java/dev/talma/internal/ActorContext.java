@@ -17,6 +17,7 @@ import dev.talma.TalmaException;
 import dev.talma.TaskResult;
 import dev.talma.durable.Journal;
 import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.Work;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
@@ -28,6 +29,7 @@ import dev.talma.spi.Schedule;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +38,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The context that an actor gets. The context checks each call and passes it to the runtime.
@@ -233,7 +236,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void stored() {
-    Durability _ = durability("Context.stored");
+    durability("Context.stored").saveChangesInPlace();
     if (!DurableCell.awaitOwned(cell, cell.system.time().nanoTime() + PendingAsk.LONGEST_NANOS)) {
       throw new SendInterruptedException(
           "The thread was interrupted while " + cell + " waited for its state to be stored");
@@ -272,6 +275,12 @@ final class ActorContext<M> implements BehaviourContext<M> {
     if (cell.isDurable) {
       cell.durability().beginsWith(Objects.requireNonNull(state.get(), "the state"));
     }
+  }
+
+  @Override
+  public void stateFrom(Supplier<?> state, Consumer<Object> restore) {
+    stateFrom(state);
+    cell.resources().stateRestorer = Objects.requireNonNull(restore, "restore");
   }
 
   // --- children
@@ -446,6 +455,16 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public List<Reminder<M>> reminders() {
     return durability("Context.reminders").reminders().stream().map(this::typed).toList();
+  }
+
+  @Override
+  public Optional<Instant> dueTime() {
+    cell.requireSelf("Context.dueTime");
+    return cell.workInHand().stream()
+        .flatMap(
+            work ->
+                work instanceof Work.Reminder reminder ? Stream.of(reminder.due()) : Stream.empty())
+        .findFirst();
   }
 
   @SuppressWarnings("unchecked") // the actor has set the reminder itself

@@ -76,6 +76,9 @@ public final class ActorResources {
   /// state.
   @Nullable Supplier<?> stateSource;
 
+  /// Gives the behaviour another state; null if it takes none.
+  @Nullable Consumer<Object> stateRestorer;
+
   /// Present if the type of the actor is durable. The field is set before the actor starts.
   @Nullable Durability durability;
 

@@ -567,6 +567,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       Log.abandoned(this, has, again.reason());
       has.endRun(new AskFailure.Stopped(this, again.reason()));
       has.stateSource = null;
+      has.stateRestorer = null;
       has.saved = null; // the next run must not inherit this state
       if (isDurable) {
         durability().prepareRestart(); // a durable actor keeps its state

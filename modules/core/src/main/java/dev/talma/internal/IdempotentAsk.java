@@ -29,12 +29,13 @@ final class IdempotentAsk extends AskEnvelope {
   }
 
   /// {@return the failure for the asker if the receiver has not taken the request} The asker of a
-  /// nested ask has to know that the request has not caused the failure.
+  /// nested ask has to know that the request has not caused the failure. No asker may take a failed
+  /// start for the final refusal of its id.
   AskFailure notTaken(Object target, AskFailure failure) {
     return switch (failure) {
       case AskFailure.Stopped(Object stopped, ExitReason reason) when request.nested() ->
           new AskFailure.NoProcess(stopped, reason);
-      case AskFailure.Failed(Throwable notStarted) when request.nested() ->
+      case AskFailure.Failed(Throwable notStarted) ->
           new AskFailure.NoProcess(target, ExitReason.crashed(notStarted));
       default -> failure;
     };

@@ -145,11 +145,12 @@ abstract class PendingAsk implements PendingReply {
   /// of the actor are stored.
   final void answerFrom(@Nullable ActorCell<?> self, Object value) {
     if (self != null && self.isDurable) {
-      Work.Request request = storedFor;
-      if (request != null) {
-        self.durability().reply(request, value);
+      Object reply = self.durability().detached(request, value);
+      Work.Request withId = storedFor;
+      if (withId != null) {
+        self.durability().reply(withId, reply);
       }
-      self.durability().say(new Outputs.Reply(this, value));
+      self.durability().say(new Outputs.Reply(this, reply));
       isReplyHeld = true;
     } else {
       answer(value);

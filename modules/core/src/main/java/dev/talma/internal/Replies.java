@@ -1,10 +1,16 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
+import dev.talma.MailboxFullException;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.SystemClosedException;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Forward;
+import dev.talma.internal.support.Texts;
 import dev.talma.remote.AskFailure;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// Replies to a request that the actor is handling, defers the reply, or forwards the request. Only
 /// the actor itself calls these methods.
@@ -89,6 +95,8 @@ final class Replies {
     PendingAsk replies = ask.pending;
     if (cell.isDurable && ask instanceof IdempotentAsk once) {
       replies = new Relay(cell, once, to);
+      ActorId named = to.system == cell.system ? to.id() : null;
+      once.work.forward = named != null && ask.isOpen() ? new Forward(named, message) : null;
       if (ask.isOpen()) {
         cell.durability().postpone(once.work, true);
       }
@@ -102,6 +110,13 @@ final class Replies {
     if (ask.isOpen()) {
       ask.duty = AskEnvelope.Duty.PASSED_ON;
     }
+  }
+
+  /// Repeats a stored forward, without the actor's code.
+  static void forwardAgain(ActorRuntime<?> cell, IdempotentAsk ask, Forward forward) {
+    AbstractActorRef<?> to = AbstractActorRef.of(cell.system.typedActors().refer(forward.to()));
+    to.deliverFrom(cell, ask.forwardedAs(forward.message(), new Relay(cell, ask, to)));
+    cell.endStep();
   }
 
   /// {@return the envelope of a request that the actor is handling}
@@ -146,10 +161,24 @@ final class Replies {
       this.original = original;
     }
 
+    /// Nodes report these exceptions in the same frame as a refusal of the program. An exception of
+    /// another node shows its class only in its text.
+    private static boolean isOfWire(Throwable cause) {
+      return Stream.of(
+              "dev.talma.codec.",
+              "dev.talma.cluster.",
+              SystemClosedException.class.getName(),
+              MailboxFullException.class.getName())
+          .anyMatch(Texts.of(cause)::startsWith);
+    }
+
     @Override
     void completed() {
       Object outcome = Objects.requireNonNull(outcome());
-      forwarder.deliver(new SystemSignal.Relayed(original.work, outcome));
+      boolean isOfWire = outcome instanceof AskFailure.Failed(Throwable cause) && isOfWire(cause);
+      forwarder.deliver(
+          new SystemSignal.Relayed(
+              original.work, isOfWire ? new AskFailure.NotAnswered(asked) : outcome));
       if (outcome instanceof AskFailure failure && !(failure instanceof AskFailure.Failed)) {
         original.pending.release(failure);
       } else {

@@ -24,6 +24,8 @@ final class StoredWork {
     boolean isAdmitted = cell.durability().admit(Objects.requireNonNull(envelope.work()));
     if (isAdmitted && envelope instanceof IdempotentAsk ask) {
       ask.pending.storedFor = ask.work;
+    } else if (envelope instanceof IdempotentAsk ask && ask.work.forward != null) {
+      Replies.forwardAgain(cell, ask, ask.work.forward);
     }
     return isAdmitted;
   }

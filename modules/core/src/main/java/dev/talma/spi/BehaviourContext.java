@@ -73,8 +73,17 @@ public interface BehaviourContext<M> extends Context<M> {
   /// calls the function in this actor: after each message if the actor is
   /// [durable][dev.talma.ActorType#durable()], and when the actor moves to another node.
   ///
-  /// @param state returns the state, an immutable value
+  /// @param state returns the state
   void stateFrom(Supplier<?> state);
+
+  /// As [#stateFrom(Supplier)], for a behaviour that can be given another state. Only such a
+  /// durable actor can resume after a crash of a step that has changed the state in place.
+  ///
+  /// @param state returns the state
+  /// @param restore gets the state as it was before the step that has crashed
+  default void stateFrom(Supplier<?> state, Consumer<Object> restore) {
+    stateFrom(state);
+  }
 
   /// Replies to the system request that this actor is handling.
   ///

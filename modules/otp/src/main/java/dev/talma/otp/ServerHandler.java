@@ -53,7 +53,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     switch (runInit(ctx, pending)) {
       case InitResult.Ok<S>(S first, After after) -> {
         state = first;
-        ctx.stateFrom(() -> Objects.requireNonNull(state));
+        ctx.stateFrom(() -> Objects.requireNonNull(state), former -> state = ofServer(former));
         // the actor continues with its stored state, or with the state from its former node
         state = ofServer(ctx.saved(Object.class).orElse(first));
         report.started();

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests stored work whose handler throws an exception.
 @ParameterizedClass
@@ -213,5 +215,27 @@ class RetriesTest extends AtDesk {
     desk.addType(type);
     desk.run("a", ctx -> Stream.of("1", "2", "3").forEach(ctx.system().actor(type, "p")::send));
     desk.eventually(() -> assertEquals(List.of("1", "2", "3"), got));
+  }
+
+  @ParameterizedTest
+  @Tag("DU-23")
+  @ValueSource(booleans = {false, true})
+  void periodicReminderThatKeepsFailingParksThreePeriods(boolean isPartlyDone) {
+    desk.changeType(type -> type.withRetries(new Retries(1, Retries.standard().backoff())));
+    desk.on(
+        "tick",
+        ctx -> {
+          if (desk.attempts("tick") <= 7) {
+            if (isPartlyDone) {
+              desk.at(ctx, "b").send(new Job.Do("half"));
+              ctx.stored();
+            }
+            throw new IOException("the supplier is down");
+          }
+        });
+    desk.run("a", ctx -> ctx.remindEvery("clock", Duration.ofSeconds(1), new Job.Do("tick")));
+    desk.eventually(() -> assertTrue(desk.stored("a").contains("tick")));
+    assertEquals(3, desk.system().parkedWork().count());
+    assertEquals(List.of(), desk.store.failures(List.of(new ActorId("desk", "a"))));
   }
 }

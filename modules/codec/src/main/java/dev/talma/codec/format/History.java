@@ -92,6 +92,13 @@ public final class History {
     return known != null ? known : Set.copyOf(record.removed());
   }
 
+  /// {@return the fields that any accepted version of a record has had}
+  Set<String> known(LocalRecord record) {
+    Set<String> fields = new HashSet<>(record.removed());
+    versions.getOrDefault(record, List.of()).forEach(each -> fields.addAll(each.fields));
+    return fields;
+  }
+
   /// {@return whether the store has accepted a constructor for its older data} Data of newer
   /// classes can lack fields, too, and no check at the start has seen which constructor they need.
   boolean accepts(LocalRecord record, List<Integer> constructor) {

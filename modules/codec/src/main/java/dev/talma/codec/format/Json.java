@@ -3,10 +3,12 @@ package dev.talma.codec.format;
 import dev.talma.ActorType;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator.LoadedState;
+import dev.talma.durable.Translator.Snapshot;
 import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ public final class Json {
   }
 
   private static Kind kind(JsonConverters converters, JavaType type, String what) {
-    return new Kind(converters.of(type, "the " + what), "A " + what, JsonFit.words(type));
+    return new Kind(converters.of(type, "the " + what), "A " + what, type);
   }
 
   /// {@return the converter for states; empty if the actor type has no state}
@@ -140,9 +142,12 @@ public final class Json {
   public static final class Kind {
     private final JsonConverter converter;
     private final String what;
-    private final String type;
+    private final JavaType type;
 
-    private Kind(JsonConverter converter, String what, String type) {
+    /// Null until the first use, because most kinds are never copied.
+    private volatile @Nullable Copier copier;
+
+    private Kind(JsonConverter converter, String what, JavaType type) {
       this.converter = converter;
       this.what = what;
       this.type = type;
@@ -154,6 +159,49 @@ public final class Json {
     /// @throws UnwritableException if the value contains a value that cannot be stored
     public String write(Object value) {
       return write(value, null);
+    }
+
+    Copier copier() {
+      Copier known = copier;
+      if (known == null) {
+        known = Copiers.ofWhole(type);
+        copier = known;
+      }
+      return known;
+    }
+
+    /// {@return as [dev.talma.durable.Translator#snapshot] says}
+    ///
+    /// @param state the state
+    /// @param isLoaded whether the program has not got the state yet
+    public Optional<Snapshot> snapshot(Object state, boolean isLoaded) {
+      if (!copier().canChange()) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          isLoaded
+              ? CopiedState.beginningWith(this, state)
+              : CopiedState.of(this, state, null, new Copier.Pass()));
+    }
+
+    /// {@return a value that shares nothing changeable with the given value}
+    ///
+    /// @param value the value
+    /// @throws IllegalArgumentException if a constructor or a converter refuses the value
+    public Object copy(Object value) {
+      return copier().canChange() ? copy(value, null, new Copier.Pass()) : value;
+    }
+
+    Object copy(Object value, @Nullable Object former, Copier.Pass pass) {
+      try {
+        return Objects.requireNonNull(copier().copy(value, former, pass));
+      } catch (StackOverflowError _) {
+        throw new IllegalArgumentException(
+            what + " cannot be stored: it contains itself, or is nested too deep");
+      } catch (RuntimeException e) {
+        throw new IllegalArgumentException(
+            what + " cannot be stored, because it could not be read again: " + e, e);
+      }
     }
 
     UnwritableException refusal(String why) {
@@ -196,7 +244,7 @@ public final class Json {
       try {
         return converter.read(JsonText.parse(text), new JsonConverter.From(unknown));
       } catch (JsonMisfit e) {
-        String place = e.place().isEmpty() ? "" : "in " + type + e.place() + ", ";
+        String place = e.place().isEmpty() ? "" : "in " + JsonFit.words(type) + e.place() + ", ";
         throw new MalformedException(what + " cannot be read: " + place + e.getMessage(), e);
       } catch (RuntimeException | StackOverflowError e) {
         throw new MalformedException(what + " cannot be read: " + e.getMessage(), e);

@@ -2,6 +2,7 @@ package dev.talma.codec.format;
 
 import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JsonNode.Fields;
+import dev.talma.spi.PlainText;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
@@ -47,6 +48,10 @@ final class JsonRecord implements JsonConverter {
 
     String key(boolean inUnion) {
       return inUnion ? nameInUnion : name;
+    }
+
+    boolean isIn(Map<String, JsonNode> fields, boolean inUnion) {
+      return fields.containsKey(key(inUnion)) || isNullOptional(fields);
     }
 
     boolean isNullOptional(Map<String, JsonNode> fields) {
@@ -130,7 +135,7 @@ final class JsonRecord implements JsonConverter {
     to.leave();
   }
 
-  private static @Nullable Object get(MethodHandle accessor, Object value) {
+  static @Nullable Object get(MethodHandle accessor, Object value) {
     try {
       return accessor.invokeExact(value);
     } catch (RuntimeException | Error e) {
@@ -152,6 +157,9 @@ final class JsonRecord implements JsonConverter {
   ///
   /// @param inUnion whether one of the fields is [#TYPE]
   Object read(Map<String, JsonNode> fields, boolean inUnion, From from) {
+    if (from.unknown != null) {
+      refuseMisspelt(fields, inUnion, from.unknown.history);
+    }
     LocalRecord.Creator constructor = constructor(fields, inUnion);
     if (constructor.isGuess()
         && from.unknown != null
@@ -182,6 +190,21 @@ final class JsonRecord implements JsonConverter {
     return value;
   }
 
+  /// A slip in an edit by hand must not turn a balance into the default of a new field.
+  private void refuseMisspelt(Map<String, JsonNode> fields, boolean inUnion, History history) {
+    for (Part each : parts) {
+      if (!each.isIn(fields, inUnion)) {
+        Set<String> strange = unknown(fields, inUnion, history.known(record)).keySet();
+        if (!strange.isEmpty()) {
+          throw new JsonMisfit(
+              "the text lacks the field %s, and has the field %s, which no accepted version of %s has. Correct the name in the text"
+                  .formatted(each.name, PlainText.of(String.join(", ", strange)), record.name));
+        }
+        return;
+      }
+    }
+  }
+
   /// {@return the fields that are neither components nor removed, named as outside of a union}
   private Map<String, JsonNode> unknown(
       Map<String, JsonNode> fields, boolean inUnion, Set<String> removed) {
@@ -204,7 +227,7 @@ final class JsonRecord implements JsonConverter {
   private LocalRecord.Creator constructor(Map<String, JsonNode> fields, boolean inUnion) {
     Set<String> present = new HashSet<>();
     for (Part each : parts) {
-      if (fields.containsKey(each.key(inUnion)) || each.isNullOptional(fields)) {
+      if (each.isIn(fields, inUnion)) {
         present.add(each.name);
       }
     }

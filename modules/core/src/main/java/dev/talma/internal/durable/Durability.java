@@ -4,12 +4,15 @@ import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.ExitReason;
+import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Journal;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.StoredTimer;
+import dev.talma.durable.Translator;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Schedule;
 import java.time.Duration;
@@ -143,7 +146,7 @@ public final class Durability {
       return;
     }
     StoreWriter.Data data = commits.loaded();
-    var loaded = data.stored().state().map(data.translator()::loadState).orElse(null);
+    var loaded = data.stored().state().map(text -> load(data.translator(), text)).orElse(null);
     Object state = loaded == null ? null : loaded.state();
     if (state != null) {
       commits.system.unsaved.saves(commits.type);
@@ -155,7 +158,7 @@ public final class Durability {
     Commits present = commits;
     parts =
         new Parts(
-            new StoredState(commits.type, state),
+            new StoredState(commits.type, commits.id, data.translator(), state),
             reminders,
             new Arrivals(actor, handled, answer -> present.addAside(Step.of(answer))),
             new Requests(commits, handled),
@@ -165,6 +168,21 @@ public final class Durability {
     commits.outbox.begin(commits, data);
     if (aside.hasChange()) {
       commits.addAside(aside);
+    }
+  }
+
+  /// A newer node may have added its classes to the store since the translator was made.
+  private Translator.LoadedState load(Translator translator, String text) {
+    try {
+      return translator.loadState(text);
+    } catch (UnreadableStateException unreadable) {
+      try {
+        return commits
+            .answerTo(commits.system.newTranslator(commits.id, commits.type))
+            .loadState(text);
+      } catch (CompletionException _) {
+        throw unreadable;
+      }
     }
   }
 
@@ -180,9 +198,20 @@ public final class Durability {
   }
 
   /// Whether a handler can go on with its present state after a crash.
-  public boolean canResume() {
+  ///
+  /// @param takesState whether the handler can be given the result of [#resume()]
+  public boolean canResume(boolean takesState) {
     Object present = actor.presentState();
-    return present != null && !commits.isOver() && parts().state.agreesWith(present);
+    return present != null
+        && !commits.isOver()
+        && parts().state.agreesWith(present)
+        && (takesState || !parts().state.hasChangedInPlace());
+  }
+
+  /// {@return the state with which a handler goes on after its step was aborted}
+  public Object resume() {
+    parts().state.rollBack();
+    return parts().state.get().orElseThrow();
   }
 
   /// Called before the actor restarts. The next run continues after the last complete step. If the
@@ -247,6 +276,7 @@ public final class Durability {
   /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
   public void woken() {
     commits.outbox.readMore(); // other senders may have made room
+    parts().reminders.followClock();
     if (!commits.outbox.hasStored() && !isDueWithin(DueActors.AFTER_CRASH) && !commits.isBusy()) {
       Step aside = new Step();
       aside.isForced = true;
@@ -267,6 +297,28 @@ public final class Durability {
       commits.system.unsaved.replacesUnread(commits.id);
     }
     parts().state.save(value);
+  }
+
+  /// Called before `ctx.stored()` ends the step.
+  public void saveChangesInPlace() {
+    parts().state.saveChangesInPlace();
+  }
+
+  /// {@return a reply that later steps cannot change, even if it contains a list of the state}
+  public Object detached(Object request, Object reply) {
+    return parts != null
+            && parts.state.canChangeInPlace()
+            && request instanceof Request<?, ?> typed
+            && !(reply instanceof AskFailure)
+        ? commits.loaded().translator().copyReply(typed, reply)
+        : reply;
+  }
+
+  /// As [#detached], for a message that was just written as text.
+  private Object detachedFor(ActorType<?> receiver, Object message) {
+    return parts().state.canChangeInPlace()
+        ? commits.answerTo(commits.system.writer.translator(receiver)).copyMessage(message)
+        : message;
   }
 
   public void deleteState() {
@@ -309,7 +361,7 @@ public final class Durability {
     String text = commits.loaded().translator().writeMessage(message);
     Reminders reminders = parts().reminders;
     var timer = new StoredTimer(key, reminders.due(delayNanos), Optional.ofNullable(period), text);
-    reminders.set(new ReminderEntry(timer, message), isStarting);
+    reminders.set(new ReminderEntry(timer, detachedFor(commits.type, message)), isStarting);
   }
 
   /// As [#remind], for a calendar reminder.
@@ -327,7 +379,9 @@ public final class Durability {
     parts()
         .reminders
         .set(
-            new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message),
+            new ReminderEntry(
+                new StoredTimer(key, due, Optional.empty(), text),
+                detachedFor(commits.type, message)),
             isStarting);
   }
 
@@ -362,7 +416,7 @@ public final class Durability {
           new OutboxEntry.Stored(
               new StoredMessage(MessageNumbers.next(isCast), to, now, text.get()),
               courier,
-              message),
+              detachedFor(receiver, message)),
           step);
     }
     return text.isPresent();
@@ -537,7 +591,8 @@ public final class Durability {
   private void store(@Nullable Object present, List<Work> inHand, boolean isComplete) {
     Parts all = parts();
     Step ending = step;
-    boolean changesState = all.state.endStep(ending, present, isComplete);
+    boolean isShown = !ending.outputs.isEmpty() || !finished.isEmpty();
+    boolean changesState = all.state.endStep(ending, present, isComplete, isShown);
     boolean changesJournal = all.journal != null && all.journal.endStep(ending);
     boolean changesEvents = all.events != null && all.events.endStep(ending);
     boolean changes =
@@ -621,6 +676,7 @@ public final class Durability {
     commits.drop(step.outputs);
     step = new Step();
     all.discardChanges();
+    all.state.spoil();
     all.reminders.discardStep();
     all.requests.discardStep();
     boolean isBlameless = isInterrupted || commits.isOver();

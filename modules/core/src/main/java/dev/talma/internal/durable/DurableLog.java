@@ -168,6 +168,18 @@ final class DurableLog {
                 advice));
   }
 
+  void periodMissed(StoredFailure work, int parked) {
+    host.log(
+        () ->
+            LOG.error(
+                "The reminder {} of {} keeps failing, and misses its period of {}: {}. Its first {} failed periods were parked. Mend the cause, and retry these",
+                plain(work.reminder().orElseThrow()),
+                plain(work.receiver()),
+                work.origin(),
+                plain(work.error()),
+                parked));
+  }
+
   void notIndexed(ActorId actor, Index<?> index, Throwable failure) {
     host.log(
         () ->

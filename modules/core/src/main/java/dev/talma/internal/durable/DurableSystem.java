@@ -143,6 +143,10 @@ public final class DurableSystem {
     return writer.translator(type);
   }
 
+  CompletableFuture<Translator> newTranslator(ActorId asker, ActorType<?> type) {
+    return writer.insist(asker, it -> it.translator(type, host.references()));
+  }
+
   /// See [dev.talma.ActorSystem#parkedWork()].
   public ParkedWork parkedWork() {
     requireFormat(2, "Parked work");

@@ -32,6 +32,16 @@ final class Failures {
 
   /// {@return the entry of a reminder that has not failed yet}
   static StoredFailure of(ActorId actor, ReminderEntry reminder) {
+    return of(actor, reminder, 0);
+  }
+
+  /// {@return the entry of the period after one that has failed for good}
+  static StoredFailure following(StoredFailure failed, ReminderEntry next) {
+    StoredFailure fresh = of(failed.owner(), next, failed.number() + 1);
+    return changed(fresh, fresh.status(), 0, 0, fresh.time(), failed.error());
+  }
+
+  private static StoredFailure of(ActorId actor, ReminderEntry reminder, long failedPeriods) {
     String occurrence = reminder.occurrence();
     StoredTimer timer = reminder.timer();
     return first(
@@ -39,7 +49,7 @@ final class Failures {
         actor,
         actor,
         Optional.of(timer.key()),
-        0,
+        failedPeriods,
         timer.due(),
         timer.message());
   }

@@ -87,6 +87,12 @@ record ReminderEntry(
     return Optional.of(timer.due().plus(period.multipliedBy(missed + 1)));
   }
 
+  /// Whether both entries repeat, with the same period or schedule.
+  boolean hasPeriodOf(ReminderEntry other) {
+    return hasScheduleOf(other)
+        || (timer.period().isPresent() && timer.period().equals(other.timer.period()));
+  }
+
   /// Whether both entries are calendar reminders with the same schedule.
   boolean hasScheduleOf(ReminderEntry other) {
     Optional<String> schedule = ScheduledMessages.scheduleText(timer.message());
@@ -99,9 +105,7 @@ record ReminderEntry(
   /// [DueActors#AFTER_CRASH] early.
   ReminderEntry setAtStart(ReminderEntry wanted, Instant now) {
     StoredTimer asked = wanted.timer;
-    boolean samePeriod =
-        hasScheduleOf(wanted)
-            || (timer.period().isPresent() && timer.period().equals(asked.period()));
+    boolean samePeriod = hasPeriodOf(wanted);
     if (samePeriod && timer.message().equals(asked.message())) {
       return this;
     }

@@ -1,14 +1,12 @@
 package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
-import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.Schedule;
 import dev.talma.spi.TimeSource;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The reminders of a durable actor. One change stores the effects of a reminder's message, and
@@ -28,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only the actor.
 final class Reminders {
+  /// How many failed periods in a row are parked. Further ones count as missed, as in an outage.
+  private static final int MOST_PARKED = 3;
+
   private final Commits commits;
   private final TimeSource time;
 
@@ -52,8 +54,6 @@ final class Reminders {
   /// How many earlier reminders without a delay were set in that microsecond.
   private int sameTime;
 
-  private record Alarm(Work.Reminder work, Cancellable timer) {}
-
   Reminders(Commits commits) {
     this.commits = commits;
     this.time = commits.system.host.time();
@@ -68,7 +68,7 @@ final class Reminders {
     List<ReminderEntry> loaded = new ArrayList<>();
     for (StoredFailure failure : data.failures()) {
       if (failure.status() == StoredFailure.Status.BEGUN) {
-        parkPartlyDone(failure, failure.error(), aside);
+        park(commits.system, partlyDone(failure, failure.error()), aside);
       } else if (failure.status() == StoredFailure.Status.RELEASED) {
         loaded.add(
             ReminderEntry.released(
@@ -204,7 +204,11 @@ final class Reminders {
     StoredFailure marker = begun.remove(work);
     ReminderEntry entry = present(work);
     if (marker != null) {
-      parkPartlyDone(marker, Failures.INTERRUPTED + ": " + Failures.text(thrown), step);
+      StoredFailure parked =
+          partlyDone(marker, Failures.INTERRUPTED + ": " + Failures.text(thrown));
+      String slot = work.entry.slot();
+      giveUp(commits.system, parked, work.entry, Optional.ofNullable(entries.get(slot)), step)
+          .ifPresent(next -> change(slot, next));
     } else if (entry != null) {
       Fate.Cause cause =
           isInterrupted || work.isDisturbed() ? Fate.Cause.RUNTIME : Fate.Cause.PROGRAM;
@@ -233,19 +237,44 @@ final class Reminders {
     if (fate instanceof Fate.Again) {
       return Optional.of(entry.with(failure, inARow));
     }
-    step.outputs.add(() -> system.reportParked(failure));
-    return entry.next(now);
+    return giveUp(system, failure, entry, entry.next(now), step);
+  }
+
+  /// Parks a reminder, unless too many of its periods before were parked. {@return the next entry,
+  /// which carries that count through restarts}
+  private static Optional<ReminderEntry> giveUp(
+      DurableSystem system,
+      StoredFailure failure,
+      ReminderEntry entry,
+      Optional<ReminderEntry> next,
+      Step step) {
+    boolean goesOn = next.filter(entry::hasPeriodOf).isPresent();
+    if (goesOn && failure.number() >= MOST_PARKED) {
+      step.end(failure);
+      step.outputs.add(() -> system.log.periodMissed(failure, MOST_PARKED));
+    } else {
+      park(system, failure, step);
+    }
+    if (!goesOn) {
+      return next;
+    }
+    StoredFailure count = Failures.following(failure, next.orElseThrow());
+    step.put(count);
+    return next.map(it -> it.with(count, 0));
   }
 
   private static StoredFailure failureOf(ActorId actor, ReminderEntry entry) {
     return entry.failure().orElseGet(() -> Failures.of(actor, entry));
   }
 
-  private void parkPartlyDone(StoredFailure marker, String error, Step step) {
+  private StoredFailure partlyDone(StoredFailure marker, String error) {
     Fate fate = DurableSystem.fate(Fate.Cause.PARTLY_DONE, marker.attempts(), 0, commits.type);
-    StoredFailure parked = Failures.after(marker, fate, time.now(), error);
+    return Failures.after(marker, fate, time.now(), error);
+  }
+
+  private static void park(DurableSystem system, StoredFailure parked, Step step) {
     step.put(parked);
-    step.outputs.add(() -> commits.system.reportParked(parked));
+    step.outputs.add(() -> system.reportParked(parked));
   }
 
   /// Lets a parked reminder come again.
@@ -294,7 +323,7 @@ final class Reminders {
     }
     Alarm alarm = alarms.remove(slot);
     if (alarm != null) {
-      alarm.timer.cancel();
+      alarm.cancel();
     }
     if (entry != null) {
       arm(entry, false);
@@ -308,18 +337,23 @@ final class Reminders {
   }
 
   private void arm(ReminderEntry entry, boolean isFirst) {
-    var work = new Work.Reminder(entry);
-    ActorHost actor = commits.actor;
-    Duration delay = Duration.between(time.now(), entry.time());
-    Cancellable timer = () -> {};
+    var alarm = new Alarm(new Work.Reminder(entry), commits.actor, time);
+    alarms.put(entry.slot(), alarm);
     if (isFirst) {
-      actor.deliverFirst(work);
-    } else if (delay.isPositive()) {
-      timer = time.schedule(delay, () -> actor.deliver(work));
+      alarm.cancel();
+      commits.actor.deliverFirst(alarm.work);
     } else {
-      actor.deliver(work);
+      alarm.check();
     }
-    alarms.put(entry.slot(), new Alarm(work, timer));
+  }
+
+  /// Called when a search has found a reminder that is due soon. The clock may have jumped there.
+  void followClock() {
+    Instant soon = time.now().plus(DueActors.AFTER_CRASH);
+    byTime.stream()
+        .takeWhile(entry -> !entry.time().isAfter(soon))
+        .flatMap(entry -> Stream.ofNullable(alarms.get(entry.slot())))
+        .forEach(Alarm::check);
   }
 
   /// {@return when the actor has to run for its reminders, also after a crash of the process}
@@ -335,7 +369,7 @@ final class Reminders {
 
   /// Called when the actor ends or loads again. The reminders stay in the store.
   void end() {
-    alarms.values().forEach(alarm -> alarm.timer.cancel());
+    alarms.values().forEach(Alarm::cancel);
     alarms.clear();
   }
 }

@@ -48,20 +48,43 @@ final class Requests {
     this.handled = handled;
   }
 
-  /// {@return whether the actor may handle a request now} If not, its asker gets an answer.
+  /// {@return whether the actor may handle a request now} If not, its asker gets an answer, or the
+  /// caller has to repeat its [forward][Work.Request#forward].
   boolean admit(Work.Request request) {
+    request.forward = null;
     if (isBeingHandled(request)) {
       request.asker.fail(new AskFailure.HandledBefore(commits.actor)); // the asker tries again
       return false;
     }
     Optional<StoreWriter.Found> found = handled.request(request);
     if (found.isPresent()) {
-      commits.addAside(Step.of(new Work.Answer(request.asker, outcome(request, found.get()))));
+      Object outcome = outcome(request, found.get());
+      if (!(outcome instanceof AskFailure.HandledBefore) || !resumeForward(request, found.get())) {
+        commits.addAside(Step.of(new Work.Answer(request.asker, outcome)));
+      }
       return false;
     }
     request.wasAdmitted = true;
     request.isBegun = false;
     request.begin();
+    return true;
+  }
+
+  /// {@return whether the store has a forward of this request that may be repeated}
+  private boolean resumeForward(Work.Request request, StoreWriter.Found first) {
+    Optional<Forward> forward =
+        first.note().flatMap(RequestNote::request).flatMap(text -> Forward.read(text, commits));
+    if (forward.isEmpty()) {
+      return false;
+    }
+    request.forward = forward.get();
+    request.isBegun = true;
+    postpone(request, true);
+    if (!forward.get().isRepeatable(commits)) { // from now on, the target may have got it
+      Step aside = new Step();
+      record(request, "", Optional.empty(), aside);
+      commits.addAside(aside);
+    }
     return true;
   }
 
@@ -90,7 +113,10 @@ final class Requests {
           return refusal(again, "it was a " + note.kind(), null);
         }
         if (commits.type.comparesRequests()
-            && note.request().filter(text -> !isSame(again.request, text, reads)).isPresent()) {
+            && note.request()
+                .flatMap(Forward::requestIn)
+                .filter(text -> !isSame(again.request, text, reads))
+                .isPresent()) {
           return refusal(again, "it had other values", null);
         }
         if (note.failure().isPresent()) {
@@ -149,6 +175,12 @@ final class Requests {
       pending.put(request.id(), request);
       if (!request.isForwarded && !request.isBegun) {
         unrecorded.add(request);
+      } else if (request.isBegun && request.forward != null && own.contains(request)) {
+        record(
+            request,
+            "",
+            Optional.empty(),
+            step); // an earlier step has stored it without its forward
       }
     }
     postponed.clear();
@@ -188,10 +220,19 @@ final class Requests {
     } else if (value instanceof AskFailure.Failed(Throwable cause)
         && (mustRecord || !request.isNested)) {
       record(request, "", Optional.of(Failures.text(cause)), step);
+    } else if (mustRecord && request.forward != null && isNotTaken(value)) {
+      request.isReturned = true;
+      record(request, "", Optional.empty(), step);
     } else if (mustRecord) {
       begin(request, step);
     }
     forget(request);
+  }
+
+  private static boolean isNotTaken(Object outcome) {
+    return outcome instanceof AskFailure.NoProcess
+        || outcome instanceof AskFailure.NotSent
+        || outcome instanceof AskFailure.Full;
   }
 
   private Optional<String> write(Work.Request request, Object reply) {
@@ -205,8 +246,12 @@ final class Requests {
 
   private void record(Work.Request request, String reply, Optional<String> failure, Step step) {
     Translator writes = commits.loaded().translator();
-    var note =
-        new RequestNote(writes.namesOf(request.request).getFirst(), text(request, writes), failure);
+    Optional<String> text = text(request, writes);
+    Forward forward = reply.isEmpty() && failure.isEmpty() ? request.forward : null;
+    if (forward != null && (request.isReturned || forward.isRepeatable(commits))) {
+      text = forward.addTo(text, commits);
+    }
+    var note = new RequestNote(writes.namesOf(request.request).getFirst(), text, failure);
     var stored = new StoredReply(request.key(), reply, commits.system.host.time().now());
     step.add(new Step.Receipt(stored, Optional.of(note), !request.isBegun));
     request.isBegun = true;

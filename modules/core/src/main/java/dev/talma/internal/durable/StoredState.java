@@ -1,13 +1,20 @@
 package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StateNotStoredException;
+import dev.talma.durable.Translator;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The state of a durable actor, and the decision when a step has to write it.
+///
+/// The program may change its state in place. So the store gets a copy, which is written later and
+/// in another thread. The copy also shows such a change, and takes it back after a crash.
 ///
 /// *Threading*: only the actor.
 final class StoredState {
@@ -15,6 +22,14 @@ final class StoredState {
   private static final int RENEWALS = 100;
 
   private final ActorType<?> type;
+  private final ActorId id;
+  private final Translator translator;
+
+  /// The snapshot of `state`; null if there is no state, or if its type cannot change in place.
+  private Translator.@Nullable Snapshot snapshot;
+
+  /// Whether a step that has crashed may have changed `state` in place.
+  private boolean isSpoiled;
 
   /// The state after the last step; null if there is none.
   private @Nullable Object state;
@@ -42,10 +57,49 @@ final class StoredState {
   /// Whether a state was loaded, and the program has not looked at it.
   private boolean isUnread;
 
-  StoredState(ActorType<?> type, @Nullable Object loaded) {
+  StoredState(ActorType<?> type, ActorId id, Translator translator, @Nullable Object loaded) {
     this.type = type;
-    this.state = loaded;
+    this.id = id;
+    this.translator = translator;
+    this.snapshot = loaded == null ? null : translator.snapshot(loaded, true).orElse(null);
+    this.state = snapshot == null ? loaded : snapshot.state();
     this.isUnread = loaded != null;
+  }
+
+  private void replace(@Nullable Object next) {
+    try {
+      if (next == null) {
+        snapshot = null;
+      } else {
+        snapshot =
+            snapshot == null ? translator.snapshot(next, false).orElse(null) : snapshot.next(next);
+      }
+    } catch (IllegalArgumentException refused) {
+      throw new StateNotStoredException(
+          id + " cannot store its state. " + refused.getMessage(), refused);
+    }
+    state = next;
+  }
+
+  private @Nullable Object copy() {
+    return snapshot == null ? state : snapshot.copy();
+  }
+
+  /// Whether an output may share a changeable part with the state.
+  boolean canChangeInPlace() {
+    return state == null || copy() != state;
+  }
+
+  /// Whether the present step has changed the state in place.
+  boolean hasChangedInPlace() {
+    return snapshot != null && !isSpoiled && snapshot.hasChanged();
+  }
+
+  /// Lets the present step store its changes in place, even if it has no output.
+  void saveChangesInPlace() {
+    if (saved == null && !deletes && hasChangedInPlace()) {
+      saved = state;
+    }
   }
 
   boolean isUnread() {
@@ -73,7 +127,8 @@ final class StoredState {
     initial = value;
     sampled = state == null ? value : state;
     if (state == null) {
-      state = value;
+      replace(value);
+      initial = copy();
       isMissing = !type.hasConstantInitialState();
     }
   }
@@ -103,26 +158,30 @@ final class StoredState {
   /// @param present the state of the behaviour; null if there is none
   /// @param isComplete false if the actor is in the middle of a message. A behaviour gets its next
   ///   state only afterwards, so a saved state is newer
+  /// @param isShown whether the step confirms anything. If not, a change in place waits for the end
+  ///   of the message, so that a handler that has only asked can run again
   /// @throws IllegalArgumentException if the state has the wrong class; nothing has changed then
-  boolean endStep(Step step, @Nullable Object present, boolean isComplete) {
+  boolean endStep(Step step, @Nullable Object present, boolean isComplete, boolean isShown) {
     boolean isSaved = saved != null;
     Object next = saved;
     if (present != null && (isComplete || present != sampled)) {
       next = checked(present);
       sampled = present;
     }
-    boolean changes = deletes || (next != null && (next != state || isSaved));
+    boolean isInPlace =
+        (next == state || (next == null && !deletes))
+            && (isComplete || isShown)
+            && hasChangedInPlace();
+    next = isInPlace ? state : next;
+    boolean isNew = next != null && (next != state || isInPlace);
+    boolean changes = deletes || isNew || isSaved;
     if (changes) {
+      replace(next);
       // A handler that goes on with the deleted state, or with a constant one, shows nothing new.
       isMissing =
-          deletes
-              && next != null
-              && next != state
-              && !next.equals(initial)
-              && !type.hasConstantInitialState();
+          deletes && isNew && !Objects.equals(next, initial) && !type.hasConstantInitialState();
       isDeleted = deletes;
-      state = next;
-      step.state = deletes ? Step.DELETED : next;
+      step.state = deletes ? Step.DELETED : copy();
     }
     discardStep();
     return changes;
@@ -133,13 +192,13 @@ final class StoredState {
   void secure(Step step, TimeSource time) {
     Optional<Duration> expiry = type.stateExpiry();
     if (step.state == null && state != null && (step.hasChange() || !step.outputs.isEmpty())) {
-      boolean isInitial = state == initial && type.hasConstantInitialState();
+      boolean isInitial = copy() == initial && type.hasConstantInitialState();
       if (isMissing
           || (expiry.isPresent()
               && !isDeleted
               && !isInitial
               && (step.hasChange() || isOld(expiry.get(), time)))) {
-        step.state = state;
+        step.state = copy();
       }
     }
     if (step.state != null && step.state != Step.DELETED) {
@@ -157,8 +216,24 @@ final class StoredState {
   /// Called before a restart. The next run must not find a state that was deleted.
   void endRun() {
     if (isDeleted) {
-      state = null;
+      replace(null);
       isMissing = false;
+    }
+    rollBack();
+  }
+
+  /// Called when a step has crashed. No change in place counts until [#rollBack()].
+  void spoil() {
+    isSpoiled = true;
+  }
+
+  /// Takes back the changes in place since the last step. The state is another object afterwards.
+  void rollBack() {
+    isSpoiled = false;
+    if (snapshot != null && snapshot.hasChanged()) {
+      snapshot = snapshot.restored();
+      state = snapshot.state();
+      sampled = state;
     }
   }
 

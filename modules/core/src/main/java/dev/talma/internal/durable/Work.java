@@ -4,7 +4,9 @@ import dev.talma.durable.ActorId;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// A message in a mailbox that may come again: a stored message, a due reminder, or a request with
 /// an id.
@@ -160,6 +162,12 @@ public abstract sealed class Work {
     /// Whether the actor has passed the request on to another actor.
     boolean isForwarded;
 
+    /// Null unless the request goes on to exactly one named actor.
+    public @Nullable Forward forward;
+
+    /// Whether the target of `forward` has certainly not taken the request.
+    boolean isReturned;
+
     /// Whether the request needs no reply from this actor any more.
     volatile boolean isClosed;
 
@@ -205,6 +213,10 @@ public abstract sealed class Work {
 
     public Object message() {
       return entry.message();
+    }
+
+    public Instant due() {
+      return entry.timer().due();
     }
 
     @Override

@@ -85,10 +85,10 @@ final class Branches {
 
   private Actor<Teller> loop() {
     return (mailbox, ctx) -> {
-      Book book = ctx.saved(Book.class).orElse(Book.EMPTY);
+      Book book = ctx.saved(Book.class).orElse(Book.of(0));
       for (Teller message : mailbox) {
         Book next = handle(book, message, ctx);
-        if (next != book) {
+        if (next != book || (message instanceof Teller.Relay && ctx.saved(Book.class).isEmpty())) {
           book = next;
           ctx.save(next);
         }
@@ -97,13 +97,13 @@ final class Branches {
   }
 
   private Actor<Teller> handler() {
-    return Actor.<Teller, Book>stateful(() -> Book.EMPTY, this::handle);
+    return Actor.<Teller, Book>stateful(() -> Book.of(0), this::handle);
   }
 
   private final class Server extends GenServer<Teller, Book> {
     @Override
     protected InitResult<Book> init() {
-      return ok(Book.EMPTY);
+      return ok(Book.of(0));
     }
 
     @Override
@@ -144,8 +144,9 @@ final class Branches {
         yield book.pay(transfer);
       }
       case Teller.Credit(Transfer transfer, String sender, int number) -> {
+        Book changed = book.arrived(transfer, sender, number); // an exception has to take this back
         mayThrow(transfer);
-        yield book.get(transfer).arrived(transfer, sender, number);
+        yield changed.get(transfer);
       }
       case Teller.Relay(Transfer transfer, String sender, int number) -> {
         if (transfer.way() == Transfer.Way.NOTE_AND_RELAY) {
@@ -167,7 +168,7 @@ final class Branches {
       case Teller.Hold(Transfer transfer) -> {
         ctx.remind(
             "release", Duration.ofMillis(transfer.id() % 5 * 400L), new Teller.Due(transfer));
-        yield new Book(transfer.amount(), List.of(), List.of(), List.of(), List.of());
+        yield Book.of(transfer.amount());
       }
       case Teller.Due(Transfer transfer) when transfer.way() == Transfer.Way.ESCROW -> {
         credit(transfer, book, ctx);

@@ -3,6 +3,7 @@ package dev.talma.durable.bank;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.workflow.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -50,10 +51,14 @@ sealed interface Teller {
       List<Integer> got,
       List<Arrival> arrivals,
       List<Integer> wired) {
-    static final Book EMPTY = new Book(0, List.of(), List.of(), List.of(), List.of());
+    /// The lists `arrivals` and `wired` change in place.
+    static Book of(long balance) {
+      return new Book(balance, List.of(), List.of(), new ArrayList<>(), new ArrayList<>());
+    }
 
     Book wired(Transfer transfer) {
-      return new Book(balance, paid, got, arrivals, and(wired, transfer.id()));
+      wired.add(transfer.id());
+      return this;
     }
 
     Book pay(Transfer transfer) {
@@ -65,8 +70,8 @@ sealed interface Teller {
     }
 
     Book arrived(Transfer transfer, String sender, int number) {
-      return new Book(
-          balance, paid, got, and(arrivals, new Arrival(transfer.id(), sender, number)), wired);
+      arrivals.add(new Arrival(transfer.id(), sender, number));
+      return this;
     }
 
     private static <T> List<T> and(List<T> list, T last) {

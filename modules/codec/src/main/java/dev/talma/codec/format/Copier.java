@@ -1,0 +1,69 @@
+package dev.talma.codec.format;
+
+import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Copies the parts of a value that can change in place, and compares a value with its copy.
+///
+/// A copy shares all immutable parts with its original. Its collections can be changed. A null, or
+/// a value of a wrong class, stays as it is: the writer refuses it, and names its place.
+///
+/// *Threading*: any thread, while no other thread changes the value.
+interface Copier {
+  /// For values that cannot change, and whose `equals` compares all that is stored.
+  Copier IMMUTABLE =
+      new Copier() {
+        @Override
+        public boolean canChange() {
+          return false;
+        }
+
+        @Override
+        public Object copyParts(Object value, @Nullable Object former, Pass pass) {
+          return value;
+        }
+
+        @Override
+        public boolean hasSameParts(Object value, Object copy) {
+          return value.equals(copy);
+        }
+      };
+
+  /// Whether any value of this type can change in place.
+  boolean canChange();
+
+  /// Implements [#copy].
+  Object copyParts(Object value, @Nullable Object former, Pass pass);
+
+  /// Implements [#isSame].
+  boolean hasSameParts(Object value, Object copy);
+
+  /// {@return a copy; the value itself if it cannot change}
+  ///
+  /// @param former what an earlier copy has in this place. If that is the value, it is immutable
+  default @Nullable Object copy(@Nullable Object value, @Nullable Object former, Pass pass) {
+    return value == null || value == former || !canChange()
+        ? value
+        : copyParts(value, former, pass);
+  }
+
+  /// Whether a value still has the content of its copy.
+  default boolean isSame(@Nullable Object value, @Nullable Object copy) {
+    return value == copy || (value != null && copy != null && hasSameParts(value, copy));
+  }
+
+  /// The records of one copy. [Succession] follows records by their identity, so an unchanged
+  /// record has to keep its copy.
+  ///
+  /// @param earlier the copy of each record in the pass before
+  /// @param copies the copy of each record in this pass
+  record Pass(IdentityHashMap<Object, Object> earlier, IdentityHashMap<Object, Object> copies) {
+    Pass(IdentityHashMap<Object, Object> earlier) {
+      this(earlier, new IdentityHashMap<>(earlier.size()));
+    }
+
+    Pass() {
+      this(new IdentityHashMap<>(0));
+    }
+  }
+}
