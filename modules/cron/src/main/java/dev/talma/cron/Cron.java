@@ -1,26 +1,26 @@
 package dev.talma.cron;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Done;
 import dev.talma.spi.Schedule;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /// A cron expression in a time zone, for [dev.talma.Context#remindOn].
 ///
 /// An expression has the five fields of Unix: minute, hour, day of the month, month, and day of the
-/// week. `30 2 * * *` means each night at 2:30, and `0 9 * * MON-FRI` each working day at 9:00.
+/// week. `30 2 * * *` means each night at 2:30, and `0 9 * * MON-FRI` each working day at 9:00. Six
+/// fields are read as Spring does, with the second first. Both forms take `?`, `L`, `W` and `#` for
+/// days. Macros such as `@daily` work, too. If both fields of days are set, five fields need one of
+/// them, and six need both.
 ///
 /// *Summer time*: a time that the clocks skip is due at the end of the gap. A time that they repeat
 /// is due once, at its first occurrence. An expression for all hours, such as `15 * * * *`, follows
@@ -28,46 +28,46 @@ import java.util.Set;
 ///
 /// *Threading*: immutable.
 public final class Cron implements Schedule {
-  private static final CronParser PARSER =
-      new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
-
-  private static final Set<String> ALL_HOURS = Set.of("*", "*/1", "0-23");
 
   private final String expression;
   private final ZoneId zone;
-  private final ExecutionTime times;
-  private final boolean isHourly;
+  private final CronTimes times;
 
   private Cron(String expression, ZoneId zone) {
     this.expression = expression;
     this.zone = zone;
-    this.times = ExecutionTime.forCron(PARSER.parse(withSundayFirst(expression)).validate());
-    this.isHourly = ALL_HOURS.contains(expression.split(" ", -1)[1]);
+    this.times = new CronTimes(expression);
   }
 
-  /// The library reads `SUN` as 7, and so would refuse a range that begins with it.
-  private static String withSundayFirst(String expression) {
-    return expression.replaceAll("(?i)\\bSUN-(?!SUN)", "0-");
+  /// The code of a [job][#job].
+  @FunctionalInterface
+  public interface Job {
+    /// Runs the job once. It may block.
+    ///
+    /// @param due when this run was due; the same for each attempt
+    /// @param ctx the context of the job's durable actor
+    /// @throws Exception to fail this attempt
+    void run(Instant due, Context<?> ctx) throws Exception;
   }
 
   /// {@return a schedule}
   ///
-  /// @param expression the five fields, with spaces between them
+  /// @param expression five or six fields with spaces between them, or a macro
   /// @param zone the time zone of the hours and days
-  /// @throws IllegalArgumentException if the expression is wrong, or is never due
+  /// @throws IllegalArgumentException if the expression is wrong, ambiguous, or never due
   public static Cron of(String expression, ZoneId zone) {
     Objects.requireNonNull(zone, "zone");
-    String fields = expression.strip().replaceAll("\\s+", " ");
+    String fields = CronTimes.normalized(expression);
     Cron cron;
     try {
       cron = new Cron(fields, zone);
     } catch (RuntimeException wrong) { // the library throws several kinds
       throw new IllegalArgumentException(
-          "\"%s\" is no cron expression: %s. Write minute, hour, day of the month, month and day of the week, as in \"30 2 * * *\""
+          "\"%s\" is no cron expression: %s. Write minute, hour, day of the month, month and day of the week, as in \"30 2 * * *\", or the second before these"
               .formatted(expression, String.valueOf(wrong.getMessage()).replaceAll("[.!]+$", "")),
           wrong);
     }
-    if (cron.nextLocal(LocalDateTime.of(2000, 1, 1, 0, 0)).isEmpty()) {
+    if (cron.times.nextAfter(LocalDateTime.of(2000, 1, 1, 0, 0)).isEmpty()) {
       throw new IllegalArgumentException(
           "The cron expression \"" + expression + "\" is never due: no year has such a day");
     }
@@ -76,13 +76,13 @@ public final class Cron implements Schedule {
 
   @Override
   public Optional<Instant> nextAfter(Instant time) {
-    return isHourly ? byPassingHours(time) : byWallClock(time);
+    return times.isHourly ? byPassingHours(time) : byWallClock(time);
   }
 
   private Optional<Instant> byWallClock(Instant time) {
-    Optional<LocalDateTime> local = nextLocal(LocalDateTime.ofInstant(time, zone));
+    Optional<LocalDateTime> local = times.nextAfter(LocalDateTime.ofInstant(time, zone));
     while (local.isPresent() && !firstInstant(local.get()).isAfter(time)) {
-      local = nextLocal(local.get()); // the clocks repeat this time
+      local = times.nextAfter(local.get()); // the clocks repeat this time
     }
     return local.map(this::firstInstant);
   }
@@ -99,7 +99,7 @@ public final class Cron implements Schedule {
     while (true) {
       ZoneOffset offset = rules.getOffset(periodOfOffset);
       Optional<Instant> next =
-          nextLocal(LocalDateTime.ofInstant(after, offset)).map(it -> it.toInstant(offset));
+          times.nextAfter(LocalDateTime.ofInstant(after, offset)).map(it -> it.toInstant(offset));
       ZoneOffsetTransition change = rules.nextTransition(periodOfOffset);
       if (next.isEmpty() || change == null || next.get().isBefore(change.getInstant())) {
         return next;
@@ -109,11 +109,27 @@ public final class Cron implements Schedule {
     }
   }
 
-  /// The library gets a zone without summer time, so only the rules of this class apply.
-  private Optional<LocalDateTime> nextLocal(LocalDateTime after) {
-    return times
-        .nextExecution(after.truncatedTo(ChronoUnit.MINUTES).atZone(ZoneOffset.UTC))
-        .map(ZonedDateTime::toLocalDateTime);
+  /// {@return the type of a job that runs at these times, on one node of a cluster} Give it to
+  /// `withTypes`, or make it a bean. The job is a durable actor without a state, so it needs a
+  /// store. A failed run is retried, and then parked. After an outage, only the first missed run
+  /// comes.
+  ///
+  /// @param name the name of the type, as for an [ActorType]
+  /// @param code the job
+  public ActorType<?> job(String name, Job code) {
+    Objects.requireNonNull(code, "code");
+    Actor<Done> actor =
+        (mailbox, ctx) -> {
+          ctx.remindOn(name, this, Done.DONE);
+          for (Done _ : mailbox) {
+            code.run(ctx.dueTime().orElseGet(ctx::now), ctx);
+          }
+        };
+    return ActorType.of(name, Done.class, () -> actor)
+        .withState(Done.class)
+        .durable()
+        .withConstantInitialState()
+        .withAlwaysRunning("job");
   }
 
   /// {@return the word `cron`, the zone and the expression}

@@ -38,6 +38,17 @@ class CronTest {
           0 9 * * SUN-MON | 2026-01-02T09:00+01:00 | 01-04T09:00+01:00 01-05T09:00+01:00 01-11T09:00+01:00
           0 9 * * sat-sun | 2026-01-02T09:00+01:00 | 01-03T09:00+01:00 01-04T09:00+01:00 01-10T09:00+01:00
           0 0 13 * 5      | 2026-01-08T00:00+01:00 | 01-09T00:00+01:00 01-13T00:00+01:00
+          0 0 0 13 * 5    | 2026-01-08T00:00+01:00 | 02-13T00:00+01:00 03-13T00:00+01:00 11-13T00:00+01:00
+          0 30 2 * * ?    | 2026-03-28T02:30+01:00 | 03-29T03:00+02:00 03-30T02:30+02:00
+          */20 * * * * *  | 2026-10-25T02:59:30+02:00 | 10-25T02:59:40+02:00 10-25T02:00+01:00
+          @daily          | 2026-01-08T09:00+01:00 | 01-09T00:00+01:00
+          @WEEKLY         | 2026-01-08T09:00+01:00 | 01-11T00:00+01:00
+          0 9 ? * MON     | 2026-01-08T09:00+01:00 | 01-12T09:00+01:00
+          0 0 15,L * *    | 2026-01-20T09:00+01:00 | 01-31T00:00+01:00 02-15T00:00+01:00 02-28T00:00+01:00
+          0 0 0 L-3 * *   | 2026-01-20T09:00+01:00 | 01-28T00:00+01:00 02-25T00:00+01:00
+          0 0 0 1W,LW * ? | 2026-01-20T09:00+01:00 | 01-30T00:00+01:00 02-02T00:00+01:00
+          0 0 0 * * 5L    | 2026-01-01T09:00+01:00 | 01-30T00:00+01:00 02-27T00:00+01:00
+          0 0 0 ? * FRI#2 | 2026-01-01T09:00+01:00 | 01-09T00:00+01:00 02-13T00:00+01:00
           """)
   void scheduleHasItsTimesAlsoWhenClocksChange(
       String expression, OffsetDateTime start, String times) {
@@ -63,7 +74,6 @@ class CronTest {
       strings = {
         "",
         "nightly",
-        "0 30 2 * * *",
         "61 * * * *",
         "0 24 * * *",
         "*/0 * * * *",
@@ -75,5 +85,24 @@ class CronTest {
         assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN))
             .getMessage();
     assertTrue(message.contains("\"" + expression + "\""), message);
+  }
+
+  @ParameterizedTest
+  @Tag("DA-16")
+  @CsvSource({
+    "0 0 9 ? * 2-6, Quartz counts Sunday",
+    "0 0 9 * * ? 2027, Leave out the year",
+    "0 12 * * ? *, seems to be a year",
+    "0 0 9 * * L, L alone",
+    "? 9 * * *, fields of days",
+    "0 0 22-2 * * *, runs backwards",
+    "@reboot, @daily",
+    "0 0 0 30 2 *, never due"
+  })
+  void refusalNamesItsCause(String expression, String cause) {
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> Cron.of(expression, BERLIN))
+            .getMessage();
+    assertTrue(message.contains(cause), message);
   }
 }

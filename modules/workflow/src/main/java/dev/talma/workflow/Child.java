@@ -44,7 +44,8 @@ final class Child {
     this.runner = Instruments.untraced(system, () -> system.spawn(nameOf(self, number), code));
     run.startedBy(runner);
     runs.add(run);
-    Cancellable _ = Instruments.untraced(system, () -> ctx.monitor(runner, _ -> new Command.RunEnded(number)));
+    Cancellable _ =
+        Instruments.untraced(system, () -> ctx.monitor(runner, _ -> new Command.RunEnded(number)));
   }
 
   /// {@return a name that shows the workflow in logs and in the observer}

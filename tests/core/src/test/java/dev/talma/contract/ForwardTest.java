@@ -1,13 +1,13 @@
 package dev.talma.contract;
 
-import dev.talma.ExitReason;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.NoProcessException;
 import dev.talma.NotAnsweredException;

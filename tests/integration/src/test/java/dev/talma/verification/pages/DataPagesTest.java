@@ -215,23 +215,9 @@ class DataPagesTest {
   @Test
   void nightlyJobRunsAtItsTime() {
     List<Instant> runs = new CopyOnWriteArrayList<>();
-    Actor<Report> job =
-        Actor.stateful(
-            Report.class,
-            ctx -> {
-              ctx.remindOn(
-                  "report", Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")), new Report());
-              return 0;
-            },
-            (count, _, ctx) -> {
-              runs.add(ctx.now());
-              return count + 1;
-            });
     var type =
-        ActorType.of("job", Report.class, () -> job)
-            .withState(Integer.class)
-            .durable()
-            .withAlwaysRunning("sales");
+        Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin"))
+            .job("report", (due, ctx) -> runs.add(due));
     try (TestSystem system =
         TestSystem.create(
             "shop",
