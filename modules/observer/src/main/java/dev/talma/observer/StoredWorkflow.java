@@ -71,7 +71,7 @@ public record StoredWorkflow(
 
     /// The tag of an entry has the kind, the type of the value or a mark, and the name.
     private static Event of(JournalEntry entry) {
-      String[] tag = entry.tag().split(" ", 3);
+      String[] tag = entry.tag().replaceFirst("\\x1f[-\\d ]+$", "").split(" ", 3);
       String type = tag.length == 3 ? tag[1] : "";
       if (type.equals("!pivot") || type.equals("!closed")) { // a note has its kind in its mark
         return new Event(entry.number(), type.substring(1), tag[2], "ok", "");

@@ -3,6 +3,7 @@ package dev.talma.spring;
 import dev.talma.ActorType;
 import dev.talma.store.Projection;
 import dev.talma.streams.TopicType;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.WorkflowType;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 
-/// Finds the beans that run on actors of their own: workflow types, topic types and projections.
-/// Two of their modules are optional.
+/// Finds the beans that run on actors of their own: workflow types, limits, topic types and
+/// projections. Two of their modules are optional.
 final class TypeBeans {
   private TypeBeans() {}
 
@@ -25,6 +26,7 @@ final class TypeBeans {
         .forEach(each -> types.add(each.actors()));
     if (isPresent("dev.talma.workflow.WorkflowType")) {
       addAll(beans, WorkflowType.class, each -> ((WorkflowType<?, ?>) each).actors(), types);
+      addAll(beans, Limit.class, each -> ((Limit) each).actors(), types);
     }
     if (isPresent("dev.talma.store.Projection")) {
       addAll(beans, Projection.class, each -> ((Projection) each).actors(), types);

@@ -45,7 +45,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /// The function of a workflow is a method of a bean with `@Transactional`. The store and the bean
 /// share a small pool without auto-commit.
-@Tag("WF-26")
 class TransactionalWorkflowTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Retry QUICK =
@@ -109,6 +108,7 @@ class TransactionalWorkflowTest {
   }
 
   @Test
+  @Tag("WF-26")
   void eachStepIsCommittedOnceAlsoWithMoreWorkflowsThanConnections() throws SQLException {
     List<String> names = IntStream.range(10, 30).mapToObj(String::valueOf).toList();
     inTransaction(
@@ -128,6 +128,7 @@ class TransactionalWorkflowTest {
   }
 
   @Test
+  @Tag("WF-26")
   void failedAttemptsAndFailedCommitsLeaveNothingAndKeepEarlierSteps() throws SQLException {
     inTransaction(
         (_, flow) -> {
@@ -171,6 +172,7 @@ class TransactionalWorkflowTest {
   }
 
   @ParameterizedTest
+  @Tag("WF-26")
   @ValueSource(strings = {"none", "transactional", "plain"})
   void stepIsCommittedOrFailsAlsoBehindSecondProxy(String proxy) throws SQLException {
     Workflow.Body<String, String> body =
@@ -199,6 +201,7 @@ class TransactionalWorkflowTest {
   }
 
   @Test
+  @Tag("WF-26")
   void stepWhoseTransactionCannotCommitIsStuck() throws SQLException {
     inTransaction(
         (input, _) -> input,

@@ -4,6 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ final class JournalRows {
       """;
   private static final String PAGE =
       """
-      select number, tag, body from talma_entry where type = ? and name = ? and number > ?
+      select number, tag, body, times from talma_entry where type = ? and name = ? and number > ?
       order by number limit ?\
       """;
   private static final String LABELLED =
@@ -36,7 +37,11 @@ final class JournalRows {
       """;
   private static final String CLEAR = "delete from talma_entry where $keys";
   private static final String APPEND =
-      "insert into talma_entry (type, name, number, tag, body) $values";
+      "insert into talma_entry (type, name, number, tag, body, times) $values";
+
+  /// A workflow appends the times of an entry to its tag. They get a column of their own, because a
+  /// node of `95c412dd` would take them for a part of the step's name.
+  private static final char BEFORE_TIMES = 0x1f;
 
   private JournalRows() {}
 
@@ -62,14 +67,17 @@ final class JournalRows {
     List<JournalEntry> page = new ArrayList<>();
     session.read(
         PAGE,
-        row ->
-            page.add(
-                new JournalEntry(row.getLong(1), Texts.read(row.getString(2)), row.getString(3))),
+        row -> page.add(new JournalEntry(row.getLong(1), tagOf(row), row.getString(3))),
         actor.type(),
         Texts.write(actor.name()),
         after,
         limit);
     return page;
+  }
+
+  private static String tagOf(ResultSet row) throws SQLException {
+    String times = row.getString(4);
+    return Texts.read(row.getString(2)) + (times == null ? "" : BEFORE_TIMES + Texts.read(times));
   }
 
   /// See [Store#labelled].
@@ -113,17 +121,21 @@ final class JournalRows {
 
   /// {@return the new entries of changes}
   static Rows entries(List<ChangeRows.Entry> changes) {
-    Rows rows = new Rows("type text", "name text", "number bigint", "tag text", "body json");
+    Rows rows =
+        new Rows("type text", "name text", "number bigint", "tag text", "body json", "times text");
     for (ChangeRows.Entry each : changes) {
       ActorId actor = each.change().actor();
       for (JournalEntry entry :
           each.remarks().journal().map(JournalChange::entries).orElse(List.of())) {
+        String tag = entry.tag();
+        int end = tag.lastIndexOf(BEFORE_TIMES);
         rows.add(
             actor.type(),
             Texts.write(actor.name()),
             entry.number(),
-            Texts.write(entry.tag()),
-            entry.json());
+            Texts.write(end < 0 ? tag : tag.substring(0, end)),
+            entry.json(),
+            end < 0 ? null : Texts.write(tag.substring(end + 1)));
       }
     }
     return rows;

@@ -172,9 +172,11 @@ final class Tables {
       create index if not exists talma_inbox_actor on talma_inbox (type, name, id)\
       """;
 
+  private static final String ENTRY_TIMES = "alter table talma_entry add $column times text";
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX);
+      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES);
 
   private static final String BEGIN =
       """

@@ -139,6 +139,9 @@ public final class TestWorkflows {
       TestSystem system, WorkflowStatus own, WorkflowHandle<?, ?>... awaited) {
     List<Instant> deadlines = new ArrayList<>();
     own.until().ifPresent(deadlines::add);
+    if (own.detail().startsWith("a permit of the limit")) { // a rate needs the clock
+      deadlines.add(system.time().now().plusSeconds(1));
+    }
     for (WorkflowHandle<?, ?> other : awaited) {
       settle(system, other).until().ifPresent(deadlines::add);
     }

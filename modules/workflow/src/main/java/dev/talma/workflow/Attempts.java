@@ -6,7 +6,6 @@ import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.Call.Kind;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
@@ -22,13 +21,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param <T> the type of the result
 final class Attempts<T> {
-  /// The time between the tries of a stuck workflow.
-  static final Duration WHILE_STUCK = Duration.ofMinutes(1);
 
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-
-  /// The number of attempts of a step that must get no further one.
-  private static final int FINAL = Integer.MAX_VALUE;
 
   private final Flow flow;
   private final Calls calls;
@@ -41,8 +35,8 @@ final class Attempts<T> {
   /// Whether an undo depends on the stored outcome.
   private final boolean hasUndo;
 
-  /// Whether the workflow gets stuck when no attempts are left, instead of an exception.
-  private final boolean waitsForHelp;
+  private final RetryRule rule;
+  private final StepOptions<?> options;
 
   private Pending pending;
 
@@ -60,8 +54,11 @@ final class Attempts<T> {
     this.code = code;
     this.encode = encode;
     this.hasUndo = options.tiedUndo().isPresent();
-    this.waitsForHelp = call.kind() == Kind.UNDO || calls.isPastPivot;
+    this.options = options;
+    this.rule =
+        RetryRule.of(call.kind(), options, calls.isPastPivot, calls.self.type().waitsForHelp());
     this.pending = calls.pending(call, Optional.empty());
+    calls.attempts = pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts();
   }
 
   /// {@return the result, or the mark of a failure or a cancellation}
@@ -73,9 +70,11 @@ final class Attempts<T> {
       // A repeated ask has no second effect, and tells its undo what has happened.
       boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
       if (calls.isCancelDue() && !mustFinish) {
+        link.release();
         return hasUndo && !mayHaveBegun ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
       }
       if (pending.failure().isEmpty() || pending.isDue(calls.time.now())) {
+        options.limit.ifPresent(limit -> link.acquire(limit, pending, retry.timeout()));
         OuterTransaction.Way way =
             call.kind() == Kind.STEP
                 ? link.converted(() -> OuterTransaction.way(link.runs.hasLostCommit))
@@ -96,7 +95,7 @@ final class Attempts<T> {
     Failure why = pending.failure().orElseThrow();
     // After a crash, the actor has stored nothing of the request, or it would not have taken it.
     boolean hasNoEffect =
-        pending.attempts() == FINAL
+        pending.attempts() == RetryRule.FINAL
             || why.exception().equals(TargetStoppedException.class.getName());
     Encoded failure = calls.failed(why);
     return hasUndo && call.kind() == Kind.ASK && hasNoEffect
@@ -105,16 +104,11 @@ final class Attempts<T> {
   }
 
   private boolean isOver() {
-    return pending.attempts() == FINAL || (!waitsForHelp && isExhausted(pending));
-  }
-
-  private boolean isExhausted(Pending after) {
-    return after.attempts() >= retry.attempts();
+    return rule.isOver(pending);
   }
 
   private Report waiting(Pending after) {
-    boolean needsHelp = waitsForHelp && isExhausted(after) && after.attempts() != FINAL;
-    return new Report.Waiting(after, needsHelp, Optional.empty());
+    return new Report.Waiting(after, rule.isStuck(after), Optional.empty());
   }
 
   /// Makes one attempt. {@return its result; empty if it has failed}
@@ -122,7 +116,7 @@ final class Attempts<T> {
   /// @param isOwn whether the attempt gets a new transaction
   private Optional<Encoded> attempt(boolean isOwn) {
     link.requireRunning();
-    Object attempt = link.run.beginAttempt(call).orElseThrow(link::stop);
+    Object attempt = link.run.beginAttempt(call, options.isInterruptible).orElseThrow(link::stop);
     if (calls.replay.made() == 1) {
       link.runs.beginsWith(call);
     }
@@ -131,17 +125,24 @@ final class Attempts<T> {
     Cancellable limit =
         calls.time.schedule(Calls.bounded(retry.timeout()), () -> giveUp(attempt, before, isLate));
     calls.inside = Optional.of(before);
+    calls.attempts = before.attempts() + 1;
     long begin = calls.time.nanoTime();
     Span span = flow.instruments.begin(call);
     T result = null;
     Throwable thrown = null;
     try {
-      result = isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before);
+      result =
+          ScopedValue.where(
+                  Attempt.CURRENT, new Attempt(calls.self, before, () -> link.run.runs(attempt)))
+              .call(
+                  () ->
+                      isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));
     } catch (Throwable any) {
       thrown = any;
     }
     link.run.endAttempt();
     limit.cancel();
+    link.release();
     pending = calls.inside.orElseThrow();
     calls.inside = Optional.empty();
     flow.instruments.end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
@@ -179,7 +180,7 @@ final class Attempts<T> {
         thrown -> {
           boolean hasFailed = thrown instanceof Exception && !OuterTransaction.isCommit(thrown);
           if (isCommitted.getAsBoolean()) {
-            link.add(new Entry(call, result));
+            link.add(calls.entry(call, result));
             if (hasFailed) {
               LOG.warn(
                   "The {} of the workflow {} is committed, but code after its commit has failed",
@@ -233,20 +234,12 @@ final class Attempts<T> {
 
   /// {@return the call after a further failed attempt}
   private Pending failed(Pending before, Throwable thrown) {
-    int attempts =
-        switch (Verdict.of(call.kind(), thrown)) {
-          case LAST ->
-              call.kind() == Kind.UNDO ? Math.max(before.attempts() + 1, retry.attempts()) : FINAL;
-          case UNKNOWN -> before.attempts();
-          case FAILED, STUCK -> before.attempts() + 1;
-        };
-    Duration delay;
-    if (attempts < retry.attempts()) {
-      delay = retry.delays().delay(before.attempts(), ThreadLocalRandom.current());
-    } else {
-      delay = waitsForHelp && attempts != FINAL ? WHILE_STUCK : Duration.ZERO;
-    }
-    return before.failed(failureOf(thrown), attempts, calls.after(delay));
+    return rule.failed(
+        before,
+        Verdict.of(call.kind(), thrown),
+        failureOf(thrown),
+        calls.time.now(),
+        ThreadLocalRandom.current());
   }
 
   /// {@return an exception as it is stored} For a refused request, that is the actor's reason.
@@ -258,17 +251,23 @@ final class Attempts<T> {
   }
 
   private void log(Pending before, Pending after, Throwable thrown) {
-    if (after.attempts() == FINAL) {
+    if (after.attempts() == RetryRule.FINAL) {
       return;
     }
-    if (!waitsForHelp || !isExhausted(after)) {
+    if (!rule.isStuck(after)) {
       LOG.warn(
           "An attempt of the {} of the workflow {} has failed; {}",
           call,
           calls.self,
-          isExhausted(after) ? "it was the last one" : "it is tried again",
+          rule.isExhausted(after) ? "it was the last one" : "it is tried again",
           thrown);
-    } else if (link.runs.showsStuck(!isExhausted(before))) {
+    } else if (after.waitsForHelp()) {
+      LOG.error(
+          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow",
+          calls.self,
+          call,
+          thrown);
+    } else if (link.runs.showsStuck(!rule.isExhausted(before))) {
       LOG.error(
           "The workflow {} is stuck at the {}, which is tried again each minute. {}",
           calls.self,

@@ -24,7 +24,15 @@ record Call(Kind kind, String name) {
     ADD_UNDO("registration of the undo"),
     /// The function has thrown an exception that ends the workflow. The name is the phase.
     THROW("end as"),
-    UNDO("undo");
+    UNDO("undo"),
+    /// The start of a parallel step. Its result arrives as `ENDED`, under its
+    /// [label][Branch#label].
+    ASYNC("parallel step"),
+    /// A wait for promises. The value is the place of the promise that has ended it.
+    JOIN("wait for"),
+    /// The name is the label of a parallel step, or another workflow. The value says whether a
+    /// running attempt is interrupted.
+    CANCEL("cancellation of");
 
     private final String words;
 

@@ -28,6 +28,12 @@ final class Calls {
   /// The step or undo whose code runs now.
   Optional<Pending> inside = Optional.empty();
 
+  /// How many attempts the present call has made.
+  int attempts;
+
+  /// When the present call has begun; empty if it has no attempts, and does not wait.
+  private Optional<Instant> since = Optional.empty();
+
   boolean isPastPivot;
 
   /// Whether the function has ended, and its undos run.
@@ -86,7 +92,7 @@ final class Calls {
     if (!isOwnThread()) {
       var foreign =
           new IllegalStateException(
-              "The %s of the workflow %s is called by another thread than that of its function. For parallel work, start other workflows"
+              "The %s of the workflow %s is called by another thread than that of its function. Use flow.async for parallel work, and call no step inside another"
                   .formatted(call, self));
       Link.Unwind _ = link.fault(foreign);
       throw foreign;
@@ -96,7 +102,7 @@ final class Calls {
       Call outer = inside.get().call();
       String advice =
           outer.kind() == Kind.UNDO
-              ? "An undo can only call ask and transaction, without an undo of their own"
+              ? "An undo can only call ask and transaction, without an undo or a limit of their own"
               : "Steps cannot be nested: call it before or after";
       throw link.fault(
           new IllegalStateException(
@@ -113,7 +119,21 @@ final class Calls {
 
   /// {@return the last call, with the deadline and attempts of earlier runs}
   Pending pending(Call call, Optional<Instant> until) {
-    return replay.takePending().orElseGet(() -> Pending.of(call, replay.keyOf(call), until));
+    Pending pending =
+        replay
+            .takePending()
+            .orElseGet(() -> Pending.of(call, replay.keyOf(call), time.now(), until));
+    since = pending.since();
+    return pending;
+  }
+
+  /// {@return the entry that ends the present call}
+  Entry entry(Call call, Encoded result) {
+    Instant now = time.now();
+    var timing = Timing.of(since.orElse(now), now, attempts);
+    since = Optional.empty();
+    attempts = 0;
+    return new Entry(call, result, Optional.of(timing));
   }
 
   /// {@return the value of a call} Throws its stored failure or cancellation.
@@ -131,7 +151,7 @@ final class Calls {
       throw link.fault(new IllegalStateException(self.type().journalIsFull(self)));
     }
     Encoded result = live.get();
-    link.add(new Entry(call, result));
+    link.add(entry(call, result));
     return result;
   }
 

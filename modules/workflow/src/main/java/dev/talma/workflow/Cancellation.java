@@ -25,7 +25,7 @@ public enum Cancellation {
       if (entry.call().equals(Call.ending(Phase.CANCELLED))) {
         return phase.isEnded() ? TOO_LATE : PENDING;
       }
-      if (entry.value().is(Encoded.CANCELLED)) {
+      if (entry.value().is(Encoded.CANCELLED) && entry.call().kind().isOfFunction()) {
         known = SWALLOWED;
       } else if (known == PENDING
           && (entry.call().kind() == Call.Kind.THROW || entry.value().is(Encoded.PIVOT))) {

@@ -5,9 +5,12 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.Context;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// The keeper's side of a [Run].
 ///
@@ -29,18 +32,24 @@ final class Child {
   /// Whether the function waits, and has kept its thread.
   boolean isWaiting;
 
+  /// Whether a limit has offered a permit that the runner may have missed.
+  boolean hasOffer;
+
   /// Starts a runner, which waits for [#go].
   ///
   /// @param next how far earlier runs have come with the next call
   /// @throws dev.talma.SystemClosedException if the system closes
-  Child(Context<Command> ctx, WorkflowState state, LocalRuns runs, Frontier.Next next) {
+  Child(
+      Context<Command> ctx,
+      WorkflowState state,
+      LocalRuns runs,
+      Frontier.Next next,
+      Function<Run, Actor<Run.Signal>> work) {
     this.number = NUMBERS.incrementAndGet();
     this.run = new Run(state.self, ctx.self(), next);
     this.system = ctx.system();
     WorkflowHandle<?, ?> self = state.self;
-    Actor<Run.Signal> code =
-        new Runner<>(self, state.progress(), List.copyOf(state.notebook.entries()), run, runs)
-            .stopTimeout(self.type().stopTimeout());
+    Actor<Run.Signal> code = work.apply(run).stopTimeout(self.type().stopTimeout());
     this.runner = Instruments.untraced(system, () -> system.spawn(nameOf(self, number), code));
     run.startedBy(runner);
     runs.add(run);
@@ -75,6 +84,21 @@ final class Child {
     var go = new Run.Signal(List.copyOf(arrivals), cancel);
     boolean _ = Instruments.untraced(system, () -> runner.trySend(go)); // the mailbox has no bound
     arrivals.clear();
+  }
+
+  /// Whether the runner asks for a permit, or has one.
+  boolean needs(Command.NeedsPermit permit) {
+    boolean needs = run.ticket.equals(Optional.of(permit.ticket()));
+    hasOffer |= needs && permit.isOffer();
+    return needs;
+  }
+
+  /// Called when the keeper ends in order. A running step may finish, and no further one begins.
+  Run.Taken leave(Duration timeout) {
+    Run.Taken taken = run.takeLast();
+    run.stop(system.settings().timeSource(), timeout);
+    stop();
+    return taken;
   }
 
   /// Frees the thread of a function when it waits.

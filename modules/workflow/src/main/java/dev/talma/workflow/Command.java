@@ -3,6 +3,7 @@ package dev.talma.workflow;
 import dev.talma.Done;
 import dev.talma.Request;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The messages of a [Keeper]. They are stored, and go to other nodes, so their names must stay.
@@ -35,6 +36,21 @@ sealed interface Command {
   /// @param id names this request, so that a repeat skips no further undo with the same name
   record SkipUndo(String undo, String id) implements Command, Request<Command, Answer> {}
 
+  /// Lets each failed step make its next attempt now.
+  record RetryNow() implements Command, Request<Command, Answer> {}
+
+  /// @param id names this request, so that a repeat restarts nothing
+  record RestartNow(String id) implements Command, Request<Command, Answer> {}
+
+  /// @param name the name of the new workflow
+  /// @param step see [WorkflowHandle#fork]
+  record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
+
+  record ShowCause() implements Command, Request<Command, Optional<Pending>> {}
+
+  /// @param step the key of the step whose checkpoint is wanted; empty for the progress
+  record ShowValue(Optional<String> step) implements Command, Request<Command, Optional<Encoded>> {}
+
   record ShowCancellation() implements Command, Request<Command, Cancellation> {}
 
   record Show() implements Command, Request<Command, WorkflowStatus> {}
@@ -52,7 +68,20 @@ sealed interface Command {
   /// @param key the key of the parent's wait
   record Ended(String key, End end) implements Command {}
 
+  // --- from the origin of a fork, in this order
+
+  record Reserve(String origin) implements Command, Request<Command, Answer> {}
+
+  record Inherit(Entry entry) implements Command {}
+
+  record Forked(String id, Map<String, String> keys, List<Recipient> recipients)
+      implements Command {}
+
   // --- reminders
+
+  record WakeBranches() implements Command {}
+
+  record Overdue() implements Command {}
 
   record Wake() implements Command {}
 
@@ -69,7 +98,19 @@ sealed interface Command {
   ///
   /// @param id see [Frontier.Finishing#id()]
   /// @param entries its result and the calls after it; empty if it has failed or was cut off
-  record StepEnded(String id, List<Entry> entries) implements Command, Request<Command, Done> {}
+  /// @param published the progress after the step
+  record StepEnded(String id, List<Entry> entries, Optional<Encoded> published)
+      implements Command, Request<Command, Done> {}
+
+  /// A limit asks whether the workflow needs a permit.
+  ///
+  /// @param isOffer whether the permit has not been taken yet
+  record NeedsPermit(String ticket, boolean isOffer)
+      implements Command, Request<Command, Boolean> {}
+
+  /// @param step as for [ShowValue]
+  record StoreValue(Optional<String> step, Encoded value)
+      implements Command, Request<Command, Done> {}
 
   /// The present run may have a report.
   record Look() implements Command {}

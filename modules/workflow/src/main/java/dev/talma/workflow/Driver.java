@@ -9,9 +9,12 @@ import dev.talma.workflow.Progress.Restarts;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,8 @@ import org.slf4j.LoggerFactory;
 /// - the mark "has work" while the function runs;
 /// - a reminder while it waits for a time, is stuck, or its step finishes on another node;
 /// - the search of the [RunQueue] while it is queued;
+/// - its ticket in the backlog of a [Limit];
+/// - an operator, if it waits for help;
 /// - or else the message for which it waits.
 ///
 /// *Threading*: the keeper.
@@ -48,7 +53,9 @@ final class Driver {
   private final Context<Command> ctx;
   private final WorkflowState state;
   private final Ending ending;
-  private final LocalRuns runs;
+  final LocalRuns runs;
+  final Branches branches;
+  private boolean isLeaving;
 
   /// The end of the keeper reads this field, also after a kill.
   private volatile @Nullable Child child;
@@ -61,7 +68,9 @@ final class Driver {
     this.state = state;
     this.ending = ending;
     this.runs = (LocalRuns) state.self.codecs().storage().companion(state.self.type().name());
+    this.branches = new Branches(ctx, state, this);
     Cancellable _ = Cancellable.endingWithRun(this::cutOff);
+    Cancellable _ = Cancellable.endingWithRun(branches::cutOff);
   }
 
   private Progress progress() {
@@ -73,7 +82,7 @@ final class Driver {
         .flatMap(present -> present.run.step())
         .filter(_ -> state.phase() == Phase.RUNNING)
         .map(Driver::running)
-        .orElse(progress().status());
+        .orElse(state.status());
   }
 
   private static WorkflowStatus running(Call step) {
@@ -84,6 +93,17 @@ final class Driver {
   void arrive(Entry entry) {
     state.notebook.append(entry);
     Optional.ofNullable(child).ifPresent(present -> present.arrived(entry));
+    if (state.phase() == Phase.WAITING
+        && progress().pending().filter(it -> it.call().kind() == Call.Kind.JOIN).isPresent()) {
+      resume();
+    }
+  }
+
+  /// Whether code of the workflow runs, here or on its former node.
+  boolean isRunning() {
+    return Optional.ofNullable(child).filter(it -> !it.isWaiting).isPresent()
+        || finishing().isPresent()
+        || branches.hasRunningStep();
   }
 
   /// Whether no code of the function has had an effect, or will have one before [#resume()].
@@ -100,6 +120,8 @@ final class Driver {
   /// Called at the start of the workflow. The keeper may have served an earlier one of this name.
   void start() {
     next = Optional.empty();
+    branches.reset();
+    ending.begin();
     state.save(state.frontier().with(Next.NOT_BEGUN));
     resume();
   }
@@ -109,8 +131,71 @@ final class Driver {
     if (progress().isQueued()) {
       resume();
     } else if ((state.phase() == Phase.RUNNING && finishing().isEmpty())
-        || (state.phase() == Phase.STUCK && ctx.reminder(WAKE).isEmpty())) {
+        || (state.phase() == Phase.STUCK && ctx.reminder(WAKE).isEmpty() && !waitsForHelp())) {
       recover();
+    }
+  }
+
+  private boolean waitsForHelp() {
+    return progress().pending().filter(Pending::waitsForHelp).isPresent()
+        && state.extras().bug().isEmpty()
+        && state.cancel() == Run.Cancel.NO;
+  }
+
+  /// Whether nothing else brings the next replay: no queue, and no reminder of a stuck function.
+  boolean canReplay() {
+    return !progress().isQueued()
+        && state.extras().bug().isEmpty()
+        && progress().restarts().delay().isZero();
+  }
+
+  /// Lets the function bring the code of its parallel steps.
+  void replay() {
+    if (canReplay()) {
+      resume();
+    }
+  }
+
+  /// See [WorkflowHandle#retry()].
+  void retryNow() {
+    branches.retryNow();
+    freeThread();
+    if (child == null && finishing().isEmpty() && !progress().isQueued()) {
+      Optional<Pending> due =
+          progress()
+              .pending()
+              .map(it -> it.failure().isPresent() ? it.with(Optional.of(ctx.now())) : it);
+      state.save(progress().withPending(due).with(RUNNING).with(state.frontier()));
+      resume();
+    }
+  }
+
+  /// Brings a cancellation to the function, and to its step if that is interruptible.
+  void cancel() {
+    Optional.ofNullable(child).ifPresent(present -> present.run.cancel());
+    resume();
+  }
+
+  /// {@return whether the workflow waits for a permit, or may be using it}
+  boolean needs(Command.NeedsPermit permit) {
+    Optional<String> ticket = Optional.of(permit.ticket());
+    boolean isAsking = Optional.ofNullable(child).filter(it -> it.needs(permit)).isPresent();
+    if (state.extras().ticket().equals(ticket)) {
+      resume();
+      return true;
+    }
+    return isAsking
+        || branches.needs(permit)
+        || state.extras().permit().map(Permit::ticket).equals(ticket)
+        || (!permit.isOffer()
+            && (finishing().isPresent()
+                || runs.attempts.stream().anyMatch(it -> it.ticket().equals(permit.ticket()))));
+  }
+
+  void dropCheckpoints(Predicate<String> hasEnded) {
+    Map<String, Encoded> left = new HashMap<>(state.extras().checkpoints());
+    if (left.keySet().removeIf(hasEnded)) {
+      state.save(state.extras().withCheckpoints(left));
     }
   }
 
@@ -155,7 +240,7 @@ final class Driver {
     }
     Next known = next.orElse(state.frontier().next());
     Run.Cancel cancel = state.cancel();
-    if (runs.isDraining()) {
+    if (runs.isDraining() || isLeaving) {
       leaveToSuccessor();
       return;
     }
@@ -170,7 +255,14 @@ final class Driver {
         if (state.notebook.calls() == 0 && known == Next.NOT_BEGUN && runs.beginsWithStep()) {
           state.save(state.frontier().with(Next.BEGUN));
         }
-        present = new Child(ctx, state, runs, known);
+        var start =
+            new Link.Start(
+                state.self,
+                progress(),
+                state.extras(),
+                List.copyOf(state.notebook.entries()),
+                runs);
+        present = new Child(ctx, state, runs, known, run -> new Runner<>(state.self, start, run));
         child = present;
       } else {
         ctx.timers().cancel(WAKE);
@@ -192,7 +284,7 @@ final class Driver {
       state.save(RUNNING);
     }
     ctx.cancelReminder(WAKE);
-    ctx.journal().markWork(true);
+    state.markWork(true);
   }
 
   private void leaveToSuccessor() {
@@ -214,31 +306,47 @@ final class Driver {
 
   private void pause(WorkflowStatus status) {
     state.save(status);
-    ctx.journal().markWork(false);
+    state.markWork(false);
     status.until().ifPresent(this::remind);
   }
 
   private void remind(Instant due) {
-    Duration left = Duration.between(ctx.now(), due);
-    ctx.remind(WAKE, left.isNegative() ? Duration.ZERO : left, new Command.Wake());
+    state.remind(WAKE, due, new Command.Wake());
   }
 
   private void stuck(String detail) {
-    Optional<Instant> nextTry = Optional.of(ctx.now().plus(Attempts.WHILE_STUCK));
+    Optional<Instant> nextTry = Optional.of(ctx.now().plus(RetryRule.WHILE_STUCK));
     pause(new WorkflowStatus(Phase.STUCK, detail, nextTry));
   }
 
   // --- reports
 
-  /// Handles the report of the runner, if there is one.
-  void look() {
+  /// Handles the report of the runner, if there is one. {@return whether there was one}
+  boolean look() {
     Child present = child;
     Report report = present == null ? null : present.run.takeReport().orElse(null);
     if (present == null || report == null) {
-      return;
+      return false;
     }
     store(present.run.take());
+    branches.add(present.run.takeCodes());
+    if (!(report instanceof Report.Stepped)) {
+      state.save(state.extras().withTicket(Optional.empty()).withBug(Optional.empty()));
+    }
     switch (report) {
+      case Report.Admitted(Permit permit) -> {
+        state.save(state.extras().withPermit(Optional.of(permit)));
+        present.go(state.cancel());
+      }
+      case Report.Queued(String ticket, WorkflowStatus status) -> {
+        child = null;
+        state.save(state.extras().withTicket(Optional.of(ticket)));
+        pause(status);
+        recordStop();
+        if (present.hasOffer || !present.knows(state.cancel())) {
+          resume();
+        }
+      }
       case Report.Stepped() -> go(present);
       case Report.Closing() -> {
         if (!present.hasArrivals()) {
@@ -247,8 +355,9 @@ final class Driver {
         go(present);
       }
       case Report.Waiting waiting -> await(present, waiting);
-      case Report.Stuck(String detail, String cause) -> {
+      case Report.Stuck(String detail, String cause, Failure failure) -> {
         child = null;
+        state.save(state.extras().withBug(Optional.of(failure)));
         stuck(detail);
         recordStop();
         state.count("stuck", cause);
@@ -261,6 +370,7 @@ final class Driver {
         finish(end);
       }
     }
+    return true;
   }
 
   private void go(Child present) {
@@ -270,6 +380,7 @@ final class Driver {
 
   private void store(Run.Taken taken) {
     next = Optional.of(taken.next());
+    taken.published().ifPresent(_ -> state.save(state.extras().withPublished(taken.published())));
     append(taken.entries());
   }
 
@@ -278,7 +389,11 @@ final class Driver {
     long before = state.notebook.calls();
     for (Entry entry : entries) {
       state.notebook.append(entry);
-      ending.watchIfStarted(entry);
+      ending.tellChild(entry);
+    }
+    if (state.notebook.calls() > before && !state.extras().equals(Extras.NONE)) {
+      state.save(state.extras().withTicket(Optional.empty()).withBug(Optional.empty()));
+      dropCheckpoints(key -> branches.withKey(key).isEmpty());
     }
     if (state.notebook.calls() > before
         && (progress().pending().isPresent() || state.phase() == Phase.STUCK)) {
@@ -304,6 +419,7 @@ final class Driver {
     }
     boolean isLong =
         pending.call().kind() != Call.Kind.RECEIVE
+            && pending.call().kind() != Call.Kind.JOIN
             && pending.until().filter(ctx.now().plus(SHORT_WAIT)::isBefore).isPresent();
     if (present.hasArrivals() || !present.knows(state.cancel())) {
       resume();
@@ -326,6 +442,7 @@ final class Driver {
 
   /// Called when a runner has ended. If it has left no report, it was stopped or killed.
   void runEnded(long number) {
+    branches.runEnded(number);
     Child ended = child;
     if (ended == null || ended.number != number) {
       return;
@@ -362,7 +479,8 @@ final class Driver {
   }
 
   void finish(End end) {
-    ctx.journal().markWork(false);
+    branches.reset();
+    state.markWork(false);
     ctx.cancelReminder(WAKE);
     ending.finish(end);
   }
@@ -372,23 +490,31 @@ final class Driver {
   /// Called when the keeper ends in order. A running step goes on, and its result follows the
   /// workflow to its next keeper.
   void leave() {
+    isLeaving = true;
     Child present = child;
-    if (present == null) {
-      return;
+    if (present != null) {
+      child = null;
+      Run.Taken taken = present.leave(state.self.type().stopTimeout());
+      store(taken);
+      recordStop();
+      handOff(present, taken)
+          .ifPresent(
+              step -> {
+                pause(running(taken.step().orElseThrow()));
+                awaitFinishing(step);
+              });
     }
-    child = null;
-    Run.Taken taken = present.run.takeLast();
-    Duration timeout = state.self.type().stopTimeout();
-    present.run.stop(ctx.system().settings().timeSource(), timeout);
-    present.stop();
-    store(taken);
-    recordStop();
-    if (taken.step().isPresent() && !state.self.codecs().storage().isClosing()) {
-      String id = UUID.randomUUID().toString();
-      runs.handOff(state.self, present.run, id);
-      pause(running(taken.step().get()));
-      awaitFinishing(new Finishing(id, ctx.now().plus(timeout), false));
+    branches.leave();
+  }
+
+  /// {@return the step that finishes on this node; empty if there is none}
+  Optional<Finishing> handOff(Child leaving, Run.Taken taken) {
+    if (taken.step().isEmpty() || state.self.codecs().storage().isClosing()) {
+      return Optional.empty();
     }
+    String id = UUID.randomUUID().toString();
+    runs.handOff(state.self, leaving.run, id);
+    return Optional.of(new Finishing(id, ctx.now().plus(state.self.type().stopTimeout()), false));
   }
 
   private void awaitFinishing(Finishing step) {
@@ -407,12 +533,14 @@ final class Driver {
 
   /// Called when a step has ended on the node from which the workflow has moved.
   void stepEnded(Command.StepEnded ended) {
+    branches.stepEnded(ended);
     if (finishing().filter(step -> step.id().equals(ended.id())).isEmpty()) {
       return;
     }
     long before = state.notebook.calls();
     state.save(state.frontier().withFinishing(Optional.empty()));
     append(ended.entries());
+    ended.published().ifPresent(_ -> state.save(state.extras().withPublished(ended.published())));
     if (state.notebook.calls() > before) {
       state.save(state.frontier().with(Next.NOT_BEGUN));
     }

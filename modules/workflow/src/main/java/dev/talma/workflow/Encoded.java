@@ -14,6 +14,7 @@ record Encoded(String type, String json) {
   // The marks of notes: see [Entry#note].
   static final Encoded PIVOT = new Encoded("!pivot", "null");
   static final Encoded CLOSED = new Encoded("!closed", "null");
+  static final Encoded OVERDUE = new Encoded("!overdue", "null");
 
   /// The mark of a [Failure].
   static final String FAILED = "!failed";
@@ -23,6 +24,11 @@ record Encoded(String type, String json) {
 
   /// The mark of an undo that an operator has skipped. The JSON is the id of that request.
   static final String SKIPPED = "!skipped";
+
+  /// {@return a number or a boolean that only Talma reads}
+  static Encoded plain(Object value) {
+    return new Encoded(NOTHING.type, value.toString());
+  }
 
   /// Whether a call has this mark instead of a result.
   boolean isMark() {

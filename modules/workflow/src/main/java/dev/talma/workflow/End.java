@@ -6,6 +6,8 @@ import java.util.Optional;
 /// How a workflow has ended, or that it was not started.
 record End(WorkflowStatus status, Optional<Encoded> result) {
 
+  static final End CANCELLED_IN_QUEUE = without(Phase.CANCELLED, "Cancelled while it was queued");
+
   static End without(Phase phase, String detail) {
     return new End(WorkflowStatus.of(phase, detail), Optional.empty());
   }

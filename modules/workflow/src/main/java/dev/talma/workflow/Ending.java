@@ -20,6 +20,7 @@ final class Ending {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final String TELL = "tell";
   private static final String EXPIRE = "expire";
+  private static final String DEADLINE = "deadline";
   private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
 
   private final Context<Command> ctx;
@@ -37,6 +38,12 @@ final class Ending {
     return state.progress();
   }
 
+  /// Called at the start, the restart or the fork.
+  void begin() {
+    ctx.cancelReminder(EXPIRE);
+    self.type().deadline().ifPresent(time -> ctx.remind(DEADLINE, time, new Command.Overdue()));
+  }
+
   void await(Command.AwaitEnd request) {
     if (progress().isOpen()) {
       askers.removeIf(asker -> !asker.isOpen());
@@ -47,10 +54,13 @@ final class Ending {
   }
 
   /// Asks a workflow that this one has started for its end. It may be deleted before it is awaited.
+  /// Or cancels that workflow.
   ///
   /// @param entry the last entry of the journal
-  void watchIfStarted(Entry entry) {
-    if (entry.isStart()) {
+  void tellChild(Entry entry) {
+    if (entry.call().kind() == Call.Kind.CANCEL && !Branch.isLabel(entry.call().name())) {
+      self.actorOf(entry.call().name()).send(new Command.Cancel());
+    } else if (entry.isStart()) {
       Call start = entry.call();
       String key =
           Recipient.Parent.keyOfStart(progress().id(), start, state.notebook.starts(start));
@@ -61,8 +71,14 @@ final class Ending {
   void finish(End reached) {
     End end = explained(reached);
     state.save(progress().ended(end));
+    Extras extras = state.extras();
+    extras.permit().ifPresent(permit -> permit.release(self));
+    state.save(Extras.NONE.withPublished(extras.published()).withLineage(extras.lineage()));
+    ctx.cancelReminder(DEADLINE);
     ctx.remind(EXPIRE, self.type().retention(), new Command.Expire());
-    Inbox.unread(state.notebook.entries()).forEach(self::discard);
+    if (extras.lineage().fork().isEmpty()) {
+      Inbox.unread(state.notebook.entries()).forEach(self::discard);
+    }
     askers.forEach(asker -> asker.reply(end));
     askers.clear();
     tellRecipients();
@@ -71,6 +87,10 @@ final class Ending {
 
   /// {@return the end, with the reason why a cancelled workflow is done}
   private End explained(End end) {
+    if (end.status().phase() == Phase.CANCELLED
+        && state.notebook.note(Encoded.OVERDUE).isPresent()) {
+      return End.without(Phase.CANCELLED, "Its deadline has passed. " + end.status().detail());
+    }
     if (end.status().phase() != Phase.DONE || !progress().isCancelled()) {
       return end;
     }

@@ -1,16 +1,31 @@
 package dev.talma.workflow;
 
 import dev.talma.durable.JournalEntry;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /// A row of a workflow's journal. Its tag has the kind of the call, the type of the value, and the
-/// name of the call: `STEP com.example.Room hotel`.
-record Entry(Call call, Encoded value) {
+/// name of the call: `STEP com.example.Room hotel`. Its [Timing] follows.
+record Entry(Call call, Encoded value, Optional<Timing> timing) {
+  /// The keeper gives such an entry the time of its commit.
+  Entry(Call call, Encoded value) {
+    this(call, value, Optional.empty());
+  }
 
   static Entry of(JournalEntry stored) {
-    String[] parts = stored.tag().split(" ", 3);
+    Optional<Timing> timing = Timing.in(stored.tag());
+    int end = stored.tag().length() - timing.map(Timing::suffix).orElse("").length();
+    String[] parts = stored.tag().substring(0, end).split(" ", 3);
     return new Entry(
-        new Call(Call.Kind.valueOf(parts[0]), parts[2]), new Encoded(parts[1], stored.json()));
+        new Call(Call.Kind.valueOf(parts[0]), parts[2]),
+        new Encoded(parts[1], stored.json()),
+        timing);
+  }
+
+  /// Whether two entries differ only in their times.
+  boolean isLike(Entry other) {
+    return call.equals(other.call) && value.equals(other.value);
   }
 
   /// @param type the simple name of the message's class
@@ -30,7 +45,7 @@ record Entry(Call call, Encoded value) {
   }
 
   boolean isNote() {
-    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED);
+    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED) || value.is(Encoded.OVERDUE);
   }
 
   /// Whether the function has started another workflow here.
@@ -38,8 +53,18 @@ record Entry(Call call, Encoded value) {
     return call.kind() == Call.Kind.START && value.is(Encoded.NOTHING);
   }
 
-  String tag() {
-    return call.kind().name() + " " + value.type() + " " + call.name();
+  /// Whether the function has started a parallel step here.
+  boolean isAsync() {
+    return call.kind() == Call.Kind.ASYNC && value.is(Encoded.NOTHING);
+  }
+
+  String tag(Instant now) {
+    return call.kind().name()
+        + " "
+        + value.type()
+        + " "
+        + call.name()
+        + timing.orElseGet(() -> Timing.of(now, now, 0)).suffix();
   }
 
   String messageClass() {

@@ -1,25 +1,56 @@
 package dev.talma.workflow;
 
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// An exception as it is stored.
 ///
 /// @param exception the name of its class
-record Failure(String exception, String message) {
+/// @param trace its stack trace; empty if `95c412dd` has stored it
+/// @param isFinal whether the step was refused, so that its key could only repeat the refusal
+record Failure(String exception, String message, Optional<String> trace, boolean isFinal) {
+  private static final int MOST_FRAMES = 25;
+  private static final int MOST_CAUSES = 5;
   private static final int LONGEST = 2_000;
 
   Failure {
-    message = message.length() > LONGEST ? message.substring(0, LONGEST) : message;
+    message = cut(message);
   }
 
   static Failure of(Throwable thrown) {
     return new Failure(
-        thrown.getClass().getName(), Objects.requireNonNullElse(thrown.getMessage(), ""));
+        thrown.getClass().getName(),
+        Objects.requireNonNullElse(thrown.getMessage(), ""),
+        Optional.of(traceOf(thrown)),
+        false);
+  }
+
+  /// Each cause keeps its first frames, because the last cause often says most.
+  private static String traceOf(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(MOST_CAUSES)
+        .map(
+            each ->
+                Stream.of(each.getStackTrace())
+                    .limit(MOST_FRAMES)
+                    .map(frame -> "\n\tat " + frame)
+                    .collect(Collectors.joining("", cut(each.toString()), "")))
+        .collect(Collectors.joining("\nCaused by: "));
+  }
+
+  private static String cut(String text) {
+    return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
+  }
+
+  Failure asFinal() {
+    return new Failure(exception, message, trace, true);
   }
 
   /// {@return a failure that needs no name of a class}
   static Failure of(String message) {
-    return new Failure(WorkflowFailedException.class.getName(), message);
+    return new Failure(WorkflowFailedException.class.getName(), message, Optional.empty(), false);
   }
 
   @Override

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.slf4j.MDC;
 
 /// The [Workflow] of one execution of the function.
 ///
@@ -28,10 +30,12 @@ final class Flow implements Workflow {
 
   final Calls calls;
   final Instruments instruments;
+  final Parallel parallel;
   private final Link link;
   private final Codecs codecs;
   private final Waits waits;
   private final Undos undos;
+  private int published;
 
   /// The answer of each change.
   private final Map<String, Boolean> changes = new HashMap<>();
@@ -49,6 +53,7 @@ final class Flow implements Workflow {
     this.link = calls.link;
     this.codecs = calls.codecs;
     this.waits = new Waits(calls);
+    this.parallel = new Parallel(calls, waits);
     this.undos = new Undos(this, calls);
   }
 
@@ -77,6 +82,10 @@ final class Flow implements Workflow {
 
   private <T> T step(
       Call call, ValueType<T> type, Step<T> code, StepOptions<?> options, Undo<T> undo) {
+    return perform(call, options, plan(call, type, code, undo));
+  }
+
+  private <T> Plan<T> plan(Call call, ValueType<T> type, Step<T> code, Undo<T> undo) {
     ValueCodec<T> _ = link.converted(() -> codecs.of(type)); // before the step has an effect
     Function<Encoded, T> decode =
         result -> {
@@ -85,7 +94,7 @@ final class Flow implements Workflow {
           }
           return link.converted(() -> codecs.read(type, result));
         };
-    return perform(call, options, new Plan<>(code, it -> codecs.write(type, it), decode, undo));
+    return new Plan<>(code, it -> codecs.write(type, it), decode, undo);
   }
 
   @Override
@@ -185,11 +194,19 @@ final class Flow implements Workflow {
     Encoded result =
         calls.stored(
             call, () -> new Attempts<>(this, call, options, plan.code, plan.encode).make());
-    if (hasUndo && result.mayHaveHadEffect()) {
-      Optional<Encoded> value = Optional.of(result).filter(it -> !it.isMark());
-      undos.add(call.name(), key -> plan.undo.run(key, value.map(plan.decode)));
+    if (hasUndo) {
+      tie(call, plan, () -> result);
     }
     return plan.decode.apply(calls.successful(call, result));
+  }
+
+  private <T> void tie(Call call, Plan<T> plan, Supplier<Encoded> outcome) {
+    undos.add(
+        call.name(),
+        () -> outcome.get().mayHaveHadEffect(),
+        key ->
+            plan.undo.run(
+                key, Optional.of(outcome.get()).filter(it -> !it.isMark()).map(plan.decode)));
   }
 
   private static <T> Undo<T> undoOf(StepOptions<? super T> options) {
@@ -202,14 +219,94 @@ final class Flow implements Workflow {
 
   @Override
   public Instant now() {
-    if (calls.isOwnThread() && calls.inside.isPresent()) {
-      return calls.time.now(); // the result of the step is stored
-    }
+    // the result of a step is stored
+    return Attempt.CURRENT.isBound() ? calls.time.now() : storedTime("now", Duration.ZERO);
+  }
+
+  private Instant storedTime(String name, Duration ahead) {
     Encoded stored =
         calls.resultOf(
-            calls.call(Kind.STEP, "now"),
-            () -> link.converted(() -> codecs.write(INSTANT, calls.time.now())));
+            calls.named(Kind.STEP, name),
+            () -> link.converted(() -> codecs.write(INSTANT, calls.after(ahead))));
     return link.converted(() -> codecs.read(INSTANT, stored));
+  }
+
+  @Override
+  public Attempt attempt() {
+    return Attempt.CURRENT.orElseThrow(
+        () ->
+            new IllegalStateException(
+                "flow.attempt() works only inside a step, on the thread of that step"));
+  }
+
+  @Override
+  public void progress(Object value) {
+    Class<?> declared =
+        calls.self.type().progressClass(Objects.requireNonNull(value, "the progress").getClass());
+    if (Attempt.CURRENT.isBound()) {
+      attempt().store(Optional.empty(), calls.self.encoded(declared, value));
+      return;
+    }
+    Call _ = calls.call(Kind.STEP, "progress");
+    published++;
+    if (calls.replay.isAtEnd()) {
+      link.publish(published, link.converted(() -> calls.self.encoded(declared, value)));
+    }
+  }
+
+  // --- promises
+
+  @Override
+  public <T> Promise<T> async(
+      String name, ValueType<T> type, Step<T> code, StepOptions<? super T> options) {
+    Call call = calls.named(Kind.ASYNC, name);
+    Plan<T> plan = plan(call, type, Objects.requireNonNull(code, "code"), undoOf(options));
+    var attempts =
+        new Branch.Code(
+            Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of()),
+            own ->
+                new Attempts<>(own, new Call(Kind.STEP, name), options, code, plan.encode).make());
+    Parallel.Started<T> started =
+        parallel.step(call, options.isInterruptible, attempts, plan.decode);
+    if (options.tiedUndo().isPresent()) {
+      tie(call, plan, started.outcome());
+    }
+    return started.promise();
+  }
+
+  @Override
+  public <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input) {
+    WorkflowHandle<I, R> other = type.on(system(), name);
+    Call await = awaitCall(other);
+    try {
+      start(type, name, input);
+    } catch (
+        WorkflowCancelledException cancelled) { // a crash may have cut off a start that has worked
+      parallel.child(await, end -> end).cancel();
+      throw cancelled;
+    }
+    return parallel.child(
+        await, end -> link.converted(() -> other.codecs().read(type.result(), end)));
+  }
+
+  @Override
+  public <M> Promise<M> message(Class<M> type) {
+    return parallel.message(type);
+  }
+
+  @Override
+  public Promise<Done> timer(String name, Duration time) {
+    return parallel.timer(name, storedTime(name, Objects.requireNonNull(time, "time")));
+  }
+
+  @Override
+  public <T> List<T> all(List<? extends Promise<? extends T>> promises) {
+    return parallel.all(promises);
+  }
+
+  @Override
+  public <P extends Promise<?>> P any(List<P> promises) {
+    return parallel.any(promises);
   }
 
   // --- other workflows
@@ -233,13 +330,19 @@ final class Flow implements Workflow {
   @Override
   public <R> R await(WorkflowType<?, R> type, String name) {
     WorkflowHandle<?, R> other = type.on(system(), name);
+    Encoded end = waits.await(awaitCall(other), other);
+    return link.converted(() -> other.codecs().read(type.result(), end));
+  }
+
+  private Call awaitCall(WorkflowHandle<?, ?> other) {
     Call call = calls.call(Kind.AWAIT, other.id().toString());
     if (call.name().equals(calls.self.id().toString())) {
       throw link.fault(new IllegalArgumentException("It awaits itself, and would wait for ever"));
     }
-    var _ = link.converted(() -> translatorOf(type.actors(), name)); // the keeper sends to it
-    Encoded end = waits.await(call, other);
-    return link.converted(() -> other.codecs().read(type.result(), end));
+    var _ =
+        link.converted(
+            () -> translatorOf(other.type().actors(), other.name())); // the keeper sends to it
+    return call;
   }
 
   // --- waits
@@ -282,7 +385,7 @@ final class Flow implements Workflow {
   public void undo(String name, Action code) {
     Objects.requireNonNull(code, "code");
     Encoded _ = calls.resultOf(calls.named(Kind.ADD_UNDO, name), () -> Encoded.NOTHING);
-    undos.add(name, code);
+    undos.add(name, () -> true, code);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.talma.workflow;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,8 +13,11 @@ import java.util.Optional;
 /// message: it has taken the oldest one of its class.
 final class Inbox {
   private final Map<String, Deque<Entry>> messages = new LinkedHashMap<>();
-  private final Map<String, Encoded> ends = new HashMap<>();
+  private final Map<String, Entry> ends = new HashMap<>();
   private boolean isClosed;
+
+  /// The order in which the messages and ends have arrived.
+  private final IdentityHashMap<Entry, Integer> places = new IdentityHashMap<>();
 
   /// {@return the messages of a journal that no call has received}
   static List<Entry> unread(List<Entry> journal) {
@@ -29,12 +33,15 @@ final class Inbox {
 
   /// Ignores an entry that is no arrival.
   void add(Entry entry) {
+    if (!entry.call().kind().isOfFunction()) {
+      places.put(entry, places.size());
+    }
     if (entry.call().kind() == Call.Kind.MESSAGE) {
       messages.computeIfAbsent(entry.messageClass(), _ -> new ArrayDeque<>()).add(entry);
     } else if (entry.isNote()) {
       isClosed |= entry.value().is(Encoded.CLOSED);
     } else if (entry.call().kind() == Call.Kind.ENDED) {
-      ends.putIfAbsent(entry.call().name(), entry.value());
+      ends.putIfAbsent(entry.call().name(), entry);
     }
   }
 
@@ -57,7 +64,17 @@ final class Inbox {
   }
 
   Optional<Encoded> end(String key) {
-    return Optional.ofNullable(ends.get(key));
+    return Optional.ofNullable(ends.get(key)).map(Entry::value);
+  }
+
+  /// {@return the place of an end in the order of arrival; empty if it has not arrived}
+  Optional<Integer> placeOfEnd(String key) {
+    return Optional.ofNullable(ends.get(key)).map(places::get);
+  }
+
+  /// As [#placeOfEnd], for the next message of a class.
+  Optional<Integer> placeOfMessage(String messageClass) {
+    return Optional.ofNullable(messages.get(messageClass)).map(Deque::peek).map(places::get);
   }
 
   /// {@return the classes of all messages that have arrived}

@@ -9,7 +9,9 @@ import dev.talma.Handler;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.Command.Answer;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -29,6 +31,7 @@ final class Keeper {
   private final Notebook notebook;
   private final Ending ending;
   private final Driver driver;
+  private final Mending mending;
 
   private Keeper(Context<Command> ctx, WorkflowHandle<?, ?> self) {
     this.ctx = ctx;
@@ -37,6 +40,7 @@ final class Keeper {
     this.notebook = state.notebook;
     this.ending = new Ending(ctx, state);
     this.driver = new Driver(ctx, state, ending);
+    this.mending = new Mending(ctx, state, driver, ending);
   }
 
   /// {@return the handler of a workflow's actor}
@@ -48,6 +52,7 @@ final class Keeper {
       public void init(Context<Command> ctx) {
         keeper = new Keeper(ctx, type.on(ctx.system(), name));
         keeper.driver.load();
+        keeper.driver.branches.settle();
       }
 
       @Override
@@ -69,7 +74,9 @@ final class Keeper {
   }
 
   private void handle(Command command) {
-    driver.look();
+    if (driver.look()) {
+      driver.branches.settle(); // first, so that an answer knows the steps of this report
+    }
     switch (command) {
       case Command.Start start -> ctx.reply(start, new Answer(start(start.input(), start.id())));
       case Command.Launch launch -> launch(launch);
@@ -96,9 +103,55 @@ final class Keeper {
         driver.stepEnded(ended);
         ctx.reply(ended, Done.DONE);
       }
+      case Command.RetryNow retry -> ctx.reply(retry, new Answer(mending.retry()));
+      case Command.RestartNow restart ->
+          ctx.reply(restart, new Answer(mending.restart(restart.id())));
+      case Command.ForkAs fork -> ctx.reply(fork, new Answer(mending.fork(fork)));
+      case Command.Reserve reserve ->
+          ctx.reply(reserve, new Answer(mending.reserve(reserve.origin())));
+      case Command.Inherit(Entry entry) -> notebook.append(entry);
+      case Command.Forked forked -> mending.forked(forked);
+      case Command.ShowCause show ->
+          ctx.reply(
+              show,
+              progress()
+                  .pending()
+                  .filter(it -> it.failure().isPresent())
+                  .or(driver.branches::failing));
+      case Command.ShowValue show ->
+          ctx.reply(
+              show,
+              show.step().isEmpty()
+                  ? state.extras().published()
+                  : show.step().map(state.extras().checkpoints()::get));
+      case Command.StoreValue value -> {
+        store(value);
+        ctx.reply(value, Done.DONE);
+      }
+      case Command.NeedsPermit permit -> ctx.reply(permit, driver.needs(permit));
+      case Command.WakeBranches() -> driver.branches.woken();
+      case Command.Overdue() -> overdue();
       case Command.Look() -> {}
       case Command.RunEnded(long run) -> driver.runEnded(run);
       case Command.FreeThread() -> driver.freeThread();
+    }
+    driver.branches.settle();
+  }
+
+  private void store(Command.StoreValue value) {
+    if (progress().isOpen() && value.step().isEmpty()) {
+      state.save(state.extras().withPublished(Optional.of(value.value())));
+    } else if (progress().isOpen()) {
+      Map<String, Encoded> checkpoints = new HashMap<>(state.extras().checkpoints());
+      checkpoints.put(value.step().orElseThrow(), value.value());
+      state.save(state.extras().withCheckpoints(checkpoints));
+    }
+  }
+
+  private void overdue() {
+    if (progress().isOpen() && !progress().isCancelled()) {
+      notebook.append(Entry.note(Encoded.OVERDUE, "deadline"));
+      Optional<String> _ = cancel(); // after the point of no return, the workflow goes on
     }
   }
 
@@ -108,6 +161,10 @@ final class Keeper {
   ///
   /// @param id see [Command.Start#id()]
   private Optional<String> start(Encoded input, Optional<String> id) {
+    if (state.phase() == Phase.NOT_STARTED && state.extras().lineage().origin().isPresent()) {
+      return Optional.of(
+          "The name of the workflow " + self + " is reserved for a fork. Use another name");
+    }
     if (state.phase() == Phase.NOT_STARTED) {
       notebook.append(new Entry(new Call(Call.Kind.INPUT, "input"), input));
       String own = id.orElseGet(() -> UUID.randomUUID().toString());
@@ -216,9 +273,9 @@ final class Keeper {
         state.save(state.frontier().cancelledStuck());
       }
       if (driver.hasNotBegun()) {
-        driver.finish(End.without(Phase.CANCELLED, "Cancelled while it was queued"));
+        driver.finish(End.CANCELLED_IN_QUEUE);
       } else {
-        driver.resume();
+        driver.cancel();
       }
     }
     return ACCEPTED;
@@ -235,7 +292,7 @@ final class Keeper {
   private Optional<String> skipUndo(Command.SkipUndo skip) {
     Call undo = new Call(Call.Kind.UNDO, skip.undo());
     var skipped = new Entry(undo, self.codecs().skipped(skip.id()));
-    if (notebook.entries().contains(skipped)) {
+    if (notebook.entries().stream().anyMatch(skipped::isLike)) {
       return ACCEPTED;
     }
     if (isStuckAt(undo)) {

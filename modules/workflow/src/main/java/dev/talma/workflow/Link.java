@@ -39,6 +39,15 @@ final class Link {
   private boolean isAnnounced;
 
   private boolean isStopped;
+  private final WorkflowHandle<?, ?> self;
+  private final Lineage lineage;
+
+  /// The permit of the next or present attempt.
+  private Optional<Permit> permit = Optional.empty();
+
+  // What earlier executions of the function have passed to the run. Each reports it only once.
+  private int published;
+  private int offered;
 
   /// What has to happen when the function has left its [OuterTransaction]. It takes what the
   /// function has thrown.
@@ -53,14 +62,26 @@ final class Link {
     }
   }
 
-  Link(Runner<?, ?> runner, Mailbox<Run.Signal> mailbox, Context<Run.Signal> ctx) {
-    this.run = runner.run();
-    this.runs = runner.runs();
+  /// What a run begins with.
+  ///
+  /// @param progress the state; for a parallel step, its call is the pending one
+  record Start(
+      WorkflowHandle<?, ?> self,
+      Progress progress,
+      Extras extras,
+      List<Entry> journal,
+      LocalRuns runs) {}
+
+  Link(Start start, Run run, Mailbox<Run.Signal> mailbox, Context<Run.Signal> ctx) {
+    this.run = run;
+    this.runs = start.runs;
+    this.self = start.self;
+    this.lineage = start.extras.lineage();
     this.mailbox = mailbox;
     this.ctx = ctx;
-    this.journal = new ArrayList<>(runner.journal());
-    this.pending = runner.progress().pending();
-    this.isAnnounced = !runner.progress().saysNotBegun(Entry.callsIn(journal));
+    this.journal = new ArrayList<>(start.journal);
+    this.pending = start.progress.pending();
+    this.isAnnounced = !start.progress.saysNotBegun(Entry.callsIn(journal));
   }
 
   /// {@return the journal for one execution of the function, from its beginning}
@@ -69,7 +90,7 @@ final class Link {
   Replay replay(String id) {
     inbox = new Inbox();
     journal.forEach(inbox::add);
-    return new Replay(id, journal, pending);
+    return new Replay(id, lineage, journal, pending);
   }
 
   Inbox inbox() {
@@ -95,18 +116,79 @@ final class Link {
     }
   }
 
+  /// @param number counts the calls of `progress` in one execution
+  void publish(int number, Encoded progress) {
+    if (number > published) {
+      published = number;
+      run.publish(progress);
+    }
+  }
+
+  void offer(int branch, Branch.Code code) {
+    if (branch > offered) {
+      offered = branch;
+      run.offer(branch, code);
+    }
+  }
+
+  // --- permits
+
+  /// Returns when the next attempt has its permit. If it has to wait, the run ends.
+  void acquire(Limit limit, Pending step, Duration timeout) {
+    if (permit.isEmpty() && OuterTransaction.isActive()) {
+      outside = _ -> acquire(limit, step, timeout);
+      throw new Unwind();
+    }
+    if (permit.isEmpty()) {
+      permit =
+          Optional.of(
+              request(
+                  limit, step.key(), Optional.of(Calls.bounded(timeout)), "the " + step.call()));
+      runs.attempts.add(permit.get());
+    }
+  }
+
+  /// @param timeout the time limit of the attempt; empty for a whole workflow
+  Permit request(Limit limit, String ticket, Optional<Duration> timeout, String what) {
+    run.ticket = Optional.of(ticket);
+    return converted(() -> Permit.acquire(self, limit, ticket, timeout))
+        .orElseThrow(
+            () -> {
+              String detail = "a permit of the limit \"%s\" for %s".formatted(limit.name(), what);
+              run.leave(
+                  new Report.Queued(
+                      ticket, WorkflowStatus.of(WorkflowStatus.Phase.WAITING, detail)));
+              return stop();
+            });
+  }
+
+  /// Gives back the permit of an attempt, if there is one.
+  void release() {
+    permit.ifPresent(
+        held -> {
+          run.ticket = Optional.empty();
+          runs.attempts.remove(held);
+          if (isInterrupted()) { // a killed actor cannot send
+            Thread _ = Thread.ofVirtual().start(() -> held.release(self));
+          } else {
+            held.release(self);
+          }
+        });
+    permit = Optional.empty();
+  }
+
   // --- reports
 
   /// Waits until all results are stored.
   void flush() {
-    if (run.hasEntries()) {
+    if (run.hasNews()) {
       report(new Report.Stepped());
     }
   }
 
   /// As [#flush()], and the store then knows that the next step may have begun.
   void announce() {
-    if (run.hasEntries() || !isAnnounced) {
+    if (run.hasNews() || !isAnnounced) {
       report(new Report.Stepped());
     }
   }
@@ -128,7 +210,7 @@ final class Link {
     run.leave(report);
     if (report instanceof Report.Waiting waiting) {
       pending = Optional.of(waiting.pending());
-    } else {
+    } else if (!(report instanceof Report.Admitted)) {
       isAnnounced = true;
     }
     awaitKeeper();

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,9 @@ final class LocalRuns implements Companion, RunQueue.Effects {
 
   /// How long the search pauses for each page that the last search has read.
   private static final Duration PAUSE_FOR_PAGE = Duration.ofMillis(100);
+
+  /// The permits of the attempts whose code has not returned.
+  final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
 
   final RunQueue queue;
   private final WorkflowType<?, ?> type;
@@ -190,7 +194,8 @@ final class LocalRuns implements Companion, RunQueue.Effects {
     Runnable tell =
         () -> {
           try {
-            tell(workflow, new Command.StepEnded(id, run.take().entries()));
+            Run.Taken last = run.take();
+            tell(workflow, new Command.StepEnded(id, last.entries(), last.published()));
           } finally {
             synchronized (this) {
               handoffs.remove(id);

@@ -2,6 +2,7 @@ package dev.talma.workflow;
 
 import dev.talma.durable.Journal;
 import dev.talma.durable.JournalEntry;
+import dev.talma.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,6 +24,7 @@ final class Notebook {
 
   private final Object workflow;
   private final Journal journal;
+  private final TimeSource time;
 
   /// The first entries of the journal.
   private final List<Entry> entries = new ArrayList<>();
@@ -35,7 +37,8 @@ final class Notebook {
 
   private long calls;
 
-  Notebook(Object workflow, Journal journal) {
+  Notebook(Object workflow, Journal journal, TimeSource time) {
+    this.time = time;
     this.workflow = workflow;
     this.journal = journal;
   }
@@ -94,7 +97,7 @@ final class Notebook {
   }
 
   void append(Entry entry) {
-    long number = journal.append(entry.tag(), entry.value().json()).number();
+    long number = journal.append(entry.tag(time.now()), entry.value().json()).number();
     if (number == entries.size() + 1) {
       remember(entry);
     }

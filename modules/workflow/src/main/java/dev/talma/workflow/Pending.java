@@ -9,30 +9,42 @@ import java.util.Optional;
 /// do not let the journal grow.
 ///
 /// @param key the key of the call
-/// @param until the deadline, or the time of the next attempt
+/// @param until the deadline, or the time of the next attempt. A step that waits for an operator
+///   has none
 /// @param attempts how many attempts have failed
 /// @param failure the exception of the last attempt
 /// @param refusals for an undo, how often an actor has refused each of its asks
+/// @param since when the call has begun; empty if `95c412dd` has stored it
 record Pending(
     Call call,
     String key,
     Optional<Instant> until,
     int attempts,
     Optional<Failure> failure,
-    Map<String, Integer> refusals) {
+    Map<String, Integer> refusals,
+    Optional<Instant> since) {
 
-  static Pending of(Call call, String key, Optional<Instant> until) {
-    return new Pending(call, key, until, 0, Optional.empty(), Map.of());
+  static Pending of(Call call, String key, Instant now, Optional<Instant> until) {
+    return new Pending(call, key, until, 0, Optional.empty(), Map.of(), Optional.of(now));
   }
 
-  Pending failed(Failure why, int failedAttempts, Instant next) {
-    return new Pending(call, key, Optional.of(next), failedAttempts, Optional.of(why), refusals);
+  Pending failed(Failure why, int failedAttempts, Optional<Instant> next) {
+    return new Pending(call, key, next, failedAttempts, Optional.of(why), refusals, since);
+  }
+
+  Pending with(Optional<Instant> time) {
+    return new Pending(call, key, time, attempts, failure, refusals, since);
+  }
+
+  /// Whether only an operator can cause the next attempt.
+  boolean waitsForHelp() {
+    return failure.isPresent() && until.isEmpty();
   }
 
   Pending refused(String ask) {
     Map<String, Integer> more = new HashMap<>(refusals);
     more.merge(ask, 1, Integer::sum);
-    return new Pending(call, key, until, attempts, failure, Map.copyOf(more));
+    return new Pending(call, key, until, attempts, failure, Map.copyOf(more), since);
   }
 
   boolean isDue(Instant now) {
@@ -42,7 +54,11 @@ record Pending(
   /// @param needsHelp whether the call has no attempts left, and must not fail
   WorkflowStatus status(boolean needsHelp) {
     if (needsHelp) {
-      String detail = "the " + call + " keeps failing: " + failure.orElseThrow();
+      String detail =
+          "the "
+              + call
+              + (waitsForHelp() ? " waits for help: " : " keeps failing: ")
+              + failure.orElseThrow();
       return new WorkflowStatus(WorkflowStatus.Phase.STUCK, detail, until);
     }
     String detail =

@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param isCancelled whether somebody has called [WorkflowHandle#cancel()]
 /// @param recipients the actors that have not been told of the end yet
 /// @param frontier what is known of the next call; it may be outdated
+/// @param extras only [WorkflowState] reads and writes this component
 record Progress(
     String id,
     Map<String, String> trace,
@@ -22,7 +23,30 @@ record Progress(
     Restarts restarts,
     List<Recipient> recipients,
     Optional<Encoded> result,
-    Optional<Frontier> frontier) {
+    Optional<Frontier> frontier,
+    Optional<Extras> extras) {
+  Progress(
+      String id,
+      Map<String, String> trace,
+      WorkflowStatus status,
+      Optional<Pending> pending,
+      boolean isCancelled,
+      Restarts restarts,
+      List<Recipient> recipients,
+      Optional<Encoded> result,
+      Optional<Frontier> frontier) {
+    this(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        Optional.empty());
+  }
 
   static final WorkflowStatus QUEUED = WorkflowStatus.of(Phase.RUNNING, "queued by withMaxRunning");
 
@@ -108,6 +132,20 @@ record Progress(
   Progress withPending(Optional<Pending> value) {
     return new Progress(
         id, trace, status, value, isCancelled, restarts, recipients, result, frontier);
+  }
+
+  Progress with(Extras value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        Optional.of(value).filter(it -> !it.equals(Extras.NONE)));
   }
 
   Progress cancelled() {

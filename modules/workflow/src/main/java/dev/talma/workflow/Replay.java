@@ -10,6 +10,7 @@ import java.util.UUID;
 /// Compares the calls of one run of the function with the journal. It has no effects.
 final class Replay {
   private final String id;
+  private final Lineage lineage;
   private final List<Entry> stored;
   private final List<Entry> notes;
   private final Map<Call, Integer> occurrences = new HashMap<>();
@@ -42,7 +43,8 @@ final class Replay {
 
   /// @param id see [Workflow#id()]
   /// @param pending the call after the last one of the journal
-  Replay(String id, List<Entry> journal, Optional<Pending> pending) {
+  Replay(String id, Lineage lineage, List<Entry> journal, Optional<Pending> pending) {
+    this.lineage = lineage;
     this.id = id;
     this.stored = journal.stream().filter(entry -> entry.call().kind().isOfFunction()).toList();
     this.notes = journal.stream().filter(Entry::isNote).toList();
@@ -88,7 +90,7 @@ final class Replay {
   }
 
   boolean has(Entry note) {
-    return notes.contains(note);
+    return notes.stream().anyMatch(note::isLike);
   }
 
   /// Whether an earlier run has thrown an exception that ends the workflow.
@@ -106,12 +108,12 @@ final class Replay {
   /// {@return the key of the last call} It does not depend on calls with other names, so it stays
   /// the same if new code adds a step before an unfinished one.
   String keyOf(Call call) {
-    return key(id, call, occurrences.getOrDefault(call, 0));
+    return lineage.key(id, call, occurrences.getOrDefault(call, 0));
   }
 
   /// {@return the key that a call will have}
   String nextKeyOf(Call call) {
-    return key(id, call, occurrences.getOrDefault(call, 0) + 1);
+    return lineage.key(id, call, occurrences.getOrDefault(call, 0) + 1);
   }
 
   /// @param owner the id of the workflow, or the key of the undo that makes the call

@@ -22,7 +22,13 @@ sealed interface Report {
   /// The run has ended, and the workflow is stuck.
   ///
   /// @param cause the tag for the metrics
-  record Stuck(String detail, String cause) implements Report {}
+  record Stuck(String detail, String cause, Failure failure) implements Report {}
+
+  /// The run has ended, and goes on when a limit offers a permit for this ticket.
+  record Queued(String ticket, WorkflowStatus status) implements Report {}
+
+  /// The whole workflow has got its permit, and goes on when that is stored.
+  record Admitted(Permit permit) implements Report {}
 
   record Finished(End end) implements Report {}
 }

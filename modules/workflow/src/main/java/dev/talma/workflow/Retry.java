@@ -3,6 +3,7 @@ package dev.talma.workflow;
 import dev.talma.Backoff;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 
 /// The attempts of a step. Failed attempts and the time of the next one are stored. An attempt that
 /// a crash, a move or a shutdown cuts off does not count.
@@ -56,5 +57,22 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
   /// @param value a positive duration
   public Retry withTimeout(Duration value) {
     return new Retry(attempts, delays, value);
+  }
+
+  /// {@return the options of a step that waits for help after these attempts} The workflow is then
+  /// [stuck][WorkflowStatus.Phase#STUCK], and nothing is undone. [WorkflowHandle#retry()] makes a
+  /// further attempt. A [WorkflowFailedException] in the step, or a refused ask, still fails it.
+  ///
+  /// @param <T> the type of the step's result
+  public <T> StepOptions<T> thenWaitForHelp() {
+    return StepOptions.of(this, Optional.of(true));
+  }
+
+  /// {@return the options of a step that throws a [StepFailedException] after these attempts} It
+  /// does so in spite of [WorkflowType#withWaitingForHelp()] and [Workflow#pivot].
+  ///
+  /// @param <T> the type of the step's result
+  public <T> StepOptions<T> thenFail() {
+    return StepOptions.of(this, Optional.of(false));
   }
 }

@@ -6,7 +6,9 @@ import dev.talma.spi.TimeSource;
 import dev.talma.workflow.Frontier.Next;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +44,13 @@ final class Run {
   private boolean hasKeeper = true;
   private boolean isStopping;
   private boolean isCutOff;
+  private boolean isInterruptible;
+  private boolean isCancelled;
+  private final Map<Integer, Branch.Code> codes = new HashMap<>();
+  private Optional<Encoded> published = Optional.empty();
+
+  /// The ticket for which the runner asks a limit, or has a permit.
+  volatile Optional<String> ticket = Optional.empty();
 
   /// The message of a runner: all that it has reported is stored.
   ///
@@ -60,7 +69,7 @@ final class Run {
   ///
   /// @param next how far the run has come after these entries
   /// @param step the step that runs; its result is not among the entries
-  record Taken(List<Entry> entries, Next next, Optional<Call> step) {}
+  record Taken(List<Entry> entries, Next next, Optional<Call> step, Optional<Encoded> published) {}
 
   Run(WorkflowHandle<?, ?> workflow, ActorRef<Command> keeper, Next next) {
     this.workflow = workflow;
@@ -71,10 +80,11 @@ final class Run {
   // --- for the runner
 
   /// {@return the identity of a new attempt; empty if the run may begin no step}
-  synchronized Optional<Object> beginAttempt(Call call) {
-    if (isStopping || isCutOff) {
+  synchronized Optional<Object> beginAttempt(Call call, boolean interruptible) {
+    if (isStopping || isCutOff || (interruptible && isCancelled)) {
       return Optional.empty();
     }
+    isInterruptible = interruptible;
     step = call;
     next = Next.BEGUN;
     attempt = new Object();
@@ -97,8 +107,21 @@ final class Run {
     }
   }
 
-  synchronized boolean hasEntries() {
-    return !entries.isEmpty();
+  synchronized boolean runs(Object wanted) {
+    return !isCutOff && wanted.equals(attempt);
+  }
+
+  synchronized void publish(Encoded progress) {
+    published = isCutOff ? published : Optional.of(progress);
+  }
+
+  /// Leaves the code of an open parallel step for the keeper.
+  synchronized void offer(int branch, Branch.Code code) {
+    codes.put(branch, code);
+  }
+
+  synchronized boolean hasNews() {
+    return !entries.isEmpty() || published.isPresent() || !codes.isEmpty();
   }
 
   synchronized Next next() {
@@ -141,9 +164,27 @@ final class Run {
   }
 
   synchronized Taken take() {
-    var taken = new Taken(List.copyOf(entries), next, step());
+    var taken = new Taken(List.copyOf(entries), next, step(), published);
     entries.clear();
+    published = Optional.empty();
     return taken;
+  }
+
+  synchronized Map<Integer, Branch.Code> takeCodes() {
+    Map<Integer, Branch.Code> taken = Map.copyOf(codes);
+    codes.clear();
+    return taken;
+  }
+
+  /// Cuts off an interruptible attempt, and lets no further one begin.
+  void cancel() {
+    synchronized (this) {
+      isCancelled = true;
+      if (attempt == null || !isInterruptible) {
+        return;
+      }
+    }
+    cutOff();
   }
 
   /// As [#take()], for a keeper that ends. No further step begins.
@@ -165,7 +206,9 @@ final class Run {
   }
 
   /// Lets the run keep a permit until it waits or ends.
-  void hold(RunQueue.Permit value) {
+  ///
+  /// @param value null for a parallel step, which needs none
+  void hold(RunQueue.@Nullable Permit value) {
     synchronized (this) {
       permit = value;
       released = new CompletableFuture<>();
@@ -185,8 +228,8 @@ final class Run {
     }
     if (held != null) {
       held.release();
-      boolean _ = done.complete(true);
     }
+    boolean _ = done.complete(true);
   }
 
   /// {@return completes when the function waits or has ended}

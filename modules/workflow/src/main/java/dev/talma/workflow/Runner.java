@@ -6,36 +6,70 @@ import dev.talma.Mailbox;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import java.util.List;
 import java.util.Optional;
 
 /// The actor that runs the function for a [Keeper]: from its beginning to its end, or to a long
 /// wait.
-///
-/// @param progress the state at the beginning of the run
-/// @param journal the entries at the beginning of the run
-record Runner<I, R>(
-    WorkflowHandle<I, R> self, Progress progress, List<Entry> journal, Run run, LocalRuns runs)
+record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
     implements Actor<Run.Signal> {
 
   @Override
   public void run(Mailbox<Run.Signal> mailbox, Context<Run.Signal> ctx) {
-    var link = new Link(this, mailbox, ctx);
-    var instruments =
-        new Instruments(
-            BehaviourContext.of(ctx), self.type().name(), self.name(), progress.trace());
+    perform(
+        start,
+        new Link(start, run, mailbox, ctx),
+        ctx,
+        (link, instruments) -> {
+          End end = isAdmitted(link) ? executeUntilEnd(link, instruments) : End.CANCELLED_IN_QUEUE;
+          link.requireLive();
+          run.leave(new Report.Finished(end));
+        });
+  }
+
+  /// The work of one run.
+  interface Task {
+    void run(Link link, Instruments instruments) throws Throwable;
+  }
+
+  /// Runs the function or a parallel step, as soon as the keeper has stored the begin of the run.
+  static void perform(Link.Start start, Link link, Context<Run.Signal> ctx, Task task) {
+    WorkflowHandle<?, ?> self = start.self();
     try {
       link.awaitKeeper();
-      End end = executeUntilEnd(link, instruments);
-      link.requireLive();
-      run.leave(new Report.Finished(end));
+      task.run(
+          link,
+          new Instruments(
+              BehaviourContext.of(ctx), self.type().name(), self.name(), start.progress().trace()));
     } catch (Throwable thrown) {
       if (!link.isStopping()) {
-        stuck(link.fault().orElse(thrown));
+        stuck(start, link.run, link.fault().orElse(thrown));
       }
     } finally {
-      run.end();
+      link.release();
+      link.run.end();
     }
+  }
+
+  /// Gets the permit of the whole workflow. {@return false if it was cancelled before it began}
+  private boolean isAdmitted(Link link) {
+    if (!self.type().hasLimit() || start.extras().permit().isPresent()) {
+      return true;
+    }
+    if (link.cancel() != Run.Cancel.NO) { // undos need no permit
+      return Entry.callsIn(start.journal()) > 0
+          || start.progress().pending().isPresent()
+          || run.next() != Frontier.Next.NOT_BEGUN;
+    }
+    Limit limit = self.type().limitOf(input(link));
+    link.exchange(
+        new Report.Admitted(
+            link.request(limit, start.progress().id(), Optional.empty(), "the workflow")));
+    return true;
+  }
+
+  private I input(Link link) {
+    return link.converted(
+        () -> self.codecs().read(self.type().input(), start.journal().getFirst().value()));
   }
 
   /// Executes the function again each time that it has left an [OuterTransaction].
@@ -54,13 +88,14 @@ record Runner<I, R>(
   private End execute(Link link, Instruments instruments) throws Throwable {
     WorkflowType<I, R> type = self.type();
     Codecs codecs = self.codecs();
-    var calls = new Calls(self, progress.id(), link);
+    var calls = new Calls(self, start.progress().id(), link);
     var flow = new Flow(calls, instruments);
     requireKnown(link.inbox());
-    I input = link.converted(() -> codecs.read(type.input(), journal.getFirst().value()));
+    I input = input(link);
     try {
       R result = type.body().run(input, flow);
       link.requireLive();
+      flow.parallel.finish();
       calls.replay.requireEnd();
       return new End(
           WorkflowStatus.of(Phase.DONE, ""),
@@ -117,14 +152,14 @@ record Runner<I, R>(
     return cause instanceof Replay.MismatchException || cause instanceof UnreadableStateException;
   }
 
-  private void stuck(Throwable cause) {
+  private static void stuck(Link.Start start, Run run, Throwable cause) {
     Failure failure = Failure.of(cause);
     String detail = isChange(cause) ? failure.message() : failure.toString();
     run.leave(
         new Report.Stuck(
-            detail, isChange(cause) ? "changed code" : cause.getClass().getSimpleName()));
-    if (runs.showsStuck(progress.phase() != Phase.STUCK)) {
-      throw new WorkflowStuckException(self, detail, cause);
+            detail, isChange(cause) ? "changed code" : cause.getClass().getSimpleName(), failure));
+    if (start.runs().showsStuck(start.progress().phase() != Phase.STUCK)) {
+      throw new WorkflowStuckException(start.self(), detail, cause);
     }
   }
 }

@@ -14,11 +14,15 @@ public final class StepFailedException extends WorkflowFailedException {
   /// The message of that exception.
   private final String reason;
 
+  /// The stack trace of that exception.
+  private final String trace;
+
   StepFailedException(Call call, Failure failure) {
     super("The " + call + " has failed: " + failure);
     this.step = call.name();
     this.exception = failure.exception();
     this.reason = failure.message();
+    this.trace = failure.trace().orElse("");
   }
 
   /// {@return the name of the step}
@@ -34,5 +38,11 @@ public final class StepFailedException extends WorkflowFailedException {
   /// {@return the message of the last attempt's exception, up to 2,000 characters}
   public String reason() {
     return reason;
+  }
+
+  /// {@return the stack trace of the last attempt's exception, with its causes; empty if none is
+  /// stored}
+  public String trace() {
+    return trace;
   }
 }

@@ -3,7 +3,7 @@ package dev.talma.workflow;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The options of a step or an ask: its attempts, and the undo that is tied to it.
+/// The options of a step or an ask: its attempts, the undo that is tied to it, and its limit.
 ///
 /// {@snippet :
 /// String payment = flow.step("charge", String.class, key -> shop.post("/charge", key, order),
@@ -17,9 +17,27 @@ public final class StepOptions<T> {
   private final Retry retry;
   private final Optional<Workflow.Undo<T>> undo;
 
-  private StepOptions(Retry retry, Optional<Workflow.Undo<T>> undo) {
-    this.retry = retry;
+  /// Empty if the type of the workflow decides.
+  final Optional<Boolean> waitsForHelp;
+
+  final Optional<Limit> limit;
+  final boolean isInterruptible;
+
+  private StepOptions(
+      Retry retry,
+      Optional<Workflow.Undo<T>> undo,
+      Optional<Boolean> waitsForHelp,
+      Optional<Limit> limit,
+      boolean isInterruptible) {
+    this.retry = Objects.requireNonNull(retry, "retry");
     this.undo = undo;
+    this.waitsForHelp = waitsForHelp;
+    this.limit = limit;
+    this.isInterruptible = isInterruptible;
+  }
+
+  static <T> StepOptions<T> of(Retry retry, Optional<Boolean> waitsForHelp) {
+    return new StepOptions<>(retry, Optional.empty(), waitsForHelp, Optional.empty(), false);
   }
 
   /// {@return options with these attempts, and without an undo}
@@ -27,7 +45,7 @@ public final class StepOptions<T> {
   /// @param retry the attempts, and their time limit
   /// @param <T> the type of the step's result
   public static <T> StepOptions<T> retry(Retry retry) {
-    return new StepOptions<>(Objects.requireNonNull(retry, "retry"), Optional.empty());
+    return of(retry, Optional.empty());
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], and with an undo}
@@ -45,7 +63,39 @@ public final class StepOptions<T> {
   /// @param code the code; its key differs from the key of the step
   /// @param <U> the type of the step's result
   public <U> StepOptions<U> withUndo(Workflow.Undo<U> code) {
-    return new StepOptions<>(retry, Optional.of(Objects.requireNonNull(code, "code")));
+    return new StepOptions<>(
+        retry,
+        Optional.of(Objects.requireNonNull(code, "code")),
+        waitsForHelp,
+        limit,
+        isInterruptible);
+  }
+
+  /// {@return options with the [standard attempts][Retry#standard()], and with a limit}
+  ///
+  /// @param value see [#withLimit]
+  /// @param <T> the type of the step's result
+  public static <T> StepOptions<T> limit(Limit value) {
+    return StepOptions.<T>retry(Retry.standard()).withLimit(value);
+  }
+
+  /// {@return a copy in which each attempt needs a permit} Between two attempts, the step holds
+  /// none.
+  ///
+  /// @param value the limit, perhaps with a [key][Limit#key] and a [priority][Limit#priority]
+  public StepOptions<T> withLimit(Limit value) {
+    return new StepOptions<>(
+        retry,
+        undo,
+        waitsForHelp,
+        Optional.of(Objects.requireNonNull(value, "limit")),
+        isInterruptible);
+  }
+
+  /// {@return a copy whose running attempt is interrupted if the workflow is cancelled or fails} By
+  /// default, the attempt finishes first.
+  public StepOptions<T> interruptible() {
+    return new StepOptions<>(retry, undo, waitsForHelp, limit, true);
   }
 
   Retry attempts() {

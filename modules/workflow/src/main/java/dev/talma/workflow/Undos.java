@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// The undos of one execution of the function.
 ///
@@ -23,15 +24,16 @@ final class Undos {
   /// The names of the calls that the present attempt of an undo has made.
   private final Set<String> nested = new HashSet<>();
 
-  private record Registered(String name, Workflow.Action code) {}
+  /// @param isNeeded asked when all parallel steps have ended
+  private record Registered(String name, BooleanSupplier isNeeded, Workflow.Action code) {}
 
   Undos(Flow flow, Calls calls) {
     this.flow = flow;
     this.calls = calls;
   }
 
-  void add(String name, Workflow.Action code) {
-    undos.push(new Registered(name, code));
+  void add(String name, BooleanSupplier isNeeded, Workflow.Action code) {
+    undos.push(new Registered(name, isNeeded, code));
   }
 
   /// Passes a point of no return. It is a note in the journal, and no call. So a program can add it
@@ -54,6 +56,8 @@ final class Undos {
     Encoded stored = calls.stored(calls.call(Kind.THROW, phase.name()), () -> calls.failed(why));
     var detail =
         new StringBuilder(calls.link.converted(() -> calls.codecs.failure(stored)).message());
+    flow.parallel.cancelAll();
+    undos.removeIf(undo -> !undo.isNeeded.getAsBoolean());
     for (Registered undo : undos) {
       Call call = calls.call(Kind.UNDO, undo.name);
       Workflow.Step<Encoded> attempt =
@@ -77,7 +81,8 @@ final class Undos {
   boolean allowsInside(StepOptions<?> options) {
     return calls.isOwnThread()
         && calls.inside.filter(outer -> outer.call().kind() == Kind.UNDO).isPresent()
-        && options.tiedUndo().isEmpty();
+        && options.tiedUndo().isEmpty()
+        && options.limit.isEmpty();
   }
 
   /// Runs an ask or a transaction as a part of the present attempt of an undo. It needs no entry in

@@ -40,13 +40,18 @@ final class Waits {
 
   // --- messages
 
-  <M> Optional<M> receive(Class<M> type, Optional<Instant> until) {
+  Call receiveCall(Class<?> type) {
     Call call = calls.call(Kind.RECEIVE, type.getSimpleName());
     if (!calls.self.type().messageClass(call.name()).equals(Optional.of(type))) {
       throw link.fault(
           new IllegalArgumentException(
               "It receives " + type.getName() + ", which withMessages does not name"));
     }
+    return call;
+  }
+
+  <M> Optional<M> receive(Class<M> type, Optional<Instant> until) {
+    Call call = receiveCall(type);
     if (isInboxClosed && until.isEmpty()) {
       throw link.fault(
           new IllegalStateException(
@@ -83,6 +88,15 @@ final class Waits {
     finished.remove(start.name());
   }
 
+  void finished(Call await) {
+    finished.add(await.name());
+  }
+
+  /// {@return the name of the entry with the end of a workflow that the function has started}
+  String keyOfLastStart(Call await) {
+    return Recipient.Parent.keyOfStart(calls.id, await, starts.getOrDefault(await.name(), 1));
+  }
+
   /// Whether the function has got the end of its last start of a workflow.
   boolean hasFinished(Call start) {
     return finished.contains(start.name());
@@ -98,7 +112,7 @@ final class Waits {
     Encoded _ =
         waitFor(call, Optional.empty(), Optional.of(other), key -> end.apply(key).isPresent());
     if (count > 0) {
-      finished.add(call.name());
+      finished(call);
     }
     // In a journal of format 2, a stored wait can have ended with the end of the first start.
     return calls.successful(

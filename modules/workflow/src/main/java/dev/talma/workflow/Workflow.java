@@ -8,6 +8,7 @@ import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 
@@ -28,9 +29,9 @@ import javax.sql.DataSource;
 /// of its own. Talma leaves the function after the step, lets the transaction commit, and replays.
 ///
 /// *Threading*: only the thread of the function may call these methods, and not inside a step.
-/// Otherwise the workflow is [stuck][WorkflowStatus.Phase#STUCK]. A step may call [#now()], and an
-/// undo may also call `ask` and `transaction`, each with a name of its own. Every thread may call
-/// [#name()], [#id()] and [#system()].
+/// Otherwise the workflow is [stuck][WorkflowStatus.Phase#STUCK]. A step may call [#now()],
+/// [#attempt()] and [#progress], and an undo may also call `ask` and `transaction`, each with a
+/// name of its own. Every thread may call [#name()], [#id()] and [#system()].
 ///
 /// A name of a step, wait, undo or change has 1 to 255 characters. Names may repeat. Programs do
 /// not implement this interface.
@@ -290,6 +291,112 @@ public interface Workflow {
   /// @return its result
   /// @throws StepFailedException if it has ended without a result, or was not started
   <R> R await(WorkflowType<?, R> type, String name);
+
+  /// Starts a step that runs beside the function, on a thread of its own. It is stored and retried
+  /// by itself. It begins when the function reaches its next step or wait.
+  ///
+  /// The workflow ends only after its parallel steps. If one fails, and the function has never
+  /// waited for it, the workflow fails. If the workflow fails or is cancelled, they get no further
+  /// attempts, and the undos wait for the running ones.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the type of the result
+  /// @param code the code
+  /// @param options the attempts, the undo and the limit
+  /// @param <T> the type of the result
+  /// @return the promise of the result
+  <T> Promise<T> async(
+      String name, ValueType<T> type, Step<T> code, StepOptions<? super T> options);
+
+  /// As [#async(String, ValueType, Step, StepOptions)], for a class without type parameters.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the type of the result
+  /// @param code the code
+  /// @param options the attempts, the undo and the limit
+  /// @param <T> the type of the result
+  /// @return the promise of the result
+  default <T> Promise<T> async(
+      String name, Class<T> type, Step<T> code, StepOptions<? super T> options) {
+    return async(name, ValueType.of(type), code, options);
+  }
+
+  /// As [#async(String, Class, Step, StepOptions)], with the standard attempts.
+  ///
+  /// @param name names the step in the journal
+  /// @param type the type of the result
+  /// @param code the code
+  /// @param <T> the type of the result
+  /// @return the promise of the result
+  default <T> Promise<T> async(String name, Class<T> type, Step<T> code) {
+    return async(name, type, code, StepOptions.retry(Retry.standard()));
+  }
+
+  /// As [#start], but the other workflow is cancelled if this one fails or is cancelled.
+  ///
+  /// @param type the type of the other workflow
+  /// @param name its name
+  /// @param input its input
+  /// @param <I> the type of the input
+  /// @param <R> the type of its result
+  /// @return the promise of its result
+  <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input);
+
+  /// {@return the promise of the next message of a class} It takes the message only if it wins an
+  /// [#any], or at [Promise#get()].
+  ///
+  /// @param type one of the classes of [WorkflowType#withMessages]
+  /// @param <M> the type of the message
+  <M> Promise<M> message(Class<M> type);
+
+  /// {@return a promise that ends after a time, counted from now} The deadline is stored.
+  ///
+  /// @param name names the timer in the journal
+  /// @param time the time; a negative time is no wait
+  Promise<Done> timer(String name, Duration time);
+
+  /// Waits for all promises, or for the first one that fails.
+  ///
+  /// @param promises the promises
+  /// @param <T> the type of the results
+  /// @return the results, in the order of the promises
+  /// @throws StepFailedException if one has failed; the others go on
+  <T> List<T> all(List<? extends Promise<? extends T>> promises);
+
+  /// As [#all(List)], for promises of different types. [Promise#get()] then has each result.
+  ///
+  /// @param promises the promises
+  default void all(Promise<?>... promises) {
+    List<Object> _ = all(List.of(promises));
+  }
+
+  /// Waits until one promise has ended, with a result or a failure. The winner is stored, and the
+  /// others go on. Of several that have ended, the earliest wins, and timers come last.
+  ///
+  /// @param promises at least one promise
+  /// @param <P> the type of the promises
+  /// @return the winner
+  <P extends Promise<?>> P any(List<P> promises);
+
+  /// As [#any(List)], for promises of different types.
+  ///
+  /// @param promises at least one promise
+  /// @return the winner
+  default Promise<?> any(Promise<?>... promises) {
+    return any(List.of(promises));
+  }
+
+  /// Publishes how far the workflow has come, for [WorkflowHandle#progress]. The value replaces the
+  /// former one, and is no entry of the journal. It is stored with the next step or wait; inside a
+  /// step, at once.
+  ///
+  /// @param value an object of the class of [WorkflowType#withProgress]
+  void progress(Object value);
+
+  /// {@return the attempt of the step whose code calls this method}
+  ///
+  /// @throws IllegalStateException outside of a step
+  Attempt attempt();
 
   /// Registers code that runs if the function fails or is cancelled, whatever happens after this
   /// call. To take back one step, prefer [StepOptions#undo], which knows whether the step has

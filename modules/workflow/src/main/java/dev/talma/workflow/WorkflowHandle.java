@@ -107,7 +107,7 @@ public final class WorkflowHandle<I, R> {
     require(ask(deliver, "the message \"" + id + "\"").refusal());
   }
 
-  private <M> Encoded encoded(Class<M> declared, Object message) {
+  <M> Encoded encoded(Class<M> declared, Object message) {
     return codecs.write(ValueType.of(declared), declared.cast(message));
   }
 
@@ -156,6 +156,61 @@ public final class WorkflowHandle<I, R> {
   public void skipUndo(String undo) {
     String _ = Call.checked("The name of an undo", Objects.requireNonNull(undo, "undo"));
     require(ask(new Command.SkipUndo(undo, UUID.randomUUID().toString()), "the skip").refusal());
+  }
+
+  /// Lets a stuck workflow try again now. A step that waits for help, or for its next attempt,
+  /// makes one attempt. Does nothing if no step has failed.
+  ///
+  /// @throws IllegalStateException if the workflow was not started, or has ended
+  public void retry() {
+    require(ask(new Command.RetryNow(), "the retry").refusal());
+  }
+
+  /// Runs the workflow again from its beginning, with its input, its messages and its
+  /// [id][Workflow#id()]. Its journal is replaced. A step keeps its idempotency key, unless it was
+  /// undone or refused. After a timeout, look at the [#status()] before you repeat the call.
+  ///
+  /// @throws IllegalStateException if the workflow runs, is done, was forked, has passed its point
+  ///   of no return, or has not finished its undos
+  public void restart() {
+    require(ask(new Command.RestartNow(UUID.randomUUID().toString()), "the restart").refusal());
+  }
+
+  /// Lets a new workflow go on in the place of this one. It keeps the results before a step, and
+  /// runs the rest again, with the keys of a [#restart()]. If this workflow is open, it is
+  /// abandoned, and its starter and parents get the end of the fork.
+  ///
+  /// @param fork the name of the new workflow
+  /// @param step the last step or wait with this name runs again. `#7` means the entry with this
+  ///   number
+  /// @return the new workflow
+  /// @throws IllegalStateException if there is no such step, the name is taken, a kept step was
+  ///   undone, or the step is before the point of no return. Also if this workflow runs, has
+  ///   another fork, or has not finished its undos
+  public WorkflowHandle<I, R> fork(String fork, String step) {
+    WorkflowHandle<I, R> other = type.on(system, fork);
+    require(
+        ask(new Command.ForkAs(fork, Objects.requireNonNull(step, "step")), "the fork").refusal());
+    return other;
+  }
+
+  /// {@return the last failure of a step or undo that waits for help or for its next attempt; empty
+  /// if there is none}
+  public Optional<StepFailedException> cause() {
+    return ask(new Command.ShowCause(), "its status")
+        .map(it -> new StepFailedException(it.call(), it.failure().orElseThrow()));
+  }
+
+  /// {@return the last stored [progress][Workflow#progress], also after the end; empty if there is
+  /// none}
+  ///
+  /// @param declared the class of [WorkflowType#withProgress]
+  /// @param <P> the type of the progress
+  /// @throws IllegalArgumentException if the type has no such progress
+  public <P> Optional<P> progress(Class<P> declared) {
+    ValueType<?> stored = ValueType.of(type.progressClass(declared));
+    return ask(new Command.ShowValue(Optional.empty()), "its progress")
+        .map(it -> declared.cast(codecs.read(stored, it)));
   }
 
   /// Ends the workflow at once, even if it is stuck. A running step is interrupted, and no further
@@ -221,7 +276,7 @@ public final class WorkflowHandle<I, R> {
     }
   }
 
-  private <T> T ask(Request<Command, T> request, String what) {
+  <T> T ask(Request<Command, T> request, String what) {
     try {
       return ask(request, system.settings().askTimeout());
     } catch (AskTimeoutException late) {

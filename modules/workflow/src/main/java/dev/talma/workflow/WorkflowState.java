@@ -3,6 +3,9 @@ package dev.talma.workflow;
 import dev.talma.Context;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /// The stored state and the journal of one workflow, as its keeper changes them.
@@ -12,13 +15,41 @@ final class WorkflowState {
   final WorkflowHandle<?, ?> self;
   final Notebook notebook;
   private final Context<Command> ctx;
+
+  /// Its status is that of the function alone.
   private Progress progress;
+
+  private Extras extras;
+  private Progress stored;
+
+  /// Where the open parallel steps stand; empty if there are none.
+  private Optional<WorkflowStatus> parallel = Optional.empty();
+
+  // Either of these sets the mark "has work".
+  private boolean functionRuns;
+  private boolean branchRuns;
 
   WorkflowState(Context<Command> ctx, WorkflowHandle<?, ?> self) {
     this.ctx = ctx;
     this.self = self;
-    this.notebook = new Notebook(self, ctx.journal());
-    this.progress = ctx.saved(Progress.class).orElse(Progress.NONE);
+    this.notebook = new Notebook(self, ctx.journal(), ctx.system().settings().timeSource());
+    this.stored = ctx.saved(Progress.class).orElse(Progress.NONE);
+    this.extras = stored.extras().orElse(Extras.NONE);
+    this.progress = stored.with(extras.own().orElse(stored.status()));
+    this.parallel = extras.own().map(_ -> stored.status());
+  }
+
+  Extras extras() {
+    return extras;
+  }
+
+  /// {@return the status that callers see}
+  WorkflowStatus status() {
+    return stored.status();
+  }
+
+  boolean hasBranches() {
+    return parallel.isPresent();
   }
 
   Progress progress() {
@@ -30,11 +61,49 @@ final class WorkflowState {
   }
 
   void save(Progress next) {
-    if (!next.equals(progress)) {
-      progress = next;
-      ctx.save(next);
-      ctx.journal().label(Optional.of(next.phase().name()));
+    progress = next;
+    Progress whole =
+        next.with(parallel.map(this::combined).orElse(next.status()))
+            .with(extras.withOwn(parallel.map(_ -> next.status())));
+    if (!whole.equals(stored)) {
+      stored = whole;
+      ctx.save(whole);
+      ctx.journal()
+          .label(Optional.of(whole.phase()).filter(it -> it != Phase.NOT_STARTED).map(Phase::name));
     }
+  }
+
+  private WorkflowStatus combined(WorkflowStatus branches) {
+    WorkflowStatus own = progress.status();
+    boolean endsFirst =
+        branches.phase() == Phase.WAITING
+            && own.until().filter(branches.until().orElse(Instant.MAX)::isAfter).isPresent();
+    return own.phase() != Phase.WAITING || endsFirst ? own : branches;
+  }
+
+  void save(Extras next) {
+    extras = next;
+    save(progress);
+  }
+
+  /// @param status empty if no parallel step is open
+  /// @param run whether one of them runs, or is due
+  void saveBranches(
+      Map<String, Branch.Stored> branches, Optional<WorkflowStatus> status, boolean run) {
+    parallel = status;
+    branchRuns = run;
+    save(extras.withBranches(branches));
+    markWork(functionRuns);
+  }
+
+  void markWork(boolean runs) {
+    functionRuns = runs;
+    ctx.journal().markWork(runs || branchRuns);
+  }
+
+  /// Sets a reminder; for a time in the past, it comes at once.
+  void remind(String key, Instant due, Command message) {
+    ctx.remind(key, Calls.bounded(Duration.between(ctx.now(), due)), message);
   }
 
   void save(WorkflowStatus status) {
@@ -66,6 +135,8 @@ final class WorkflowState {
 
   void delete() {
     progress = Progress.NONE;
+    stored = Progress.NONE;
+    extras = Extras.NONE;
     ctx.deleteState();
     ctx.journal().label(Optional.empty());
     notebook.clear();

@@ -16,11 +16,13 @@ public record WorkflowStatus(Phase phase, String detail, Optional<Instant> until
     NOT_STARTED,
     /// The function or an undo runs, or waits for [room][WorkflowType#withMaxRunning].
     RUNNING,
-    /// The workflow waits for a time, a message, another workflow, or the next attempt of a step.
+    /// The workflow waits for a time, a message, another workflow, a permit, or the next attempt of
+    /// a step.
     WAITING,
     /// The code differs from the journal, or has thrown an exception outside of a step. Or an undo,
     /// or a step after the [point of no return][Workflow#pivot], has no attempts left. Nothing more
-    /// is undone. Talma tries again each minute.
+    /// is undone. Talma tries again each minute, unless a step [waits for
+    /// help][Retry#thenWaitForHelp()].
     STUCK,
     /// The function has returned its result.
     DONE,

@@ -38,7 +38,7 @@ public final class WorkflowType<I, R> {
   private final ValueType<I> input;
   private final ValueType<R> result;
   private final Workflow.Body<I, R> body;
-  private final Options options;
+  private final Options<I> options;
   private final ActorType<Command> keepers;
 
   private WorkflowType(
@@ -46,7 +46,7 @@ public final class WorkflowType<I, R> {
       ValueType<I> input,
       ValueType<R> result,
       Workflow.Body<I, R> body,
-      Options options) {
+      Options<I> options) {
     this.name = name;
     this.input = Objects.requireNonNull(input, "the type of the input");
     this.result = Objects.requireNonNull(result, "the type of the result");
@@ -68,8 +68,8 @@ public final class WorkflowType<I, R> {
         .stopTimeout(options.stopTimeout.plus(LAST_COMMIT));
   }
 
-  private WorkflowType<I, R> with(Consumer<Options> change) {
-    Options copy = new Options(options);
+  private WorkflowType<I, R> with(Consumer<Options<I>> change) {
+    Options<I> copy = new Options<>(options);
     change.accept(copy);
     return new WorkflowType<>(name, input, result, body, copy);
   }
@@ -98,7 +98,7 @@ public final class WorkflowType<I, R> {
   /// @param <R> the type of the result
   public static <I, R> WorkflowType<I, R> of(
       String name, ValueType<I> input, ValueType<R> result, Workflow.Body<I, R> body) {
-    return new WorkflowType<>(name, input, result, body, new Options());
+    return new WorkflowType<>(name, input, result, body, new Options<>());
   }
 
   /// {@return a copy of this type whose workflows receive messages of these classes}
@@ -132,6 +132,39 @@ public final class WorkflowType<I, R> {
   public WorkflowType<I, R> withMaxRunning(int value) {
     requirePositive(value > 0, "limit of running workflows", value);
     return with(copy -> copy.maxRunning = Optional.of(value));
+  }
+
+  /// {@return a copy of this type whose steps [wait for help][Retry#thenWaitForHelp()] when they
+  /// have no attempts left} So the outage of a supplier ends no workflow.
+  public WorkflowType<I, R> withWaitingForHelp() {
+    return with(copy -> copy.waitsForHelp = true);
+  }
+
+  /// {@return a copy of this type whose workflows are [cancelled][WorkflowHandle#cancel()] after a
+  /// time} The time begins at the start, the restart or the fork. Open workflows keep their
+  /// deadlines.
+  ///
+  /// @param value a positive duration
+  public WorkflowType<I, R> withDeadline(Duration value) {
+    requirePositive(value.isPositive(), "deadline", value);
+    return with(copy -> copy.deadline = Optional.of(Calls.bounded(value)));
+  }
+
+  /// {@return a copy of this type whose workflows each need a permit} A workflow holds it from the
+  /// begin of its function to its end, also while it waits or is stuck.
+  ///
+  /// @param ofInput returns the limit for an input, as in `order -> IMPORTS.key(order.tenant())`
+  public WorkflowType<I, R> withLimit(Function<? super I, Limit> ofInput) {
+    Objects.requireNonNull(ofInput, "the limit");
+    return with(copy -> copy.limit = Optional.of(ofInput));
+  }
+
+  /// {@return a copy of this type whose workflows can publish their [progress][Workflow#progress]}
+  ///
+  /// @param type the class of the progress
+  public WorkflowType<I, R> withProgress(Class<?> type) {
+    Objects.requireNonNull(type, "the class of the progress");
+    return with(copy -> copy.progress = Optional.of(type));
   }
 
   /// {@return a copy of this type with another limit for the entries of a journal} At the limit, a
@@ -342,12 +375,45 @@ public final class WorkflowType<I, R> {
             .formatted(name, options.messages.keySet(), message.getClass().getName()));
   }
 
+  boolean waitsForHelp() {
+    return options.waitsForHelp;
+  }
+
+  Optional<Duration> deadline() {
+    return options.deadline;
+  }
+
+  boolean hasLimit() {
+    return options.limit.isPresent();
+  }
+
+  Limit limitOf(I value) {
+    return Objects.requireNonNull(
+        options.limit.orElseThrow().apply(value), "The function of withLimit has returned null");
+  }
+
+  /// {@return the declared class of a progress}
+  Class<?> progressClass(Class<?> given) {
+    return options
+        .progress
+        .filter(it -> it.isAssignableFrom(given))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "The workflow type %s has no progress of %s. Name the class in withProgress"
+                        .formatted(name, given.getName())));
+  }
+
   Optional<Integer> maxRunning() {
     return options.maxRunning;
   }
 
   /// The optional settings of a type. The fields do not change after the type has been created.
-  private static final class Options {
+  private static final class Options<I> {
+    private boolean waitsForHelp;
+    private Optional<Duration> deadline = Optional.empty();
+    private Optional<Function<? super I, Limit>> limit = Optional.empty();
+    private Optional<Class<?>> progress = Optional.empty();
     private Map<String, Class<?>> messages = Map.of();
     private Optional<Integer> maxRunning = Optional.empty();
     private int maxEntries = 50_000;
@@ -365,7 +431,11 @@ public final class WorkflowType<I, R> {
 
     Options() {}
 
-    Options(Options from) {
+    Options(Options<I> from) {
+      waitsForHelp = from.waitsForHelp;
+      deadline = from.deadline;
+      limit = from.limit;
+      progress = from.progress;
       messages = from.messages;
       maxRunning = from.maxRunning;
       maxEntries = from.maxEntries;

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("DA-15")
 class NightlyJobTest {
   private static final Instant DUE = Instant.parse("2027-01-02T02:30:00Z");
 
@@ -87,6 +86,7 @@ class NightlyJobTest {
   }
 
   @Test
+  @Tag("DA-15")
   void jobComesWhenClockJumpsPastItsTime() {
     jump = Duration.ofHours(9);
     passUntil(() -> assertEquals(List.of(DUE), dueTimes));
@@ -96,6 +96,7 @@ class NightlyJobTest {
   }
 
   @Test
+  @Tag("DA-15")
   void jobWaitsWhenClockJumpsBack() {
     jump = Duration.ofMinutes(-1);
     timers.advance(Duration.ofHours(8));
@@ -104,6 +105,7 @@ class NightlyJobTest {
   }
 
   @Test
+  @Tag("DA-15")
   void parkedRunKeepsItsDueTime() {
     fails = true;
     timers.advance(Duration.ofHours(8));

@@ -17,7 +17,6 @@ import org.sqlite.SQLiteDataSource;
 
 @ParameterizedClass
 @EnumSource(names = "SQLITE")
-@Tag("DA-4")
 class SqliteSendTest extends Shop {
   private void readThenSend(DataSource database, Runnable between) throws SQLException {
     Transactions transactions = Transactions.of(system());
@@ -31,6 +30,7 @@ class SqliteSendTest extends Shop {
   }
 
   @Test
+  @Tag("DA-4")
   void transactionsOfTheGuideReadAndSendWhileActorsWrite() throws SQLException {
     Path file = folder.resolve("shop.db");
     var database = new SQLiteDataSource();
@@ -44,6 +44,7 @@ class SqliteSendTest extends Shop {
   }
 
   @Test
+  @Tag("DA-4")
   void transactionWithOutdatedReadIsToldTheRemedy() {
     assertContains(
         "transaction_mode=IMMEDIATE",

@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// States whose lists, maps, arrays and beans the program changes in place.
 @ParameterizedClass
 @EnumSource
-@Tag("DU-1")
 class ChangesInPlaceTest {
   static {
     Converters.register(Tally.class, Integer.class, tally -> tally.count, Tally::new);
@@ -199,6 +198,7 @@ class ChangesInPlaceTest {
   }
 
   @Test
+  @Tag("DU-1")
   void eachChangeIsStoredAndLoadedStateCanChangeAgain() {
     for (Consumer<Cart> change : CHANGES) {
       add("ada");
@@ -271,6 +271,7 @@ class ChangesInPlaceTest {
   }
 
   @Test
+  @Tag("DU-1")
   void readingWritesNothing() {
     run((cart, _) -> CHANGES.forEach(change -> change.accept(cart))).join();
     int commits = store.commits();

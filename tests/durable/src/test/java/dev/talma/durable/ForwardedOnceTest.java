@@ -23,7 +23,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The target of a forwarded `askOnce` does not answer, and the caller repeats its request.
 @ParameterizedClass
 @EnumSource(names = {"HANDLER", "HANDLER_IN_CLUSTER"})
-@Tag("DU-17")
 class ForwardedOnceTest extends AtDesk {
   record Pay(int cents) implements Request<Pay, Integer> {}
 
@@ -78,6 +77,7 @@ class ForwardedOnceTest extends AtDesk {
   }
 
   @ParameterizedTest
+  @Tag("DU-17")
   @CsvSource({"false,true,3", "true,true,1", "true,false,1"})
   void failedStartIsNoOutcome(boolean frontChanges, boolean isDurable, int routings) {
     openShop(frontChanges, isDurable);
@@ -92,6 +92,7 @@ class ForwardedOnceTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-17")
   void durableTargetThatHasCrashedGetsTheRequestAgain() {
     openShop(true, true);
     crashes = true;
@@ -103,6 +104,7 @@ class ForwardedOnceTest extends AtDesk {
   }
 
   @Test
+  @Tag("DU-17")
   void targetInMemoryNeverTakesTheRequestTwice() {
     openShop(true, false);
     cannotStart = true;

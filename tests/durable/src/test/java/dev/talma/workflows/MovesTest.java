@@ -126,4 +126,27 @@ class MovesTest extends Office {
     Await.untilPasses( // without any caller
         PATIENCE, () -> assertEquals(20, type.list(system(), Phase.DONE, "", 99).size()));
   }
+
+  @Test
+  @Tag("WF-28")
+  void resultOfParallelStepFollowsItsWorkflow() {
+    code =
+        (_, flow) ->
+            flow.async(
+                    "work",
+                    String.class,
+                    _ -> {
+                      String name = effect(flow.name());
+                      gate.pass();
+                      return name;
+                    })
+                .get();
+    NAMES.forEach(name -> job(name).start("in"));
+    gate.awaitArrivals(NAMES.size());
+    Cluster second = cluster.add();
+    NAMES.forEach(name -> await(type.on(second, name), Phase.RUNNING, "work"));
+    gate.open();
+    NAMES.forEach(name -> assertEquals(name, job(name).result(LONG)));
+    assertEquals(NAMES.size(), effects.size(), effects::toString);
+  }
 }

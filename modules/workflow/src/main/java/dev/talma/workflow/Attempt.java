@@ -1,0 +1,65 @@
+package dev.talma.workflow;
+
+import dev.talma.Done;
+import dev.talma.durable.ValueType;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/// The attempt of a step that runs now. [Workflow#attempt()] returns it inside the step.
+///
+/// *Threading*: any thread, until the attempt ends.
+public final class Attempt {
+  static final ScopedValue<Attempt> CURRENT = ScopedValue.newInstance();
+
+  private final WorkflowHandle<?, ?> workflow;
+  private final Pending step;
+  private final BooleanSupplier runs;
+
+  Attempt(WorkflowHandle<?, ?> workflow, Pending step, BooleanSupplier runs) {
+    this.workflow = workflow;
+    this.step = step;
+    this.runs = runs;
+  }
+
+  /// {@return 1 for the first attempt} An attempt that a crash or a move has cut off does not
+  /// count.
+  public int number() {
+    return step.attempts() + 1;
+  }
+
+  /// {@return the last checkpoint of this step, from any of its attempts; empty if there is none}
+  ///
+  /// @param type the class of the checkpoint
+  /// @param <C> the type of the checkpoint
+  public <C> Optional<C> checkpoint(Class<C> type) {
+    return workflow
+        .ask(new Command.ShowValue(Optional.of(step.key())), "its checkpoint")
+        .map(it -> workflow.codecs().read(ValueType.of(type), it));
+  }
+
+  /// Replaces the checkpoint of this step, and waits until it is stored. The end of the step
+  /// deletes it.
+  ///
+  /// @param type the class of the checkpoint
+  /// @param value says how far the step has come
+  /// @param <C> the type of the checkpoint
+  /// @throws IllegalStateException if this attempt has ended, or Talma has interrupted it
+  public <C> void checkpoint(Class<C> type, C value) {
+    store(
+        Optional.of(step.key()),
+        workflow
+            .codecs()
+            .write(ValueType.of(type), Objects.requireNonNull(value, "the checkpoint")));
+  }
+
+  /// @param key empty for the progress of the workflow
+  void store(Optional<String> key, Encoded value) {
+    if (!runs.getAsBoolean()) {
+      throw new IllegalStateException(
+          "This attempt of the %s of the workflow %s is over, and stores nothing more"
+              .formatted(step.call(), workflow));
+    }
+    Done _ = workflow.ask(new Command.StoreValue(key, value), "a value of the " + step.call());
+  }
+}

@@ -1,0 +1,142 @@
+package dev.talma.workflow;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Bounds how many steps or workflows run at once, and how many begin in a time, in the whole
+/// cluster. Give [#actors()] to `withTypes`, and the limit to [StepOptions#withLimit] or
+/// [WorkflowType#withLimit].
+///
+/// *Ordering*: a higher priority goes first. Within one priority, the keys take turns, and each key
+/// keeps its order. Waiting workflows are in the store, and not in memory.
+///
+/// *Failure*: a crash, a cancellation or an abandoned workflow leaks no permit.
+///
+/// *Threading*: immutable.
+public final class Limit {
+  private final ActorType<LimitCommand> actors;
+  private final LimitRules rules;
+  final String key;
+  final int priority;
+
+  /// Where a limit stands.
+  ///
+  /// @param running the number of permits in use
+  /// @param waiting the length of the backlog. A cancelled workflow counts until its turn
+  /// @param bounds the present bounds, for people
+  public record Status(int running, long waiting, String bounds) {}
+
+  private Limit(ActorType<LimitCommand> actors, LimitRules rules, String key, int priority) {
+    this.actors = actors;
+    this.rules = rules;
+    this.key = key;
+    this.priority = priority;
+  }
+
+  /// {@return a limit without bounds}
+  ///
+  /// @param name the name, as for an [ActorType]; no other type has the same name
+  /// @throws IllegalArgumentException if the name is not legal
+  public static Limit of(String name) {
+    return new Limit(LimitActor.type(name, LimitRules.NONE), LimitRules.NONE, "", 0);
+  }
+
+  private Limit with(LimitRules changed) {
+    return new Limit(LimitActor.type(name(), changed), changed, key, priority);
+  }
+
+  /// {@return a copy that bounds how many run at once}
+  ///
+  /// @param count the greatest number; 0 lets nothing begin
+  public Limit withMaxRunning(int count) {
+    return with(
+        new LimitRules(
+            Optional.of(count), rules.runningPerKey(), rules.rate(), rules.ratePerKey()));
+  }
+
+  /// {@return a copy that bounds how many run at once with the same [#key]}
+  ///
+  /// @param count the greatest number; 0 lets nothing begin
+  public Limit withMaxRunningPerKey(int count) {
+    return with(
+        new LimitRules(rules.running(), Optional.of(count), rules.rate(), rules.ratePerKey()));
+  }
+
+  /// {@return a copy that bounds how many begin in a time}
+  ///
+  /// @param count the greatest number; positive
+  /// @param time the length of the sliding window
+  public Limit withRate(int count, Duration time) {
+    return with(
+        new LimitRules(
+            rules.running(),
+            rules.runningPerKey(),
+            Optional.of(new LimitRules.Rate(count, time)),
+            rules.ratePerKey()));
+  }
+
+  /// {@return a copy that bounds how many begin in a time with the same [#key]}
+  ///
+  /// @param count the greatest number; positive
+  /// @param time the length of the sliding window
+  public Limit withRatePerKey(int count, Duration time) {
+    return with(
+        new LimitRules(
+            rules.running(),
+            rules.runningPerKey(),
+            rules.rate(),
+            Optional.of(new LimitRules.Rate(count, time))));
+  }
+
+  /// {@return the same limit, for the work of one key} Work without a key has the empty key.
+  ///
+  /// @param value any text, such as the id of a tenant
+  public Limit key(String value) {
+    return new Limit(actors, rules, Objects.requireNonNull(value, "the key"), priority);
+  }
+
+  /// {@return the same limit, for work with a priority}
+  ///
+  /// @param value a higher number goes first; the default is 0
+  public Limit priority(int value) {
+    return new Limit(actors, rules, key, value);
+  }
+
+  /// {@return the name of the limit}
+  public String name() {
+    return actors.name();
+  }
+
+  /// {@return the type of the actor that grants the permits, for `withTypes`} It has the bounds of
+  /// this object.
+  public ActorType<?> actors() {
+    return actors;
+  }
+
+  /// Gives a running system the bounds of this object, as in
+  /// `PAYMENTS.withMaxRunning(20).applyTo(system)`. They hold until the next change, or until a
+  /// deploy declares other bounds than before. Running work goes on.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @throws IllegalStateException if the system has no limit with this name
+  public void applyTo(ActorSystem system) {
+    Command.Answer _ = LimitActor.of(system, name()).ask(new LimitCommand.ChangeLimit(rules));
+  }
+
+  /// {@return where the limit stands}
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @throws IllegalStateException if the system has no limit with this name
+  public Status status(ActorSystem system) {
+    return LimitActor.of(system, name()).ask(new LimitCommand.ShowLimit());
+  }
+
+  /// {@return the name and the bounds}
+  @Override
+  public String toString() {
+    return "Limit " + name() + ": " + rules;
+  }
+}

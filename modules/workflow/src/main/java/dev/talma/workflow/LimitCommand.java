@@ -1,0 +1,47 @@
+package dev.talma.workflow;
+
+import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import java.time.Duration;
+import java.util.Optional;
+
+/// The messages of a [LimitActor]. They are stored, and go to other nodes, so their names must
+/// stay.
+sealed interface LimitCommand {
+  /// Stands for a step or a workflow that wants a permit.
+  ///
+  /// @param id the key of the step, or the id of the workflow
+  /// @param key a hash of [Limit#key]
+  record Ticket(ActorId workflow, String id, long key, int priority) {
+    /// {@return a name that no other ticket has} A fork has the keys of its origin.
+    String name() {
+      return name(workflow, id);
+    }
+
+    static String name(ActorId workflow, String id) {
+      return id + " " + workflow.name();
+    }
+  }
+
+  /// The reply is the serial number of the permit; empty if the ticket is in the backlog now.
+  ///
+  /// @param timeout the time limit of the attempt; empty for a whole workflow
+  record Acquire(Ticket ticket, Optional<Duration> timeout)
+      implements LimitCommand, Request<LimitCommand, Optional<Long>> {}
+
+  /// @param serial keeps a late release from freeing the permit of a later attempt
+  record Release(String ticket, long serial) implements LimitCommand {}
+
+  /// The workflow of a permit cannot be reached.
+  record Unanswered(String ticket, long serial) implements LimitCommand {}
+
+  record ChangeLimit(LimitRules rules)
+      implements LimitCommand, Request<LimitCommand, Command.Answer> {}
+
+  record ShowLimit() implements LimitCommand, Request<LimitCommand, Limit.Status> {}
+
+  /// A rate may have room again.
+  record Refill() implements LimitCommand {}
+
+  record Audit() implements LimitCommand {}
+}

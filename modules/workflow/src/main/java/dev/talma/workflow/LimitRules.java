@@ -1,0 +1,52 @@
+package dev.talma.workflow;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The bounds of a [Limit]. An empty component bounds nothing.
+record LimitRules(
+    Optional<Integer> running,
+    Optional<Integer> runningPerKey,
+    Optional<Rate> rate,
+    Optional<Rate> ratePerKey) {
+  static final LimitRules NONE =
+      new LimitRules(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /// At most `count` begins in any time of this length.
+  record Rate(int count, Duration time) {
+    Rate {
+      if (count < 1 || !time.isPositive() || time.compareTo(Calls.LONGEST) > 0) {
+        throw new IllegalArgumentException(
+            "A rate has at least 1 begin in a positive time of up to 100 years, not %d in %s"
+                .formatted(count, time));
+      }
+    }
+
+    @Override
+    public String toString() {
+      return count + " in " + time;
+    }
+  }
+
+  LimitRules {
+    int least = Math.min(running.orElse(0), runningPerKey.orElse(0));
+    if (least < 0) {
+      throw new IllegalArgumentException("A limit lets 0 or more run at once, not " + least);
+    }
+  }
+
+  @Override
+  public String toString() {
+    String all =
+        Stream.of(
+                running.map(it -> it + " at once"),
+                runningPerKey.map(it -> it + " at once for each key"),
+                rate.map(Rate::toString),
+                ratePerKey.map(it -> it + " for each key"))
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining(", "));
+    return all.isEmpty() ? "no bounds" : all;
+  }
+}

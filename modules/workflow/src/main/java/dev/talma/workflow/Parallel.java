@@ -1,0 +1,324 @@
+package dev.talma.workflow;
+
+import dev.talma.Done;
+import dev.talma.workflow.Call.Kind;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// The promises of one execution of the function. The keeper's [Branches] run the parallel steps.
+///
+/// The function learns that a promise has ended only through a stored wait. So each replay takes
+/// the same way, although it finds more results in its [Inbox].
+///
+/// *Threading*: the runner.
+final class Parallel {
+  private final Calls calls;
+  private final Link link;
+  private final Waits waits;
+  private final List<Task<?>> steps = new ArrayList<>();
+  private final List<Task<?>> children = new ArrayList<>();
+
+  Parallel(Calls calls, Waits waits) {
+    this.calls = calls;
+    this.link = calls.link;
+    this.waits = waits;
+  }
+
+  private abstract class Base<T> implements Promise<T> {
+    final Parallel owner = Parallel.this;
+    final String name;
+
+    /// Whether a stored wait has shown the end to the function.
+    boolean isResolved;
+
+    /// Whether the function has waited for this promise, or has cancelled it.
+    boolean isHeeded;
+
+    Base(String name) {
+      this.name = name;
+    }
+
+    /// {@return the place of its end in the order of arrival; empty if it has not ended}
+    abstract Optional<Long> place();
+
+    abstract T result();
+
+    boolean hasFailed() {
+      return false;
+    }
+
+    Optional<Instant> deadline() {
+      return Optional.empty();
+    }
+
+    void resolve() {
+      isResolved = true;
+    }
+
+    @Override
+    public final T get() {
+      return (isResolved ? this : any(List.<Base<T>>of(this))).result();
+    }
+
+    @Override
+    public void cancel() {}
+  }
+
+  /// A parallel step or a child.
+  private final class Task<T> extends Base<T> {
+    private final Call call;
+    private final String target;
+    private final String end;
+    private final Function<Encoded, T> decode;
+    private boolean isInterruptible;
+
+    /// @param target its name in a cancellation
+    /// @param end the name of the entry with its result
+    Task(Call call, String target, String end, Function<Encoded, T> decode) {
+      super(call.name());
+      this.call = call;
+      this.target = target;
+      this.end = end;
+      this.decode = decode;
+    }
+
+    @Override
+    Optional<Long> place() {
+      return link.inbox().placeOfEnd(end).map(Long::valueOf);
+    }
+
+    @Override
+    boolean hasFailed() {
+      return link.inbox().end(end).filter(Encoded::isMark).isPresent();
+    }
+
+    /// A parallel step may read a result that the function has waited for, so this field has it.
+    private Encoded value = Encoded.NOTHING;
+
+    @Override
+    void resolve() {
+      super.resolve();
+      value =
+          link.inbox()
+              .end(end)
+              .orElseThrow(
+                  () -> calls.mismatch("a wait for other promises", "one for the " + call));
+      if (call.kind() == Kind.AWAIT) {
+        waits.finished(call);
+      }
+    }
+
+    @Override
+    T result() {
+      if (value.is(Encoded.CANCELLED)) {
+        throw new StepFailedException(call, Failure.of("it was cancelled"));
+      }
+      return decode.apply(calls.successful(call, value));
+    }
+
+    @Override
+    public void cancel() {
+      cancel(true);
+    }
+
+    void cancel(boolean interrupts) {
+      isHeeded = true;
+      if (!isResolved) {
+        Encoded _ = calls.stored(calls.call(Kind.CANCEL, target), () -> Encoded.plain(interrupts));
+      }
+    }
+  }
+
+  /// A parallel step that the function has started.
+  ///
+  /// @param outcome may be called when the undos run
+  record Started<T>(Promise<T> promise, Supplier<Encoded> outcome) {}
+
+  <T> Started<T> step(
+      Call call, boolean isInterruptible, Branch.Code code, Function<Encoded, T> decode) {
+    Encoded _ =
+        calls.resultOf(call, () -> calls.isCancelDue() ? Encoded.CANCELLED : Encoded.NOTHING);
+    String label = Branch.label(steps.size() + 1, call.name());
+    var task = new Task<>(call, label, label, decode);
+    task.isInterruptible = isInterruptible;
+    steps.add(task);
+    if (task.place().isEmpty()) {
+      link.offer(steps.size(), code);
+    }
+    return new Started<>(task, () -> task.value);
+  }
+
+  /// @param call the wait for a workflow that the function has just started
+  <R> Promise<R> child(Call call, Function<Encoded, R> decode) {
+    var task = new Task<>(call, call.name(), waits.keyOfLastStart(call), decode);
+    children.add(task);
+    return task;
+  }
+
+  <M> Promise<M> message(Class<M> type) {
+    return new Base<>(waits.receiveCall(type).name()) {
+      private Optional<M> message = Optional.empty();
+      private Optional<Long> taken = Optional.empty();
+
+      @Override
+      Optional<Long> place() {
+        return taken.or(() -> link.inbox().placeOfMessage(name).map(Long::valueOf));
+      }
+
+      @Override
+      void resolve() {
+        Optional<Long> next = place();
+        message = waits.receive(type, Optional.empty());
+        taken = next.or(() -> Optional.of(0L));
+        super.resolve();
+      }
+
+      @Override
+      M result() {
+        return message.orElseThrow();
+      }
+    };
+  }
+
+  Promise<Done> timer(String name, Instant end) {
+    return new Base<>(name) {
+      @Override
+      Optional<Long> place() {
+        return Optional.of(Long.MAX_VALUE / 2 + end.toEpochMilli())
+            .filter(_ -> isResolved || !end.isAfter(calls.time.now()));
+      }
+
+      @Override
+      Optional<Instant> deadline() {
+        return Optional.of(end).filter(_ -> place().isEmpty());
+      }
+
+      @Override
+      Done result() {
+        return Done.DONE;
+      }
+    };
+  }
+
+  // --- waits
+
+  <P extends Promise<?>> P any(List<P> promises) {
+    if (promises.isEmpty()) {
+      throw new IllegalArgumentException("flow.any has got no promise, and would wait for ever");
+    }
+    List<Base<?>> all = own(promises);
+    int winner = join(all, " or ", () -> first(all, _ -> true));
+    resolve(List.of(all.get(winner)));
+    return promises.get(winner);
+  }
+
+  <T> List<T> all(List<? extends Promise<? extends T>> promises) {
+    List<Base<?>> all = own(promises);
+    int failed =
+        all.isEmpty()
+            ? -1
+            : join(all, " and ", () -> first(all, Base::hasFailed).or(() -> allEnded(all)));
+    if (failed >= 0) {
+      resolve(List.of(all.get(failed)));
+      Object _ = all.get(failed).result(); // throws its failure
+    }
+    resolve(all);
+    return promises.stream().<T>map(Promise::get).toList();
+  }
+
+  private List<Base<?>> own(List<? extends Promise<?>> promises) {
+    List<Base<?>> all = new ArrayList<>();
+    for (Promise<?> each : promises) {
+      if (!(each instanceof Base<?> own) || own.owner != this) {
+        throw new IllegalArgumentException(
+            "A promise is null, or belongs to another workflow or replay. Keep promises in local variables");
+      }
+      own.isHeeded = true;
+      all.add(own);
+    }
+    return all;
+  }
+
+  private static void resolve(List<? extends Base<?>> promises) {
+    for (Base<?> each : promises) {
+      if (!each.isResolved) {
+        each.resolve();
+      }
+    }
+  }
+
+  private static Optional<Integer> first(List<Base<?>> promises, Predicate<Base<?>> counts) {
+    return IntStream.range(0, promises.size())
+        .boxed()
+        .filter(i -> counts.test(promises.get(i)) && promises.get(i).place().isPresent())
+        .min(Comparator.comparing(i -> promises.get(i).place().orElse(Long.MAX_VALUE)));
+  }
+
+  private static Optional<Integer> allEnded(List<? extends Base<?>> promises) {
+    return Optional.of(-1).filter(_ -> promises.stream().allMatch(it -> it.place().isPresent()));
+  }
+
+  /// {@return the stored outcome of a wait} The name of the call has all promises in their order,
+  /// so that changed code cannot take the stored place for another promise.
+  private int join(
+      List<? extends Base<?>> promises, String word, Supplier<Optional<Integer>> outcome) {
+    String names = promises.stream().map(it -> it.name).collect(Collectors.joining(word));
+    Call call =
+        calls.call(
+            Kind.JOIN,
+            names.length() <= 100
+                ? names
+                : "%d promises (%08x)".formatted(promises.size(), names.hashCode()));
+    Encoded stored =
+        calls.resultOf(
+            call,
+            () -> {
+              Pending pending = calls.pending(call, Optional.empty());
+              link.flush();
+              while (!calls.isCancelDue()) {
+                Optional<Instant> until =
+                    promises.stream()
+                        .flatMap(it -> it.deadline().stream())
+                        .min(Comparator.naturalOrder());
+                Optional<Integer> known = outcome.get();
+                if (known.isPresent()) {
+                  return Encoded.plain(known.get());
+                }
+                link.report(new Report.Waiting(pending.with(until), false, Optional.empty()));
+              }
+              return Encoded.CANCELLED;
+            });
+    return Integer.parseInt(stored.json());
+  }
+
+  // --- the end of the function
+
+  /// Called when the function has returned.
+  void finish() {
+    List<Object> _ = all(steps.stream().filter(it -> !it.isHeeded).toList());
+    awaitSteps();
+  }
+
+  /// Called before the undos.
+  void cancelAll() {
+    children.forEach(it -> it.cancel(false));
+    steps.forEach(it -> it.cancel(it.isInterruptible));
+    awaitSteps();
+  }
+
+  private void awaitSteps() {
+    List<Task<?>> open = steps.stream().filter(it -> !it.isResolved).toList();
+    if (!open.isEmpty()) {
+      int _ = join(open, " and ", () -> allEnded(open));
+      resolve(open);
+    }
+  }
+}

@@ -1,0 +1,22 @@
+package dev.talma.workflow;
+
+/// Something that a workflow has begun and can wait for: a [parallel step][Workflow#async], a
+/// [child][Workflow#child], a [message][Workflow#message] or a [timer][Workflow#timer].
+///
+/// A promise does not say whether it has ended, because a replay could get another answer.
+/// [Workflow#any] stores that answer.
+///
+/// *Threading*: only the function, outside of steps. Programs do not implement this interface.
+///
+/// @param <T> the type of the result
+public interface Promise<T> {
+  /// Waits for the result. Each further call returns the same result.
+  ///
+  /// @return the result
+  /// @throws StepFailedException if the step or the child has failed, or was cancelled
+  T get();
+
+  /// Cancels a parallel step or a child, unless it has ended. A running attempt is interrupted.
+  /// Does not wait, and runs no undo of the step. Messages and timers need no cancellation.
+  void cancel();
+}

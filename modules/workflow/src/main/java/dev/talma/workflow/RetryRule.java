@@ -1,0 +1,67 @@
+package dev.talma.workflow;
+
+import dev.talma.workflow.Call.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Decides what follows a failed attempt of one call. It has no effects.
+record RetryRule(Kind kind, Retry retry, Last last) {
+  /// The time between the tries of a stuck workflow.
+  static final Duration WHILE_STUCK = Duration.ofMinutes(1);
+
+  /// The number of attempts of a step that must get no further one.
+  static final int FINAL = Integer.MAX_VALUE;
+
+  /// What follows the last attempt.
+  enum Last {
+    FAIL,
+    TRY_EACH_MINUTE,
+    WAIT_FOR_HELP
+  }
+
+  /// @param typeWaits see [WorkflowType#withWaitingForHelp()]
+  static RetryRule of(Kind kind, StepOptions<?> options, boolean isPastPivot, boolean typeWaits) {
+    boolean mustSucceed = kind == Kind.UNDO || (isPastPivot && options.waitsForHelp.isEmpty());
+    Last chosen = options.waitsForHelp.orElse(typeWaits) ? Last.WAIT_FOR_HELP : Last.FAIL;
+    return new RetryRule(kind, options.attempts(), mustSucceed ? Last.TRY_EACH_MINUTE : chosen);
+  }
+
+  boolean isExhausted(Pending call) {
+    return call.attempts() >= retry.attempts();
+  }
+
+  /// Whether the call has failed for good.
+  boolean isOver(Pending call) {
+    return call.attempts() == FINAL || (last == Last.FAIL && isExhausted(call));
+  }
+
+  boolean isStuck(Pending call) {
+    return isExhausted(call) && !isOver(call);
+  }
+
+  /// {@return the call after a further failed attempt}
+  Pending failed(
+      Pending before, Verdict verdict, Failure why, Instant now, RandomGenerator random) {
+    int attempts =
+        switch (verdict) {
+          case LAST ->
+              kind == Kind.UNDO ? Math.max(before.attempts() + 1, retry.attempts()) : FINAL;
+          case UNKNOWN -> before.attempts();
+          case FAILED, STUCK -> before.attempts() + 1;
+        };
+    if (attempts == FINAL) {
+      return before.failed(why.asFinal(), attempts, Optional.of(now));
+    }
+    Optional<Duration> delay =
+        attempts < retry.attempts()
+            ? Optional.of(retry.delays().delay(before.attempts(), random))
+            : switch (last) {
+              case FAIL -> Optional.of(Duration.ZERO);
+              case TRY_EACH_MINUTE -> Optional.of(WHILE_STUCK);
+              case WAIT_FOR_HELP -> Optional.empty();
+            };
+    return before.failed(why, attempts, delay.map(Calls::bounded).map(now::plus));
+  }
+}

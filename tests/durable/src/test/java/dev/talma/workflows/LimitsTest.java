@@ -1,0 +1,240 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.ActorSystem;
+import dev.talma.durable.ActorId;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.Limit;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@ParameterizedClass
+@MethodSource("setups")
+class LimitsTest extends Office {
+  private static final Limit NONE = Limit.of("calls");
+
+  private final Gate gate = Gate.closed("step", PATIENCE);
+  private Limit limit;
+
+  @AfterEach
+  void openGate() {
+    gate.open();
+  }
+
+  /// The first letter of a workflow's name is its key. A name with `!` has priority.
+  private void use(Limit value) {
+    limit = value;
+    otherTypes.clear();
+    otherTypes.add(value.actors());
+    code =
+        (_, flow) ->
+            flow.step(
+                "call",
+                String.class,
+                _ -> {
+                  effect(flow.name());
+                  gate.pass();
+                  return "ok";
+                },
+                StepOptions.limit(limitOf(flow.name())).withUndo((_, _) -> effect("undo")));
+  }
+
+  private Limit limitOf(String name) {
+    return limit.key(name.substring(0, 1)).priority(name.contains("!") ? 1 : 0);
+  }
+
+  private void queue(String... names) {
+    Stream.of(names)
+        .forEach(
+            name -> await(job(name).start(name), Phase.WAITING, "a permit of the limit \"calls\""));
+  }
+
+  private void awaitLoad(long running, long waiting) {
+    Await.untilPasses(
+        PATIENCE,
+        () -> {
+          Limit.Status status = limit.status(system());
+          assertEquals(
+              List.of(running, waiting), List.of((long) status.running(), status.waiting()));
+        });
+  }
+
+  @Test
+  @Tag("WF-29")
+  void prioritiesGoFirstAndKeysTakeTurnsAlsoAfterCrash() {
+    use(NONE.withMaxRunning(0));
+    queue("a1", "a2", "a3", "b1", "b2", "c!");
+    crashAndRestart();
+    awaitLoad(0, 6);
+    gate.open();
+    limit.withMaxRunning(1).applyTo(system());
+    awaitEffects("c!", "a1", "b1", "a2", "b2", "a3");
+    awaitLoad(0, 0);
+    crashAndRestart();
+    assertEquals("1 at once", limit.status(system()).bounds());
+    use(NONE.withMaxRunning(7));
+    crashAndRestart();
+    assertEquals("7 at once", limit.status(system()).bounds());
+  }
+
+  @Test
+  @Tag("WF-29")
+  void fullKeyHoldsBackNoOther() {
+    use(NONE.withMaxRunning(5).withMaxRunningPerKey(1));
+    job("a1").start("in");
+    gate.awaitArrival();
+    queue("a2");
+    job("b1").start("in");
+    awaitEffects("a1", "b1");
+    gate.open();
+    awaitEffects("a1", "b1", "a2");
+  }
+
+  @Test
+  @Tag("WF-29")
+  void ratesHoldThroughCrash() {
+    use(NONE.withRate(2, Duration.ofMinutes(1)).withRatePerKey(1, Duration.ofHours(1)));
+    gate.open();
+    job("a1").start("in").result(LONG);
+    job("b1").start("in").result(LONG);
+    awaitLoad(0, 0);
+    crashAndRestart();
+    queue("a2", "c1");
+    time.advance(Duration.ofSeconds(59));
+    awaitLoad(0, 2);
+    advanceUntil("the minute is over", () -> effects.contains("c1"));
+    awaitLoad(0, 1);
+    time.advance(Duration.ofHours(1));
+    advanceUntil("the hour is over", () -> effects.contains("a2"));
+    awaitEffects("a1", "b1", "c1", "a2");
+  }
+
+  @Test
+  @Tag("WF-29")
+  void crashCancellationAndAbandonLeakNoPermit() {
+    use(NONE.withMaxRunning(1));
+    job("a1").start("in");
+    gate.awaitArrival();
+    queue("a2", "a3");
+    crashAndRestart();
+    awaitEffects("a1", "a1");
+    assertEquals(Cancellation.CANCELLED, job("a2").cancel(LONG));
+    job("a1").abandon();
+    awaitEffects("a1", "a1", "a3");
+    crash();
+    code = (_, _) -> "code without the step";
+    advanceUntil("the audit has found the permit", () -> limit.status(system()).running() == 0);
+  }
+
+  @Test
+  @Tag("WF-29")
+  void stepBetweenAttemptsHoldsNoPermit() {
+    use(NONE.withMaxRunning(1));
+    start(
+        (_, flow) ->
+            flow.step(
+                "call",
+                String.class,
+                _ -> {
+                  throw new IOException("down");
+                },
+                StepOptions.limit(limit)));
+    await(Phase.WAITING, "the next attempt");
+    awaitLoad(0, 0);
+  }
+
+  @Test
+  @Tag("WF-29")
+  void workflowKeepsItsPermitWhileItWaits() {
+    use(NONE.withMaxRunning(1));
+    type = type.withLimit(this::limitOf);
+    code = (_, flow) -> step(flow, flow.name()) + flow.receive(Note.class);
+    await(job("a1").start("a1"), Phase.WAITING, "Note");
+    queue("a2", "a3");
+    crashAndRestart();
+    awaitLoad(1, 2);
+    time.advance(Duration.ofHours(1));
+    assertEquals(Cancellation.CANCELLED, job("a2").cancel(LONG));
+    awaitLoad(1, 2);
+    job("a1").deliver("1", new Note("end"));
+    awaitEffects("a1", "a3");
+  }
+
+  @Test
+  @Tag("WF-29")
+  void manyParallelStepsStayWithinTheLimit() {
+    use(NONE.withMaxRunning(3));
+    var running = new AtomicInteger();
+    Workflow.Step<Integer> call =
+        _ -> {
+          int now = running.incrementAndGet();
+          gate.pass();
+          running.decrementAndGet();
+          return now;
+        };
+    start(
+        (_, flow) ->
+            "most "
+                + Collections.max(
+                    flow.all(
+                        IntStream.range(0, 60)
+                            .mapToObj(
+                                _ ->
+                                    flow.async(
+                                        "call", Integer.class, call, StepOptions.limit(limit)))
+                            .toList())));
+    gate.awaitArrivals(3);
+    awaitLoad(3, 57);
+    gate.open();
+    assertEquals("most 3", job().result(LONG));
+  }
+
+  @Test
+  @Tag("WF-29")
+  void longBacklogIsRewrittenAndLeavesNoRows() {
+    use(NONE.withMaxRunning(0));
+    gate.open();
+    IntStream.range(0, 700).parallel().forEach(i -> type.on(started(), i + " of many").start("in"));
+    awaitLoad(0, 700);
+    crashAndRestart();
+    limit.withMaxRunning(50).applyTo(system());
+    Await.until("all have run", PATIENCE, () -> Set.copyOf(effects).size() == 700);
+    awaitLoad(0, 0);
+    assertEquals(
+        List.of(),
+        system().settings().store().orElseThrow().entries(new ActorId("calls", "limit"), 0, 1));
+  }
+
+  private synchronized ActorSystem started() {
+    return system();
+  }
+
+  @Test
+  @Tag("WF-29")
+  void unknownLimitAndWrongBoundsAreRefused() {
+    use(NONE);
+    otherTypes.clear();
+    await(job().start("in"), Phase.STUCK, "Give its actors() to withTypes");
+    assertThrows(IllegalStateException.class, () -> NONE.applyTo(system()));
+    assertThrows(IllegalArgumentException.class, () -> NONE.withMaxRunning(-1));
+    assertThrows(IllegalArgumentException.class, () -> NONE.withRate(1, Duration.ZERO));
+  }
+}
