@@ -2,8 +2,10 @@ package dev.talma.durable;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /// The part of a [Store] of format 4 that keeps [events][Event], as JSON.
 ///
@@ -51,6 +53,48 @@ public interface EventStore {
   /// @param time only events from before this time are deleted
   /// @return whether there may be more to delete
   boolean deleteBefore(String type, Instant time);
+
+  /// {@return what a reader needs to notice deleted events, and a restored store} By default, the
+  /// result has only the highest position.
+  ///
+  /// @param type the name of the actors' type
+  /// @param from the first position whose stamp is wanted
+  /// @param to the last such position; at most the end of the [page][#read] after `from`
+  default History history(String type, long from, long to) {
+    return new History(head(type), 0, new TreeMap<>());
+  }
+
+  /// {@return the positions of the [registered][#register] readers, by their names} None by
+  /// default.
+  ///
+  /// @param type the name of the actors' type
+  default Map<String, Long> readers(String type) {
+    return Map.of();
+  }
+
+  /// {@return the numbers that [#note] has stored for a reader, by their keys} None by default.
+  ///
+  /// @param type the name of the actors' type
+  /// @param reader the name of the reader
+  default Map<String, Long> notes(String type, String reader) {
+    return Map.of();
+  }
+
+  /// Stores a number for a reader. By default, nothing is stored.
+  ///
+  /// @param type the name of the actors' type
+  /// @param reader the name of the reader
+  /// @param key the name of the number
+  /// @param value the number; empty to delete it
+  default void note(String type, String reader, String key, OptionalLong value) {}
+
+  /// The positions that a type has. A *stamp* is a number that a position keeps in each copy of the
+  /// store. If a restored store gives the position to another event, the stamp differs.
+  ///
+  /// @param head the highest position
+  /// @param deleted [#deleteBefore] has deleted the events up to this position; 0 for none
+  /// @param stamps the stamps of ranges of positions, each by the last position of its range
+  record History(long head, long deleted, NavigableMap<Long, Integer> stamps) {}
 
   /// Events in the order of their positions.
   ///

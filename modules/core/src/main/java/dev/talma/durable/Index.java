@@ -33,8 +33,7 @@ public final class Index<S> {
 
   /// {@return an index}
   ///
-  /// @param name unique within a type; 1 to 100 letters, digits and `-_.`. If the function changes,
-  ///   choose a new name, so that Talma computes all keys again
+  /// @param name unique within a type; 1 to 100 letters, digits and `-_.`
   /// @param state the class of the state
   /// @param keys returns any number of keys, each with up to 255 characters. It depends only on the
   ///   state, and may run on any thread. If it throws, the state is not stored

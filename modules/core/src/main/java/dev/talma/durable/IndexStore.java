@@ -39,12 +39,22 @@ public interface IndexStore {
   /// @param after the step begins after this name
   Scan scan(String type, String index, String after);
 
-  /// Replaces the keys of actors, unless their rows have changed since the [#scan].
+  /// Replaces the keys of actors, unless their states have changed since they were read. A store
+  /// may also give the keys to a changed actor that has never had any; they are not current then.
   ///
   /// @param index the name of the index
   /// @param keys the keys of each state
-  /// @return whether all keys were replaced
+  /// @return false if an actor may still lack its keys
   boolean repair(String index, Map<Stale, Set<String>> keys);
+
+  /// {@return the next states of a type with their stored keys, sorted by name; none at the end}
+  /// The runtime compares them, to find states that were edited by hand. None by default.
+  ///
+  /// @param type the name of the actors' type
+  /// @param after the page begins after this name
+  default List<Indexed> indexed(String type, String after) {
+    return List.of();
+  }
 
   /// {@return whether [#markFilled] was called for an index}
   ///
@@ -71,4 +81,10 @@ public interface IndexStore {
   /// @param revision the revision of its row
   /// @param state the state, as text
   record Stale(ActorId actor, long epoch, long revision, String state) {}
+
+  /// A state with its stored keys.
+  ///
+  /// @param state the state, as [#repair] needs it
+  /// @param keys the keys, by the names of their indexes; an index without keys may be missing
+  record Indexed(Stale state, Map<String, Set<String>> keys) {}
 }

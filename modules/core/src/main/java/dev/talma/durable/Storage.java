@@ -3,6 +3,7 @@ package dev.talma.durable;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.internal.SystemStorage;
+import java.time.Instant;
 import java.util.List;
 
 /// The store of a system, as a library on top of durable actors needs it. Workflows are such a
@@ -83,4 +84,9 @@ public interface Storage {
   /// {@return whether the system has begun to stop its actors} From then on, an exception may be
   /// caused by the shutdown, and should not count as a failure of stored work.
   boolean isClosing();
+
+  /// {@return when the system was created, by its own clock}
+  default Instant openedAt() {
+    throw new UnsupportedOperationException(getClass().getName() + " was not made by Talma");
+  }
 }

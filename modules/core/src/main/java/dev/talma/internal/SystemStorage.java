@@ -16,6 +16,7 @@ import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +35,7 @@ public final class SystemStorage implements Storage {
   private final DurableSystem durable;
   private final References references;
   private final Transactions transactions;
+  private final Instant openedAt;
   final Queries queries;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
@@ -47,6 +49,7 @@ public final class SystemStorage implements Storage {
     this.durable = durable;
     this.references = new StoreHost(system);
     this.transactions = new SystemTransactions(system, store, durable, references);
+    this.openedAt = system.time().now();
     this.queries = new Queries(system, store, this);
   }
 
@@ -142,6 +145,11 @@ public final class SystemStorage implements Storage {
   @Override
   public boolean isClosing() {
     return system.isClosing();
+  }
+
+  @Override
+  public Instant openedAt() {
+    return openedAt;
   }
 
   private static void requireJournal(ActorType<?> type) {

@@ -85,6 +85,23 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "A projection lags",
             "Its handler is slow, or fails. Look for its errors in the log.");
 
+    /// The retention has deleted events that a projection had not applied. The subject is the name
+    /// of the projection.
+    public static final Kind INCOMPLETE_PROJECTION =
+        new Kind(
+            "incomplete_projection",
+            Severity.DEGRADED,
+            "A projection lacks events",
+            "Complete its tables from the states, if necessary. Then call Projection.acceptGap.");
+
+    /// A removed projection keeps events past their retention. The subject is their type.
+    public static final Kind BLOCKED_RETENTION =
+        new Kind(
+            "blocked_retention",
+            Severity.DEGRADED,
+            "Old events are not deleted",
+            "Run the projection again, or call Projection.unregister.");
+
     /// Refuses a name that cannot be the value of a tag.
     public Kind {
       if (!name.matches("[a-z][a-z0-9_]*")) {
@@ -105,7 +122,9 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           PARKED_WORK,
           OVERDUE_REMINDERS,
           STUCK_WORKFLOWS,
-          LAGGING_PROJECTION);
+          LAGGING_PROJECTION,
+          INCOMPLETE_PROJECTION,
+          BLOCKED_RETENTION);
     }
   }
 }

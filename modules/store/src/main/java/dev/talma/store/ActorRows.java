@@ -34,7 +34,7 @@ final class ActorRows {
   private static final String OR_TAKE_OVER =
       """
       on conflict (type, name) do update set
-        epoch = $epoch,
+        epoch = %s,
         body = case when s.expires <= excluded.changed then null else s.body end,
         expires = case when s.expires <= excluded.changed or s.body is null
           then excluded.expires else s.expires end
@@ -42,11 +42,12 @@ final class ActorRows {
   private static final String LOAD =
       INSERT
           + "select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r $order\n"
-          + OR_TAKE_OVER
+          + OR_TAKE_OVER.formatted("greatest($epoch, s.epoch + 1)") // see Sequences
           + "returning type, name, epoch, revision, body";
 
   /// As [#LOAD], for one row, and without a result. SQLite is faster with this and a [#READ].
-  private static final String LOAD_ONE = INSERT + "values (?, ?, $epoch, 0, ?, ?)\n" + OR_TAKE_OVER;
+  private static final String LOAD_ONE =
+      INSERT + "values (?, ?, $epoch, 0, ?, ?)\n" + OR_TAKE_OVER.formatted("$epoch");
 
   private static final String READ =
       """

@@ -7,6 +7,8 @@ import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueCodec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -18,6 +20,9 @@ import java.util.TreeMap;
 ///
 /// @param name the name of the projection
 record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
+  /// How much older than an event a later event can be, as the clocks of nodes differ.
+  private static final Duration DISORDER = Duration.ofSeconds(5);
+
   EventFeed {
     Objects.requireNonNull(name, "name");
     if (!type.events().equals(Optional.of(events))) {
@@ -29,7 +34,8 @@ record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
 
   /// @param events the events, by their positions
   /// @param end the position when all of them are applied
-  record Page<E>(NavigableMap<Long, Event<E>> events, long end) {}
+  /// @param history has the stamps of the positions
+  record Page<E>(NavigableMap<Long, Event<E>> events, long end, EventStore.History history) {}
 
   static EventStore store(ActorSystem system) {
     return system
@@ -52,13 +58,51 @@ record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
     store(system).register(type.name(), name, OptionalLong.of(position));
   }
 
+  ProjectionHistory history(ActorSystem system) {
+    return new ProjectionHistory(this, system);
+  }
+
+  /// {@return the next events; empty if the store has got another history}
+  ///
   /// @param head an earlier result of [#head]; the page ends there if all events are deleted
-  Page<E> page(ActorSystem system, long after, long head, int limit) {
+  Optional<Page<E>> page(ActorSystem system, Bookmark from, long head, int limit) {
     ValueCodec<E> codec = Storage.of(system).events(type, events);
+    long after = from.position();
     EventStore.Page page = store(system).read(type.name(), after, limit);
+    long end = page.end() == after ? Math.max(after, head) : page.end();
+    EventStore.History history = history(system).read(after, end);
+    if (from.contradicts(history) || end > history.head()) {
+      return Optional.empty();
+    }
+    history(system).noteGap(after, history);
     NavigableMap<Long, Event<E>> read = new TreeMap<>();
     page.events().forEach((position, event) -> read.put(position, event.map(codec::read)));
-    return new Page<>(read, page.end() == after ? Math.max(after, head) : page.end());
+    return Optional.of(new Page<>(read, end, history));
+  }
+
+  /// {@return the position before the first event that is not older than a time}
+  long positionBefore(ActorSystem system, Instant time) {
+    long head = head(system);
+    Instant early = time.minus(DISORDER);
+    long low = 0;
+    for (long high = head; low < high; ) {
+      long middle = low + (high - low) / 2;
+      if (next(system, middle).filter(it -> it.getValue().time().isBefore(early)).isPresent()) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    while (low < head) {
+      EventStore.Page page = store(system).read(type.name(), low, PageSize.MOST);
+      for (var each : page.events().entrySet()) {
+        if (!each.getValue().time().isBefore(time)) {
+          return each.getKey() - 1;
+        }
+      }
+      low = page.end() == low ? head : page.end();
+    }
+    return low;
   }
 
   /// {@return the event after a position, as JSON, with its own position}

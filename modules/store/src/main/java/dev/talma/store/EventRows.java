@@ -7,6 +7,7 @@ import dev.talma.durable.EventStore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /// The events of actors. The events of one type in one transaction are a *batch*: they have places
@@ -31,8 +33,8 @@ final class EventRows implements EventStore {
   /// About how many events one call deletes.
   private static final int DELETED = 10_000;
 
-  private static final String ADD_BATCH =
-      "insert into talma_batch (type, size, at) values (?, ?, ?) returning id";
+  /// An odd number that spreads a change of one bit over a whole product.
+  private static final long MIXER = 0x9E3779B97F4A7C15L;
 
   private static final String ADD =
       "insert into talma_event (type, name, number, batch, place, at, body) $values";
@@ -40,8 +42,11 @@ final class EventRows implements EventStore {
   private static final String DELETE_EARLIER =
       "delete from talma_event where type = ? and name = ? and number < ?";
 
+  /// The last event has no row yet if it shares its commit with the deletion.
   private static final String ERASE =
-      "update talma_event set body = null, batch = null where type = ? and name = ? and number = ?";
+      """
+      insert into talma_event (type, name, number, place, at) values (?, ?, ?, 0, '1970-01-01T00:00:00.000000Z')
+      on conflict (type, name, number) do update set body = null, batch = null""";
 
   private static final String LAST =
       """
@@ -74,7 +79,13 @@ final class EventRows implements EventStore {
   private static final String DELETE_BATCHES = "delete from talma_batch where $keys";
 
   /// A batch with the positions after `before`, up to `last`.
-  private record Batch(long id, long before, long last, Instant time) {}
+  private record Batch(long id, long before, long last, Instant time) {
+    /// Projections store this number, so the formula must stay.
+    int stamp() {
+      long micros = time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
+      return Long.hashCode((micros * MIXER + last) * MIXER + before);
+    }
+  }
 
   private final Sessions sessions;
   private final OwnTables tables;
@@ -107,8 +118,9 @@ final class EventRows implements EventStore {
   private static void add(Session session, String type, List<Event<String>> events)
       throws SQLException {
     Instant latest = events.stream().map(Event::time).max(Comparator.naturalOrder()).orElseThrow();
-    long[] id = {0};
-    session.read(ADD_BATCH, row -> id[0] = row.getLong(1), type, events.size(), latest);
+    // The time is in the stamp. With a coarse clock, only this addition tells two batches apart.
+    Instant time = latest.plus(ThreadLocalRandom.current().nextInt(10_000), ChronoUnit.MICROS);
+    long id = Sequences.addBatch(session, type, events.size(), time);
     Rows rows =
         new Rows(
             "type text",
@@ -124,7 +136,7 @@ final class EventRows implements EventStore {
           type,
           Texts.write(event.name()),
           event.number(),
-          id[0],
+          id,
           ++place,
           event.time(),
           event.value());
@@ -247,15 +259,61 @@ final class EventRows implements EventStore {
   }
 
   @Override
+  public History history(String type, long from, long to) {
+    tables.require(type);
+    return sessions.read("read the history of events", session -> history(session, type, from, to));
+  }
+
+  /// The deletions are read last, so they cover each batch that the query before has missed.
+  private static History history(Session session, String type, long from, long to)
+      throws SQLException {
+    long head = Marks.HEAD.read(session, type, "").orElse(0L);
+    NavigableMap<Long, Integer> stamps = new TreeMap<>();
+    batches(session, type, from - 1, Math.clamp(to - from + 1, 1, BATCHES + 1))
+        .forEach(batch -> stamps.put(batch.last, batch.stamp()));
+    long deleted =
+        batches(session, type, 0, 1).stream().findFirst().map(Batch::before).orElse(head);
+    if (deleted > 0 && deleted >= from) {
+      Map<String, Long> last = Marks.DELETED.all(session, type);
+      stamps.put(last.getOrDefault("position", 0L), last.getOrDefault("stamp", 0L).intValue());
+      stamps.remove(0L);
+    }
+    return new History(head, deleted, stamps);
+  }
+
+  @Override
   public void register(String type, String reader, OptionalLong position) {
     tables.require(type);
+    mark(Marks.READER, type, reader, position);
+  }
+
+  @Override
+  public Map<String, Long> readers(String type) {
+    tables.require(type);
+    return sessions.read("read its projections", session -> Marks.READER.all(session, type));
+  }
+
+  @Override
+  public void note(String type, String reader, String key, OptionalLong value) {
+    tables.require(type);
+    mark(Marks.NOTE, type + " " + reader, key, value);
+  }
+
+  @Override
+  public Map<String, Long> notes(String type, String reader) {
+    tables.require(type);
+    return sessions.read(
+        "read its projections", session -> Marks.NOTE.all(session, type + " " + reader));
+  }
+
+  private void mark(Marks kind, String type, String name, OptionalLong value) {
     int _ =
         sessions.write(
-            "store the position of " + reader,
+            "store the position of a projection",
             session ->
-                position.isPresent()
-                    ? Marks.READER.write(session, type, reader, position.getAsLong())
-                    : Marks.READER.delete(session, type, reader));
+                value.isPresent()
+                    ? kind.write(session, type, name, value.getAsLong())
+                    : kind.delete(session, type, name));
   }
 
   @Override
@@ -266,7 +324,8 @@ final class EventRows implements EventStore {
 
   private static boolean deleteBefore(Session session, String type, Instant time)
       throws SQLException {
-    long passed = Marks.READER.lowest(session, type).orElse(Long.MAX_VALUE);
+    long passed =
+        Marks.READER.all(session, type).values().stream().reduce(Long.MAX_VALUE, Math::min);
     List<Batch> oldest = batches(session, type, 0, BATCHES);
     Rows ids = new Rows("id bigint");
     oldest.stream()
@@ -283,6 +342,12 @@ final class EventRows implements EventStore {
     last.forEach((name, number) -> deletions.add(new Object[] {type, name, number}));
     delete(session, deletions);
     session.write(DELETE_BATCHES, ids);
-    return !ids.values.isEmpty();
+    if (ids.values.isEmpty()) {
+      return false;
+    }
+    Batch newest = oldest.get(ids.values.size() - 1);
+    int _ = Marks.DELETED.write(session, type, "position", newest.last);
+    int _ = Marks.DELETED.write(session, type, "stamp", newest.stamp());
+    return true;
   }
 }

@@ -3,12 +3,16 @@ package dev.talma.store;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.IndexStore;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -46,10 +50,24 @@ final class IndexRows implements IndexStore {
         then null else s.body end
       from talma_state as s where s.type = ? and s.name > ? order by s.name limit ?""";
 
-  private static final String LOCK_UNCHANGED =
+  private static final String STATES =
       """
-      select s.type, s.name from $rows as r join talma_state as s
-      on s.type = r.type and s.name = r.name and s.epoch = r.epoch and s.revision = r.revision $skip""";
+      select type, name, epoch, revision, body from talma_state
+      where type = ? and name > ? and body is not null order by name limit ?""";
+
+  private static final String KEYS =
+      "select name, index_name, key from talma_index where type = ? and name > ? and name <= ?";
+
+  private static final String ROWS =
+      """
+      select s.type, s.name, s.epoch, s.revision, s.body from $rows as r join talma_state as s
+      on s.type = r.type and s.name = r.name""";
+
+  /// Waits for the lock of a row, in the SQL of both databases.
+  private static final String LOCK = "update talma_state set epoch = epoch where $keys";
+
+  private static final String HAD_KEYS =
+      "select 1 from talma_indexed where type = ? and name = ? and index_name = ?";
 
   private static final String DELETE_KEYS = "delete from talma_index where $keys";
 
@@ -129,31 +147,91 @@ final class IndexRows implements IndexStore {
   }
 
   @Override
+  public List<Indexed> indexed(String type, String after) {
+    tables.require(type);
+    return sessions.read("check an index", session -> indexed(session, type, Texts.write(after)));
+  }
+
+  private static List<Indexed> indexed(Session session, String type, String after)
+      throws SQLException {
+    var page = new LinkedHashMap<String, Indexed>();
+    session.read(
+        STATES,
+        row -> page.put(row.getString(2), new Indexed(state(row), new HashMap<>())),
+        type,
+        after,
+        REPAIRED);
+    Session.RowReader key =
+        row -> {
+          Indexed actor = page.get(row.getString(1));
+          if (actor != null) {
+            actor
+                .keys()
+                .computeIfAbsent(row.getString(2), _ -> new HashSet<>())
+                .add(Texts.read(row.getString(3)));
+          }
+        };
+    if (!page.isEmpty()) {
+      session.read(KEYS, key, type, after, page.sequencedKeySet().getLast());
+    }
+    return List.copyOf(page.values());
+  }
+
+  private static Stale state(ResultSet row) throws SQLException {
+    return new Stale(
+        ActorRows.actor(row),
+        row.getLong(3),
+        row.getLong(4),
+        Objects.requireNonNullElse(row.getString(5), ""));
+  }
+
+  /// The row of a busy actor is nearly always locked. A transaction waits for such a row only while
+  /// it holds no other row, so it delays no other actor.
+  @Override
   public boolean repair(String index, Map<Stale, Set<String>> keys) {
-    Rows read = new Rows("type text", "name text", "epoch bigint", "revision bigint");
-    keys.keySet()
-        .forEach(
-            each ->
-                read.add(
-                    each.actor().type(),
-                    Texts.write(each.actor().name()),
-                    each.epoch(),
-                    each.revision()));
-    return sessions.write(
-        "fill an index",
-        session -> {
-          Set<ActorId> unchanged = new HashSet<>();
-          session.read(LOCK_UNCHANGED, read, row -> unchanged.add(ActorRows.actor(row)));
-          var replacement = new Replacement();
-          keys.forEach(
-              (stale, its) -> {
-                if (unchanged.contains(stale.actor())) {
-                  replacement.add(stale.actor(), index, its, stale.epoch(), stale.revision());
-                }
-              });
-          replacement.write(session);
-          return unchanged.size() == keys.size();
-        });
+    var locked = sessions.write("fill an index", session -> repair(session, index, keys));
+    try {
+      locked.forEach(
+          (stale, its) ->
+              sessions.write(
+                  "fill an index",
+                  session -> {
+                    session.write(LOCK, ActorRows.names(List.of(stale.actor())));
+                    return repair(session, index, Map.of(stale, its));
+                  }));
+      return true;
+    } catch (Sessions.FailedException e) {
+      if (e.trouble != Database.Trouble.LOCKED) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /// {@return the actors whose rows are locked, or deleted}
+  private static Map<Stale, Set<String>> repair(
+      Session session, String index, Map<Stale, Set<String>> keys) throws SQLException {
+    Map<ActorId, Stale> present = new HashMap<>();
+    Rows names = ActorRows.names(keys.keySet().stream().map(Stale::actor).toList());
+    session.read(ROWS + " $skip", names, row -> present.put(ActorRows.actor(row), state(row)));
+    Map<Stale, Set<String>> locked = new HashMap<>();
+    var replacement = new Replacement();
+    for (var each : keys.entrySet()) {
+      Stale read = each.getKey();
+      ActorId actor = read.actor();
+      Stale now = present.get(actor);
+      if (now == null) {
+        locked.put(read, each.getValue());
+      } else if (now.state().equals(read.state())) {
+        replacement.add(actor, index, each.getValue(), now.epoch(), now.revision());
+      } else if (!now.state().isEmpty()
+          && !session.finds(HAD_KEYS, actor.type(), Texts.write(actor.name()), index)) {
+        // the actor runs on a node that does not know the index
+        replacement.add(actor, index, each.getValue(), read.epoch(), read.revision());
+      }
+    }
+    replacement.write(session);
+    return locked;
   }
 
   @Override

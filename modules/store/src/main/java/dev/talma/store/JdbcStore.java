@@ -279,7 +279,11 @@ final class JdbcStore implements Store {
 
   @Override
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
-    return hasTables() && cleaning.clean(tables.types(), repliesBefore, messagesBefore, now);
+    if (!hasTables()) {
+      return false;
+    }
+    Sequences.advance(sessions, database); // the address may lead to a copy by now
+    return cleaning.clean(tables.types(), repliesBefore, messagesBefore, now);
   }
 
   @Override

@@ -2,8 +2,10 @@ package dev.talma.store;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /// The kinds of rows in the table `talma_mark`. Each row has one number.
@@ -15,7 +17,11 @@ enum Marks {
   /// The highest position of a type's events.
   HEAD,
   /// The position of a projection, as it has last reported it.
-  READER;
+  READER,
+  /// A further number of a projection. The column `type` also has the name of the projection.
+  NOTE,
+  /// The position and the stamp of the last batch that the retention has deleted.
+  DELETED;
 
   private final String kind = name().toLowerCase(Locale.ROOT);
 
@@ -28,13 +34,15 @@ enum Marks {
         name);
   }
 
-  /// {@return the lowest number of a type}
-  Optional<Long> lowest(Session session, String type) throws SQLException {
-    return first(
-        session,
-        "select value from talma_mark where kind = ? and type = ? order by value limit 1",
+  /// {@return the numbers of a type, by their names}
+  Map<String, Long> all(Session session, String type) throws SQLException {
+    Map<String, Long> all = new HashMap<>();
+    session.read(
+        "select name, value from talma_mark where kind = ? and type = ?",
+        row -> all.put(row.getString(1), row.getLong(2)),
         kind,
         type);
+    return all;
   }
 
   /// Locks the row of a type until the end of the transaction. {@return its number; 0 for a new

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
 
 /// The events of a [MemoryStore]. Commits take turns there, so an event gets its position at once.
 final class MemoryEvents implements EventStore {
@@ -22,7 +23,13 @@ final class MemoryEvents implements EventStore {
     final NavigableMap<Long, Event<String>> events = new TreeMap<>();
     final Map<String, Long> lastNumbers = new HashMap<>();
     final Map<String, Long> readers = new HashMap<>();
+    final Map<String, Map<String, Long>> notes = new HashMap<>();
+
+    /// A store in memory is never restored, so all its positions have one stamp.
+    final int stamp = ThreadLocalRandom.current().nextInt();
+
     long head;
+    long deleted;
   }
 
   MemoryEvents(MemoryCalls calls) {
@@ -37,6 +44,7 @@ final class MemoryEvents implements EventStore {
   void apply(ActorId actor, EventChange change) {
     Log log = log(actor.type());
     if (change.deletesUpTo() > 0) {
+      log.lastNumbers.put(actor.name(), change.deletesUpTo());
       log.events.values().removeIf(each -> each.name().equals(actor.name()));
     }
     for (Event<String> each : change.events()) {
@@ -102,8 +110,45 @@ final class MemoryEvents implements EventStore {
         () -> {
           Log log = log(type);
           long passed = log.readers.values().stream().reduce(Long.MAX_VALUE, Math::min);
-          log.events.headMap(passed, true).values().removeIf(each -> each.time().isBefore(time));
+          NavigableMap<Long, Event<String>> read = log.events.headMap(passed, true);
+          while (!read.isEmpty() && read.firstEntry().getValue().time().isBefore(time)) {
+            log.deleted = read.pollFirstEntry().getKey();
+          }
           return false;
         });
+  }
+
+  @Override
+  public History history(String type, long from, long to) {
+    return calls.call(
+        () -> {
+          Log log = log(type);
+          NavigableMap<Long, Integer> stamps = new TreeMap<>();
+          stamps.put(log.deleted, log.stamp);
+          stamps.put(log.head, log.stamp);
+          return new History(log.head, log.deleted, stamps);
+        });
+  }
+
+  @Override
+  public Map<String, Long> readers(String type) {
+    return calls.call(() -> Map.copyOf(log(type).readers));
+  }
+
+  @Override
+  public Map<String, Long> notes(String type, String reader) {
+    return calls.call(() -> Map.copyOf(log(type).notes.getOrDefault(reader, Map.of())));
+  }
+
+  @Override
+  public void note(String type, String reader, String key, OptionalLong value) {
+    boolean _ =
+        calls.call(
+            () -> {
+              Map<String, Long> notes =
+                  log(type).notes.computeIfAbsent(reader, _ -> new HashMap<>());
+              value.ifPresentOrElse(it -> notes.put(key, it), () -> notes.remove(key));
+              return true;
+            });
   }
 }

@@ -3,6 +3,8 @@ package dev.talma.store;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.IndexStore;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,22 +80,38 @@ record MemoryIndexes(MemoryCalls calls, Map<ActorId, MemoryRows> entries, Set<Li
   }
 
   @Override
+  public List<Indexed> indexed(String type, String after) {
+    return calls.call(
+        () ->
+            following(type, after)
+                .sorted(Comparator.comparing(each -> each.getKey().name()))
+                .flatMap(each -> indexed(each.getKey(), each.getValue()).stream())
+                .toList());
+  }
+
+  private static Optional<Indexed> indexed(ActorId actor, MemoryRows rows) {
+    Map<String, Set<String>> keys = new HashMap<>();
+    rows.keys.forEach((index, its) -> keys.put(index, its.all));
+    return Optional.ofNullable(rows.state)
+        .map(state -> new Indexed(new Stale(actor, rows.epoch, rows.revision, state), keys));
+  }
+
+  @Override
   public boolean repair(String index, Map<Stale, Set<String>> keys) {
     return calls.call(
         () -> {
-          boolean areAll = true;
           for (var each : keys.entrySet()) {
             Stale stale = each.getKey();
             var repaired =
                 new Keys(each.getValue(), stale.epoch(), OptionalLong.of(stale.revision()));
             MemoryRows rows = entries.get(stale.actor());
-            if (rows != null && repaired.areCurrentFor(rows)) {
+            if (rows != null
+                && rows.state != null
+                && (rows.state.equals(stale.state()) || rows.keys(index).isEmpty())) {
               rows.keys.put(index, repaired);
-            } else {
-              areAll = false;
             }
           }
-          return areAll;
+          return true;
         });
   }
 

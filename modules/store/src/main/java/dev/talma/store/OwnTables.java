@@ -73,6 +73,7 @@ final class OwnTables {
     }
     if (isChosen && !isReady) {
       Tables.prepare(sessions, database);
+      Sequences.advance(sessions, database);
       isReady = true;
     }
     return isReady;

@@ -8,6 +8,7 @@ import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Context;
 import dev.talma.durable.Event;
+import dev.talma.durable.EventStore;
 import dev.talma.durable.StoreException;
 import java.sql.Connection;
 import java.time.Duration;
@@ -35,12 +36,13 @@ import org.slf4j.LoggerFactory;
 /// }
 ///
 /// Give [#actors()] to `withTypes`. The projection then runs on one node, and goes on after a
-/// failover. A new name begins with the oldest stored event.
+/// failover. A new name begins with the oldest stored event, or [at the present][#fromNow].
 ///
 /// *Ordering*: a projection gets the events of each actor in their order, without gaps.
 ///
 /// *Failure*: a failing event stops only this projection, which tries again after growing pauses of
-/// up to 30 s. Only [#skip] passes the event.
+/// up to 30 s. Only [#skip] passes the event. If the store lacks events that the projection has
+/// applied, as after a restore, the projection stops: see [#resumeAfter].
 ///
 /// *Threading*: any thread. A projection polls in real time, also in a system on virtual time.
 public final class Projection {
@@ -89,15 +91,22 @@ public final class Projection {
 
   /// Why a projection does not go on.
   ///
-  /// @param position the position of the next event, for [#skip]; empty if it is not known
+  /// @param position the position of the next event, for [#skip]; empty if no event is the cause
   /// @param text names the event and the exception
   public record Failure(Optional<Long> position, String text) {}
 
-  private Projection(
-      EventFeed<?> feed, ProjectionTarget target, ActorType<ProjectionCommand> actors) {
+  private Projection(EventFeed<?> feed, ProjectionTarget target, boolean beginsNow) {
     this.feed = feed;
     this.target = target;
-    this.actors = actors.withAlwaysRunning(DRIVER);
+    Function<String, Actor<ProjectionCommand>> factory =
+        name ->
+            target instanceof SendingTarget<?> sending && !name.equals(DRIVER)
+                ? sending.actor()
+                : ProjectionDriver.actor(feed, target, beginsNow);
+    ActorType<ProjectionCommand> type =
+        ActorType.of(feed.actorType(), ProjectionCommand.class, factory);
+    this.actors =
+        (target.isActor() ? type.withState(Long.class).durable() : type).withAlwaysRunning(DRIVER);
   }
 
   /// {@return a projection into tables} Its position is in the table `talma_projection` of their
@@ -113,20 +122,14 @@ public final class Projection {
   public static <E> Projection sql(
       String name, ActorType<?> type, Class<E> events, DataSource source, Sql<Event<E>> sql) {
     Objects.requireNonNull(sql, "sql");
-    return sqlBatches(
-        name,
-        type,
-        events,
-        source,
-        (batch, connection) -> {
-          for (Event<E> each : batch) {
-            sql.apply(each, connection);
-          }
-        });
+    Objects.requireNonNull(source, "source");
+    var feed = new EventFeed<>(name, type, events);
+    Sql<List<Event<E>>> single = (one, connection) -> sql.apply(one.getFirst(), connection);
+    return new Projection(feed, new SqlTarget<>(feed, source, single, false), false);
   }
 
   /// {@return as [#sql], with code that gets up to 2,000 events at once} One statement for many
-  /// events is many times faster.
+  /// events is many times faster. The lists get shorter if a call takes more than 250 ms.
   ///
   /// @param name the name of the projection
   /// @param type the type of the actors that emit the events
@@ -139,14 +142,11 @@ public final class Projection {
     var feed = new EventFeed<>(name, type, events);
     var target =
         new SqlTarget<>(
-            feed, Objects.requireNonNull(source, "source"), Objects.requireNonNull(sql, "sql"));
-    return new Projection(
-        feed,
-        target,
-        ActorType.of(
-            feed.actorType(),
-            ProjectionCommand.class,
-            () -> ProjectionDriver.actor(feed, target, false)));
+            feed,
+            Objects.requireNonNull(source, "source"),
+            Objects.requireNonNull(sql, "sql"),
+            true);
+    return new Projection(feed, target, false);
   }
 
   /// {@return a projection that sends messages} It is a durable actor whose state is its position.
@@ -162,14 +162,13 @@ public final class Projection {
       String name, ActorType<?> type, Class<E> events, Sender<E> sender) {
     var feed = new EventFeed<>(name, type, events);
     var target = new SendingTarget<>(feed, Objects.requireNonNull(sender, "sender"));
-    Function<String, Actor<ProjectionCommand>> factory =
-        actor -> actor.equals(DRIVER) ? ProjectionDriver.actor(feed, target, true) : target.actor();
-    return new Projection(
-        feed,
-        target,
-        ActorType.of(feed.actorType(), ProjectionCommand.class, factory)
-            .withState(Long.class)
-            .durable());
+    return new Projection(feed, target, false);
+  }
+
+  /// {@return this projection, beginning at the present} It leaves out the events from before the
+  /// start of the system that first runs it. A projection that has run before keeps its position.
+  public Projection fromNow() {
+    return new Projection(feed, target, true);
   }
 
   /// {@return the name of the projection}
@@ -193,7 +192,7 @@ public final class Projection {
     long begin = System.nanoTime();
     long head = feed.head(system);
     driver(system).send(new ProjectionCommand.Hurry(false));
-    while (position(system) < head) {
+    while (!hasReached(system, head)) {
       if (Thread.currentThread().isInterrupted()) {
         throw new AskInterruptedException(
             "The thread was interrupted while it waited for the " + this);
@@ -212,13 +211,26 @@ public final class Projection {
     }
   }
 
+  private boolean hasReached(ActorSystem system, long head) {
+    Bookmark at = bookmark(system);
+    return at.position() >= head && feed.history(system).conflict(at).isEmpty();
+  }
+
   /// {@return how far the projection has come}
   ///
   /// @param system the system, or a node of a cluster
   /// @throws StoreException if a database cannot be reached
   public Status status(ActorSystem system) {
     Optional<Failure> failure = driver(system).ask(new ProjectionCommand.ShowFailure()).failure();
-    long position = position(system);
+    Bookmark at = bookmark(system);
+    long position = at.position();
+    ProjectionHistory.Conflict conflict = feed.history(system).conflict(at).orElse(null);
+    if (conflict != null) {
+      return new Status(
+          position,
+          feed.head(system) - conflict.common(),
+          Optional.of(new Failure(Optional.empty(), conflict.text())));
+    }
     return new Status(
         position,
         Math.max(0, feed.head(system) - position),
@@ -232,16 +244,56 @@ public final class Projection {
   /// @return false if the next event has another position; nothing has changed then
   /// @throws StoreException if a database cannot be reached
   public boolean skip(ActorSystem system, long position) {
-    long from = position(system);
+    Bookmark at = bookmark(system);
+    long from = at.position();
     Optional<String> event =
         feed.next(system, from).filter(next -> next.getKey() == position).map(feed::describe);
-    if (event.isEmpty() || !withDatabase(() -> target.skip(system, from, position))) {
+    if (event.isEmpty()
+        || feed.history(system).conflict(at).isPresent()
+        || !move(system, from, position)) {
       return false;
     }
     LoggerFactory.getLogger("dev.talma")
         .warn("The {} has skipped {}, as an operator has asked", this, event.get());
     driver(system).send(new ProjectionCommand.Hurry(true));
     return true;
+  }
+
+  /// Lets a projection go on that has stopped because the store lacks events that it has applied.
+  /// The effects of these events stay in its tables. The log gets a warning.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param position the last position that the backup had; 0 for a new store. The projection
+  ///   applies all events after it
+  /// @return false if the projection has not stopped for this reason; nothing has changed then
+  /// @throws IllegalArgumentException if the store has no such position
+  /// @throws StoreException if a database cannot be reached
+  public boolean resumeAfter(ActorSystem system, long position) {
+    long head = feed.head(system);
+    if (position < 0 || position > head) {
+      throw new IllegalArgumentException(
+          "The %s cannot go on after position %d: the store has the positions 0 to %d"
+              .formatted(this, position, head));
+    }
+    Bookmark at = bookmark(system);
+    if (feed.history(system).conflict(at).isEmpty() || !move(system, at.position(), position)) {
+      return false;
+    }
+    feed.history(system).endConflict();
+    LoggerFactory.getLogger("dev.talma")
+        .warn("The {} goes on after position {}, as an operator has asked", this, position);
+    driver(system).send(new ProjectionCommand.Hurry(true));
+    return true;
+  }
+
+  /// Ends the problem `incomplete_projection`: the projection can do without the events that the
+  /// [retention][ActorType#withEventRetention] has taken from it.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @return false if the projection lacks no events
+  /// @throws StoreException if the store cannot be reached
+  public boolean acceptGap(ActorSystem system) {
+    return feed.history(system).acceptGap();
   }
 
   /// Lets the [retention][ActorType#withEventRetention] pass a projection that no node runs any
@@ -252,15 +304,23 @@ public final class Projection {
   /// @param name the name of the projection
   /// @throws StoreException if the store cannot be reached
   public static void unregister(ActorSystem system, ActorType<?> type, String name) {
-    EventFeed.store(system).register(type.name(), name, OptionalLong.empty());
+    EventStore store = EventFeed.store(system);
+    store.register(type.name(), name, OptionalLong.empty());
+    for (String key : store.notes(type.name(), name).keySet()) {
+      store.note(type.name(), name, key, OptionalLong.empty());
+    }
   }
 
   private ActorRef<ProjectionCommand> driver(ActorSystem system) {
     return system.actor(actors, DRIVER);
   }
 
-  private long position(ActorSystem system) {
-    return withDatabase(() -> target.position(system));
+  private Bookmark bookmark(ActorSystem system) {
+    return withDatabase(() -> target.bookmark(system));
+  }
+
+  private boolean move(ActorSystem system, long from, long to) {
+    return withDatabase(() -> target.move(system, from, feed.history(system).bookmark(to)));
   }
 
   private <T> T withDatabase(Callable<T> call) {

@@ -7,13 +7,32 @@ import dev.talma.ActorSystem;
 ///
 /// *Threading*: any thread.
 interface ProjectionTarget {
-  long position(ActorSystem system) throws Exception;
+  /// The run of the driver that wants a page.
+  interface Run {
+    /// {@return whether no further event may begin}
+    boolean isStopped();
 
-  /// Applies a [page][EventFeed#page] of events, unless the position is not `from` any more.
+    /// {@return whether the program's code was interrupted, and so may have left an event half
+    /// done}
+    boolean isKilled();
+  }
+
+  Bookmark bookmark(ActorSystem system) throws Exception;
+
+  /// Applies a [page][EventFeed#page] of events, or its first events if the time is over.
   ///
-  /// @return the position afterwards
-  long advance(ActorSystem system, long from, long head, int limit) throws Exception;
+  /// @return the position afterwards. It may be `from` if the stored position or the history of the
+  ///   store has changed
+  Bookmark advance(ActorSystem system, Bookmark from, long head, int limit, Run run)
+      throws Exception;
 
-  /// {@return false if the position is not `from` any more}
-  boolean skip(ActorSystem system, long from, long to) throws Exception;
+  /// Sets the position, and applies nothing. {@return false if the position is not `from` any more}
+  boolean move(ActorSystem system, long from, Bookmark to) throws Exception;
+
+  /// {@return whether a durable actor runs the program's code} Its position is restored together
+  /// with the events, and so needs no stamp. Each call is an ask, which can fail on its way.
+  boolean isActor();
+
+  /// {@return whether a page blocks all other writers of its database}
+  boolean blocksWriters();
 }

@@ -32,11 +32,12 @@ final class ProjectionWatch {
   /// @param isFailing whether the driver has reported a failure, which says more than a lag
   /// @throws StoreException if the store cannot be reached
   void look(long position, BooleanSupplier isFailing) {
-    if (registered != position) {
+    long head = feed.head(system);
+    if (registered != position && position <= head) { // a restored store keeps its own position
       feed.register(system, position);
       registered = position;
     }
-    long head = feed.head(system);
+    feed.history(system).reportGap();
     if (position >= goal) {
       goal = head;
       goalSeen = System.nanoTime();
@@ -63,6 +64,7 @@ final class ProjectionWatch {
   /// Called when this node does not run the projection any more.
   void end() {
     system.problems().clear(Problem.Kind.LAGGING_PROJECTION, feed.name());
+    system.problems().clear(Problem.Kind.INCOMPLETE_PROJECTION, feed.name());
     publish(0);
   }
 

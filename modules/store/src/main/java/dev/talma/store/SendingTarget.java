@@ -12,18 +12,29 @@ record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
     implements ProjectionTarget {
 
   @Override
-  public long position(ActorSystem system) {
-    return reference(system).ask(new ProjectionCommand.ShowPosition());
+  public Bookmark bookmark(ActorSystem system) {
+    return Bookmark.unstamped(reference(system).ask(new ProjectionCommand.ShowPosition()));
   }
 
   @Override
-  public long advance(ActorSystem system, long from, long head, int limit) {
-    return reference(system).ask(new ProjectionCommand.Advance(from, head, limit));
+  public Bookmark advance(ActorSystem system, Bookmark from, long head, int limit, Run run) {
+    return Bookmark.unstamped(
+        reference(system).ask(new ProjectionCommand.Advance(from.position(), head, limit)));
   }
 
   @Override
-  public boolean skip(ActorSystem system, long from, long to) {
-    return reference(system).ask(new ProjectionCommand.Skip(from, to));
+  public boolean move(ActorSystem system, long from, Bookmark to) {
+    return reference(system).ask(new ProjectionCommand.Skip(from, to.position()));
+  }
+
+  @Override
+  public boolean isActor() {
+    return true;
+  }
+
+  @Override
+  public boolean blocksWriters() {
+    return false;
   }
 
   /// The actor has the name of the type whose events it reads.
@@ -61,11 +72,22 @@ record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
   }
 
   private long send(ProjectionCommand.Advance advance, Context<?> ctx) throws Exception {
+    long position = advance.from();
     EventFeed.Page<E> page =
-        feed.page(ctx.system(), advance.from(), advance.head(), advance.limit());
+        feed.page(ctx.system(), Bookmark.unstamped(position), advance.head(), advance.limit())
+            .orElse(null);
+    if (page == null) {
+      return position;
+    }
+    Storage storage = Storage.of(ctx.system());
+    long begin = System.nanoTime();
     for (var each : page.events().entrySet()) {
+      if (storage.isClosing() || PageSize.isOver(begin)) {
+        return position;
+      }
       sender.apply(each.getValue(), ctx);
-      ctx.save(each.getKey()); // in case that the code for a later event ends the step early
+      position = each.getKey();
+      ctx.save(position); // in case that the code for a later event ends the step early
     }
     return page.end();
   }

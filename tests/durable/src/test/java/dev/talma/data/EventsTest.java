@@ -11,13 +11,19 @@ import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
 import dev.talma.cluster.NodeId;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
 import dev.talma.durable.Event;
+import dev.talma.durable.EventChange;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.Store;
 import dev.talma.observation.Problem;
 import dev.talma.store.Projection;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -165,11 +171,7 @@ class EventsTest extends Shop {
   }
 
   private List<Problem> problems() {
-    Stream<? extends ActorSystem> all =
-        cluster == null ? Stream.of(system()) : cluster.nodes().stream();
-    return all.flatMap(each -> each.problems().now().stream())
-        .filter(each -> each.kind().equals(Problem.Kind.LAGGING_PROJECTION))
-        .toList();
+    return problems(Problem.Kind.LAGGING_PROJECTION);
   }
 
   @Test
@@ -212,8 +214,14 @@ class EventsTest extends Shop {
         Duration.ofMinutes(2), () -> assertEquals(List.of("a2 bad", "a3 sent"), events("a")));
     crash();
     types = List.of(limited);
+    advanceUntil(
+        Duration.ofMinutes(2),
+        () -> assertContains("does not run: lines", problems(Problem.Kind.BLOCKED_RETENTION)));
     Projection.unregister(system(), limited, "lines");
     advanceUntil(Duration.ofMinutes(2), () -> assertEquals(List.of(), events("a")));
+    advanceUntil(
+        Duration.ofMinutes(2),
+        () -> assertEquals(List.of(), problems(Problem.Kind.BLOCKED_RETENTION)));
     crash();
     Projection late = lines("late");
     types = List.of(limited, late.actors());
@@ -221,5 +229,83 @@ class EventsTest extends Shop {
     change("a", "again");
     late.awaitCurrent(system(), PATIENCE);
     assertEquals(List.of("a1 open", "a4 again"), seen());
+    crash();
+    Await.untilPasses(
+        PATIENCE,
+        () -> assertContains("up to position 3", problems(Problem.Kind.INCOMPLETE_PROJECTION)));
+    assertTrue(late.acceptGap(system()));
+    Await.untilPasses(
+        PATIENCE, () -> assertEquals(List.of(), problems(Problem.Kind.INCOMPLETE_PROJECTION)));
+    assertFalse(late.acceptGap(system()));
+  }
+
+  @Test
+  @Tag("DA-19")
+  void projectionFromNowLeavesOutOnlyEventsBeforeItsFirstStart() {
+    change("a", "old", "old", "old");
+    time.advance(Duration.ofSeconds(6));
+    change("a", "recent");
+    crash();
+    time.advance(Duration.ofSeconds(1));
+    Projection lines = lines("lines").fromNow();
+    Projection notes =
+        Projection.sending(
+                "notes",
+                Order.TYPE,
+                Order.Changed.class,
+                (event, ctx) -> ctx.system().actor(type(), "log").send(new Order.Note(line(event))))
+            .fromNow();
+    List<ActorType<?>> all = List.of(Order.TYPE, lines.actors(), notes.actors());
+    types = all;
+    change("a", "first");
+    lines.awaitCurrent(system(), PATIENCE);
+    awaitNotes("log", "a5 first");
+    crash();
+    types = List.of(Order.TYPE);
+    change("a", "between");
+    crash();
+    time.advance(Duration.ofSeconds(1));
+    types = all;
+    lines.awaitCurrent(system(), PATIENCE);
+    assertEquals(List.of("a5 first", "a6 between"), seen());
+    awaitNotes("log", "a5 first", "a6 between");
+  }
+
+  @Test
+  @Tag("DA-8")
+  void deletionInTheCommitOfTheLastEventsKeepsTheirNumber() {
+    var actor = new ActorId("order", "a");
+    try (Store store = stores.get()) {
+      long epoch = store.load(List.of(actor), time.now()).getFirst().epoch();
+      var change =
+          new Change(
+              actor,
+              epoch,
+              1,
+              new Change.StateChange.Kept(),
+              Optional.empty(),
+              Optional.empty(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of(),
+              List.of());
+      assertEquals(
+          List.of(new Store.Outcome.Stored()),
+          store.commit(
+              List.of(change),
+              List.of(
+                  new Remarks(
+                      List.of(),
+                      List.of(),
+                      Map.of(),
+                      Optional.empty(),
+                      Map.of(),
+                      Optional.of(new EventChange(5, List.of())),
+                      List.of()))));
+    }
+    change("a", "open");
+    assertEquals(List.of("a6 open"), events("a"));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -136,5 +138,38 @@ class FindTest extends Shop {
         "more than 255", assertThrows(AskException.class, () -> change("a", "x".repeat(256))));
     assertEquals("open", order("a").ask(new Order.Read()).status());
     assertEquals(List.of("a"), find("open"));
+  }
+
+  @Test
+  @Tag("DA-2")
+  void indexIsFilledWhileActorCommitsWithoutChangingItsState() {
+    change("a", "open");
+    crash();
+    var started = new CompletableFuture<ActorRef<Order>>();
+    var ids = new AtomicInteger();
+    Index<Order.State> raced =
+        Index.of(
+            "raced",
+            Order.State.class,
+            state -> {
+              // a commit between each read of the state and the write of its keys
+              started.join().askOnce("id" + ids.incrementAndGet(), new Order.Erase());
+              return Set.of(state.status());
+            });
+    types = List.of(Order.TYPE.withIndex(raced));
+    started.complete(order("a"));
+    assertEquals(List.of("a"), system().find(type(), raced, "open", "", 9));
+  }
+
+  @Test
+  @Tag("DA-22")
+  void keysFollowChangedFunction() {
+    change("a", "open");
+    crash();
+    Index<Order.State> changed =
+        Index.of("status", Order.State.class, state -> Set.of("is " + state.status()));
+    types = List.of(Order.PLAIN.withIndex(changed));
+    Await.untilPasses(PATIENCE, () -> assertEquals(List.of("a"), find("is open")));
+    assertEquals(List.of(), find("open"));
   }
 }

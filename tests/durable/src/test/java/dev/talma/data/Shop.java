@@ -9,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Store;
+import dev.talma.observation.Problem;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
@@ -140,6 +141,16 @@ abstract class Shop {
   void awaitNotes(String name, String... notes) {
     Await.untilPasses(
         PATIENCE, () -> assertEquals(List.of(notes), order(name).ask(new Order.Read()).notes()));
+  }
+
+  /// {@return the problems of all nodes}
+  List<Problem> problems(Problem.Kind kind) {
+    ActorSystem first = system();
+    Stream<? extends ActorSystem> all =
+        cluster == null ? Stream.of(first) : cluster.nodes().stream();
+    return all.flatMap(each -> each.problems().now().stream())
+        .filter(each -> each.kind().equals(kind))
+        .toList();
   }
 
   /// Moves the clock in steps until a check passes.

@@ -6,9 +6,11 @@ import dev.talma.postgres.PgBouncer;
 import dev.talma.postgres.PostgresServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -69,6 +71,40 @@ public final class TestPostgres {
     source.setDatabaseName(database);
     execute(source, script);
     return source;
+  }
+
+  /// {@return a new database with a copy of a schema, made by `pg_dump`}
+  ///
+  /// @param source from [#newSchema]
+  /// @param options further options of `pg_dump`
+  /// @throws IOException if `pg_dump` fails
+  /// @throws InterruptedException if the thread is interrupted
+  /// @throws SQLException if the server refuses the dump
+  public static PGSimpleDataSource copy(PGSimpleDataSource source, String... options)
+      throws IOException, InterruptedException, SQLException {
+    var dump =
+        new ProcessBuilder(
+            PostgresServer.programs()
+                .orElseThrow()
+                .resolve("initdb")
+                .toRealPath()
+                .resolveSibling("pg_dump")
+                .toString(),
+            "--host=127.0.0.1",
+            "--port=" + source.getPortNumbers()[0],
+            "--username=postgres",
+            "--dbname=" + source.getDatabaseName(),
+            "--schema=" + source.getCurrentSchema(),
+            "--inserts");
+    dump.command().addAll(List.of(options));
+    Process process = dump.redirectErrorStream(true).start();
+    String script = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(script);
+    }
+    PGSimpleDataSource copy = newDatabase(script.replaceAll("(?m)^\\\\.*", "")); // commands of psql
+    copy.setCurrentSchema(source.getCurrentSchema());
+    return copy;
   }
 
   /// {@return a new PgBouncer before the server of a data source}

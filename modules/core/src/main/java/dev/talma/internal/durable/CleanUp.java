@@ -2,10 +2,13 @@ package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.EventStore;
 import dev.talma.durable.Store;
+import dev.talma.observation.Problem;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
@@ -67,9 +70,42 @@ final class CleanUp {
       if (call(store -> store.events().deleteBefore(type.name(), time))) {
         return true;
       }
+      reportRemovedReaders(type.name(), time);
     }
     Instant oldest = now.minus(system.host.settings().requestRetention());
     return call(store -> store.clean(oldest, now.minus(LATEST_REPEAT), now));
+  }
+
+  /// A projection that the system runs reports its lag itself.
+  private void reportRemovedReaders(String type, Instant time) {
+    List<String> removed =
+        call(store -> store.events().readers(type)).entrySet().stream()
+            .filter(reader -> system.host.type("projection-" + reader.getKey()) == null)
+            .filter(reader -> isNextBefore(type, reader.getValue(), time))
+            .map(Map.Entry::getKey)
+            .sorted()
+            .toList();
+    if (removed.isEmpty()) {
+      system.host.problems().clear(Problem.Kind.BLOCKED_RETENTION, type);
+    } else {
+      String detail =
+          "Events of the type %s stay past their retention, for projections that this system does not run: %s. If they are removed, call Projection.unregister"
+              .formatted(type, String.join(", ", removed));
+      system.host.problems().report(Problem.Kind.BLOCKED_RETENTION, type, detail);
+    }
+  }
+
+  /// {@return whether the event after a position is older than a time}
+  private boolean isNextBefore(String type, long position, Instant time) {
+    long next = position;
+    while (true) {
+      long after = next;
+      EventStore.Page page = call(store -> store.events().read(type, after, 100));
+      if (!page.events().isEmpty() || page.end() == after) {
+        return page.events().values().stream().anyMatch(event -> event.time().isBefore(time));
+      }
+      next = page.end();
+    }
   }
 
   /// {@return false if other nodes need time to renew their leases, too, after an outage}
@@ -102,7 +138,7 @@ final class CleanUp {
             });
   }
 
-  private boolean call(Function<Store, Boolean> call) {
+  private <T> T call(Function<Store, T> call) {
     return system.writer.attempt(call).join();
   }
 }

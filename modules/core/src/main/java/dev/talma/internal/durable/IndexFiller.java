@@ -7,13 +7,15 @@ import dev.talma.durable.Translator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
 /// Gives their keys to the states of a type that were stored without an index: before the index
-/// existed, or by a node that runs older code.
+/// existed, or by a node that runs older code. An edit by hand leaves no trace in a row, so this
+/// class also compares all states with their stored keys.
 ///
 /// *Threading*: one background thread at a time, because the keys come from code of the program.
 final class IndexFiller {
@@ -23,11 +25,15 @@ final class IndexFiller {
   /// How often a step is repeated while its rows change.
   private static final int TRIES = 5;
 
+  /// The pause after a comparison, as a multiple of the real time that it has taken.
+  private static final int REST = 50;
+
   private final ActorType<?> type;
   private final DurableSystem system;
 
   private Instant next = Instant.MIN;
   private int knownChanges;
+  private long nextComparison = System.nanoTime();
 
   IndexFiller(ActorType<?> type, DurableSystem system) {
     this.type = type;
@@ -39,9 +45,50 @@ final class IndexFiller {
   /// @param changes grows whenever a node may have left
   /// @throws CompletionException if the store fails
   void run(int changes) {
-    if (changes == knownChanges && system.host.time().now().isBefore(next)) {
-      return;
+    boolean isDue = changes != knownChanges || !system.host.time().now().isBefore(next);
+    if (isDue) {
+      fillAll(changes);
     }
+    long begin = System.nanoTime();
+    if (begin - nextComparison >= 0 || (isDue && next.isAfter(Instant.MIN))) {
+      compare();
+      long end = System.nanoTime();
+      nextComparison = end + REST * (end - begin);
+    }
+  }
+
+  private void compare() {
+    Translator reads = system.writer.translator(type).join();
+    List<IndexStore.Indexed> page = call(store -> store.indexed(type.name(), ""));
+    while (!page.isEmpty() && !system.host.isClosing()) {
+      Map<String, Map<IndexStore.Stale, Set<String>>> wrong = new HashMap<>();
+      page.forEach(each -> addWrongKeys(each, reads, wrong));
+      wrong.forEach((index, keys) -> call(store -> store.repair(index, keys)));
+      String after = page.getLast().state().actor().name();
+      page = call(store -> store.indexed(type.name(), after));
+    }
+  }
+
+  /// @param wrong gets the right keys, by the names of their indexes
+  private void addWrongKeys(
+      IndexStore.Indexed stored,
+      Translator reads,
+      Map<String, Map<IndexStore.Stale, Set<String>>> wrong) {
+    try {
+      Object state = reads.readState(stored.state().state());
+      for (Index<?> index : type.indexes()) {
+        Set<String> keys = index.keysOf(state);
+        if (!keys.equals(stored.keys().getOrDefault(index.name(), Set.of()))) {
+          wrong.computeIfAbsent(index.name(), _ -> new HashMap<>()).put(stored.state(), keys);
+        }
+      }
+    } catch (RuntimeException _) {
+      // The keys stay, because a node with newer classes may have written the state. If the state
+      // is damaged, its actor reports that.
+    }
+  }
+
+  private void fillAll(int changes) {
     boolean areFilled = true;
     for (Index<?> index : type.indexes()) {
       areFilled &= fill(index);
