@@ -3,6 +3,7 @@ package dev.talma;
 import dev.talma.durable.Event;
 import dev.talma.durable.Index;
 import dev.talma.durable.ParkedWork;
+import dev.talma.internal.Erasure;
 import dev.talma.internal.LocalSystem;
 import dev.talma.internal.Queries;
 import dev.talma.observation.ActorSnapshot;
@@ -193,6 +194,24 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
   default List<String> names(ActorType<?> type, String after, int limit) {
     return Queries.of(this).names(type, after, limit);
+  }
+
+  /// Deletes all stored data of a durable actor: its state, events, journal, keys, reminders and
+  /// replies, and the waiting and parked messages from it and to it. Waits until that is stored.
+  ///
+  /// A running actor is [killed][ActorRef#kill()], and an open workflow is abandoned. The next
+  /// message starts a new actor, which refuses the ids of the erased requests. The erasure is no
+  /// part of the caller's step or transaction. After an exception, call this method again.
+  ///
+  /// @param type the type of the actor; for a workflow, the result of `actors()`
+  /// @param name the name of the actor
+  /// @return false if the store had no data of the actor
+  /// @throws IllegalArgumentException if the type is not durable, or the name is not legal
+  /// @throws IllegalStateException if the actor itself calls this method
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached
+  /// @throws AskTimeoutException if the node of the actor cannot be reached
+  default boolean erase(ActorType<?> type, String name) {
+    return Erasure.erase(this, type, name);
   }
 
   /// {@return as [#names], only the actors whose states have a key} After the reply of an actor,

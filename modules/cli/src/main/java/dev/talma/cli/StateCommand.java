@@ -1,18 +1,21 @@
 package dev.talma.cli;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "state", description = "Shows the stored data of durable actors.")
+@Command(name = "state", description = "Shows or erases the stored data of durable actors.")
 final class StateCommand {
 
   @Command(description = "Counts the stored actors of each type.")
@@ -89,6 +92,37 @@ final class StateCommand {
               .and("reminders", data.timers().stream().map(it -> with(it, new Fields())).toList())
               .and("outbox", data.outbox().stream().map(StateCommand::fields).toList()));
     }
+  }
+
+  @Command(
+      description = "Lets the running program delete all data of an actor or a workflow, for good.")
+  int erase(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    try (StoreAdmin store = database.open()) {
+      ActorId actor = new ActorId(type, name);
+      if (!store.hasData(actor)) {
+        throw CommandFailure.notFound("The store has no data of " + actor);
+      }
+      // A busy name has new data at once, but its revisions begin again.
+      var seen = new AtomicLong(revision(store, actor));
+      BooleanSupplier isDone =
+          () -> {
+            long now = revision(store, actor);
+            return (seen.getAndSet(now) > now && now > 0) || !store.hasData(actor);
+          };
+      Intervention erase = Intervention.erase(actor, "");
+      return requests.make(
+          List.of(new Requests.Change(erase.action(), type, erase.name(), isDone)), store, output);
+    }
+  }
+
+  private static long revision(StoreAdmin store, ActorId actor) {
+    return store.read(actor).map(Loaded::revision).orElse(0L);
   }
 
   @Command(description = "Lists the next reminders of all actors.")

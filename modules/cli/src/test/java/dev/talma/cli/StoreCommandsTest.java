@@ -127,6 +127,21 @@ class StoreCommandsTest {
   }
 
   @Test
+  void operatorErasesActorWithParkedWork() {
+    Path file = folder.resolve("shop.db");
+    String store = "--sqlite=" + file;
+    try (ActorSystem shop = shop(Stores.sqlite(file))) {
+      String _ = park(shop);
+      assertPlain(
+          Run.of("state", "erase", "payment", NAME, store)
+              .prints("Done: erase the actor payment:47"),
+          1);
+      assertEquals(0, shop.parkedWork().count());
+      Run.of("state", "erase", "payment", NAME, store).fails(3, "no data of payment:47");
+    }
+  }
+
+  @Test
   void operatorReadsTimelineAndCancelsWorkflow() {
     Path file = folder.resolve("shop.db");
     String store = "--sqlite=" + file;

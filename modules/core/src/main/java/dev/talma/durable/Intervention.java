@@ -1,6 +1,7 @@
 package dev.talma.durable;
 
 import dev.talma.ActorSystem;
+import dev.talma.internal.Erasure;
 import dev.talma.internal.Interventions;
 import dev.talma.internal.StuckUndo;
 import java.util.Locale;
@@ -22,7 +23,7 @@ public record Intervention(Action action, String type, String name, String by) {
   public enum Action {
     /// See [ParkedWork#retry].
     RETRY,
-    /// See [ParkedWork#discard] and [#skipUndo].
+    /// See [ParkedWork#discard], [#skipUndo] and [#erase].
     DISCARD,
     /// Cancels a workflow, whose undos then run.
     CANCEL,
@@ -49,6 +50,15 @@ public record Intervention(Action action, String type, String name, String by) {
     return new Intervention(Action.DISCARD, type, new StuckUndo(workflow, undo).id(), by);
   }
 
+  /// {@return a change that [erases][ActorSystem#erase] an actor} Its action is [Action#DISCARD],
+  /// and its name is `erase/` and the name of the actor.
+  ///
+  /// @param actor the actor
+  /// @param by the operator and the tool, for the log
+  public static Intervention erase(ActorId actor, String by) {
+    return new Intervention(Action.DISCARD, actor.type(), Erasure.PREFIX + actor.name(), by);
+  }
+
   /// Makes the change, waits until it is stored, and logs it.
   ///
   /// @param system a system that knows the type
@@ -64,6 +74,10 @@ public record Intervention(Action action, String type, String name, String by) {
   /// {@return the action and its object, such as `cancel the workflow trip:4711`}
   @Override
   public String toString() {
+    Optional<ActorId> erased = Erasure.actorOf(this);
+    if (erased.isPresent()) {
+      return "erase the actor " + erased.get();
+    }
     Optional<StuckUndo> undo = StuckUndo.of(this);
     if (undo.isPresent()) {
       return "skip the undo \"%s\" of the workflow %s:%s"

@@ -79,6 +79,23 @@ public interface Store extends AutoCloseable {
   /// @throws StoreException if the store cannot be reached
   List<Outcome> commit(List<Change> changes);
 
+  /// Implements [dev.talma.ActorSystem#erase] in one transaction. Any thread may call this method.
+  ///
+  /// The actor gets a new epoch, and the revision 0. The number of its last event stays. So do the
+  /// ids of its requests, without their replies, and with a [kind][RequestNote#kind()] that no
+  /// request has. The deleted messages to the actor count as handled, because their senders may
+  /// still have them in memory.
+  ///
+  /// @param actor the actor
+  /// @param now the present time
+  /// @return whether the actor [had data][StoreAdmin#hasData]
+  /// @throws StoreException if the store cannot be reached
+  /// @throws UnsupportedOperationException by default
+  default boolean erase(ActorId actor, Instant now) {
+    throw new UnsupportedOperationException(
+        "The store " + this + " cannot erase actors. Implement Store.erase");
+  }
+
   /// {@return for each actor whether the given epoch is still its present epoch}
   ///
   /// @param owned at most 1,000 actors with their epochs

@@ -36,6 +36,13 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param actor the actor
   Optional<Loaded> read(ActorId actor);
 
+  /// {@return whether [Store#erase] would delete anything} By default, only the state counts.
+  ///
+  /// @param actor the actor
+  default boolean hasData(ActorId actor) {
+    return read(actor).flatMap(Loaded::state).isPresent();
+  }
+
   /// {@return a page of the journal of an actor}
   ///
   /// @param actor the actor

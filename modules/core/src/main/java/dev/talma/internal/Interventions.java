@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -39,6 +40,7 @@ public final class Interventions {
             case DISCARD ->
                 StuckUndo.of(wanted)
                     .map(undo -> askWorkflow(wanted.type(), undo.workflow(), skip(undo), system))
+                    .or(() -> Erasure.actorOf(wanted).map(actor -> Erasure.erase(system, actor)))
                     .orElseGet(() -> system.parkedWork().discard(wanted.name()));
             case CANCEL -> askWorkflow(wanted.type(), wanted.name(), command("Cancel"), system);
             case ABANDON -> askWorkflow(wanted.type(), wanted.name(), command("Abandon"), system);
@@ -49,6 +51,16 @@ public final class Interventions {
       LOG.warn(
           "An operator ({}) has asked to {}, which has failed: {}", by, what, Texts.of(failure));
       throw failure;
+    }
+  }
+
+  /// Ends the running step of a workflow that is about to be erased, and tells the actors that wait
+  /// for its end.
+  static void abandonIfPossible(ActorId actor, ActorSystem system) {
+    try {
+      boolean _ = askWorkflow(actor.type(), actor.name(), command("Abandon"), system);
+    } catch (IllegalArgumentException | AskException _) {
+      // the actor is no workflow, or cannot start; it is erased nevertheless
     }
   }
 

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 
 /// The [Storage] of one system.
 public final class SystemStorage implements Storage {
-  private final LocalSystem system;
+  final LocalSystem system;
   private final Store store;
   private final DurableSystem durable;
   private final References references;

@@ -100,6 +100,13 @@ final class ActorRows {
     return actors.stream().map(loaded::get).toList();
   }
 
+  /// Gives an actor a new epoch, and locks its row until the end of the transaction.
+  static void fence(Session session, ActorId actor, Instant now) throws SQLException {
+    session.database.nextEpoch(session);
+    session.write(
+        session.database.writesGroupsAtOnce() ? LOAD : LOAD_ONE, rows(List.of(actor), now));
+  }
+
   /// See [Store#read].
   static Optional<Loaded> read(Session session, ActorId actor) throws SQLException {
     List<ActorId> one = List.of(actor);

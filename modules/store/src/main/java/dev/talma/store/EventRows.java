@@ -144,6 +144,20 @@ final class EventRows implements EventStore {
     session.write(ADD, rows);
   }
 
+  /// Deletes all events of an actor.
+  static void erase(Session session, ActorId actor) throws SQLException {
+    List<@Nullable Object[]> last = new ArrayList<>();
+    session.read(
+        LAST,
+        ActorRows.names(List.of(actor)),
+        row -> {
+          if (row.getLong(3) > 0) {
+            last.add(new Object[] {row.getString(1), row.getString(2), row.getLong(3)});
+          }
+        });
+    delete(session, last);
+  }
+
   /// @param last the type, the name and the number of each actor's last event to delete
   private static void delete(Session session, List<@Nullable Object[]> last) throws SQLException {
     if (!last.isEmpty()) {

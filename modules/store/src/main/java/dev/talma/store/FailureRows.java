@@ -85,6 +85,8 @@ final class FailureRows {
     }
     session.write(END, ended);
     session.write(PUT, rows);
+    ErasedRows.dropFailures(
+        session, changes.stream().flatMap(each -> each.failures().stream()).toList());
   }
 
   /// See [Store#failures].

@@ -85,6 +85,11 @@ final class JdbcAdmin implements StoreAdmin {
   }
 
   @Override
+  public boolean hasData(ActorId actor) {
+    return read("read an actor", false, session -> ErasedRows.hasData(session, actor));
+  }
+
+  @Override
   public List<JournalEntry> entries(ActorId actor, long after, int limit) {
     return read(
         "read a journal", List.of(), session -> JournalRows.page(session, actor, after, limit));

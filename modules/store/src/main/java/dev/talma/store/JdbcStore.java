@@ -278,6 +278,14 @@ final class JdbcStore implements Store {
   // --- clean-up
 
   @Override
+  public boolean erase(ActorId actor, Instant now) {
+    tables.require(actor.type());
+    return forActors(
+        Stream.of(actor),
+        () -> sessions.write("erase an actor", session -> ErasedRows.erase(session, actor, now)));
+  }
+
+  @Override
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
     if (!hasTables()) {
       return false;

@@ -39,6 +39,11 @@ final class MemoryAdmin implements StoreAdmin {
     return rows.state != null || rows.wake != null || rows.label.isPresent();
   }
 
+  @Override
+  public boolean hasData(ActorId actor) {
+    return store.call(() -> store.erasure.hasData(actor));
+  }
+
   private static Row row(ActorId actor, MemoryRows rows) {
     Optional<String> state =
         Optional.ofNullable(rows.state)

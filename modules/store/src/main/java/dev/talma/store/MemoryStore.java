@@ -63,6 +63,7 @@ public final class MemoryStore implements Store {
   private final MemoryIndexes indexes = new MemoryIndexes(this::call, entries, new HashSet<>());
   private final MemoryEvents events = new MemoryEvents(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
+  final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
   private long epoch;
   private int commits;
   private int waiting;
@@ -271,6 +272,11 @@ public final class MemoryStore implements Store {
         });
   }
 
+  @Override
+  public boolean erase(ActorId actor, Instant now) {
+    return call(() -> erasure.erase(actor, ++epoch, now));
+  }
+
   private MemoryRows entry(ActorId actor) {
     return entries.computeIfAbsent(actor, _ -> new MemoryRows());
   }
@@ -325,7 +331,9 @@ public final class MemoryStore implements Store {
     remarks.events().ifPresent(it -> events.apply(change.actor(), it));
     remarks.taken().forEach(inbox.messages::remove);
     remarks.endedFailures().forEach(failures::remove);
-    remarks.failures().forEach(each -> failures.put(each.id(), each));
+    remarks.failures().stream()
+        .filter(each -> !erasure.covers(each))
+        .forEach(each -> failures.put(each.id(), each));
     return new Outcome.Stored();
   }
 

@@ -1,13 +1,16 @@
 package dev.talma.internal.durable;
 
 import dev.talma.Done;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +30,10 @@ public final class Arrivals {
   /// The messages that the actor is handling, has put on hold, or has skipped in a selective
   /// receive.
   private final Map<String, Work.Message> admitted = new HashMap<>();
+
+  /// The senders whose last message was known. Their next message may be known, too, even if it
+  /// comes for the first time: an erasure marks all waiting messages as handled.
+  private final Set<ActorId> repeating = new HashSet<>();
 
   /// For an actor that is not durable.
   ///
@@ -51,8 +58,10 @@ public final class Arrivals {
         message.giveBack(actor, "an earlier copy of the message is still being handled");
         return false;
       }
-      Optional<String> known = handled.message(message.id(), message.isRepeated());
+      boolean mayBeOld = repeating.remove(header.id().sender()) || message.isRepeated();
+      Optional<String> known = handled.message(message.id(), mayBeOld);
       if (known.isPresent() && known.get().equals(COMPLETE)) {
+        repeating.add(header.id().sender());
         answer.accept(message.decide(Done.DONE));
         return false;
       }
