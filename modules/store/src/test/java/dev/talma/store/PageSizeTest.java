@@ -6,7 +6,6 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("DA-20")
 class PageSizeTest {
   private static int settled(long millisOfCall, long millisOfEvent) {
     PageSize size = PageSize.FIRST;
@@ -19,6 +18,7 @@ class PageSizeTest {
   }
 
   @Test
+  @Tag("DA-20")
   void pagesFitTheTime() {
     assertEquals(2_000, settled(1, 0));
     assertEquals(50, settled(0, 5));
@@ -26,11 +26,13 @@ class PageSizeTest {
   }
 
   @Test
+  @Tag("DA-20")
   void codeWithSlowCallsKeepsLargePages() {
     assertEquals(2_000, settled(400, 0));
   }
 
   @Test
+  @Tag("DA-20")
   void shortPageDoesNotEnlargeTheNext() {
     assertEquals(16, PageSize.FIRST.after(1, Duration.ofMillis(1)).events());
   }

@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("DA-23")
 class EraseTest extends Shop {
   private static final String SECRET = "secret";
 
@@ -145,6 +144,7 @@ class EraseTest extends Shop {
   }
 
   @Test
+  @Tag("DA-23")
   void nothingStaysAndErasedIdIsRefused() {
     person("a").askOnce("first", new Person.Add(SECRET));
     person("b").askOnce("first", new Person.Add("kept"));
@@ -174,6 +174,7 @@ class EraseTest extends Shop {
   }
 
   @Test
+  @Tag("DA-23")
   void messagesInTheMemoryOfTheirSenderAreNotHandledLater() {
     person("b").ask(new Person.Tell("a", SECRET));
     person("b").ask(new Person.Tell("a", SECRET));
@@ -194,6 +195,7 @@ class EraseTest extends Shop {
   }
 
   @Test
+  @Tag("DA-23")
   void blockedActorLosesItsMailbox() {
     refusesLetters = false;
     for (String name : List.of("a", "b", "c", "loop")) {
@@ -208,6 +210,7 @@ class EraseTest extends Shop {
   }
 
   @Test
+  @Tag("DA-23")
   void busyActorNeverShowsItsFormerState() throws InterruptedException {
     for (String name : List.of("a", "b", "c", "loop")) {
       ActorRef<Person> busy = person(name);
@@ -232,6 +235,7 @@ class EraseTest extends Shop {
   }
 
   @Test
+  @Tag("DA-23")
   void workflowIsErasedInTheMiddleOfItsStep() {
     WorkflowType<String, String> trips =
         WorkflowType.of(
@@ -256,6 +260,7 @@ class EraseTest extends Shop {
   }
 
   @Test
+  @Tag("DA-23")
   void badCallsAreRefused() {
     assertThrows(IllegalArgumentException.class, () -> system().erase(people, ""));
     assertThrows(
