@@ -44,7 +44,7 @@ final class ChangeRows {
   private static final String CHANGE_WITH_JOURNALS =
       """
       with changed as (%s),
-      entries as (insert into talma_entry (type, name, number, tag, body) select * from $rows as e
+      entries as (insert into talma_entry (type, name, number, tag, body, times) select * from $rows as e
         where ((e.type, e.name) in (select type, name from changed)) is true),
       timers as (insert into talma_timer (type, name, key, due, period, message)
         select * from $rows as t where ((t.type, t.name) in (select type, name from changed)) is true
