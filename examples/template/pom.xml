@@ -29,6 +29,11 @@
       <artifactId>talma-store</artifactId>
       <version>${talma.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-workflow</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
     <dependency> <!-- prints the log -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>

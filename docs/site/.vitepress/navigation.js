@@ -26,6 +26,8 @@ const TOPICS = {
     'Running durable actors': 'docs/durable/operation.md',
     'Promises of durable actors': 'docs/durable/promises.md',
     Workflows: 'docs/workflows.md',
+    'Parallel steps and limits': 'docs/workflows/parallel.md',
+    'Mending and progress': 'docs/workflows/mending.md',
     'Promises of workflows': 'docs/workflows/promises.md',
     'List and find actors': 'docs/data/find.md',
     'Send in a transaction': 'docs/data/transactions.md',

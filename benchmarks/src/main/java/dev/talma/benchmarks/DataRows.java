@@ -5,6 +5,7 @@ import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 
 import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
+import dev.talma.benchmarks.durable.InPlaceProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +15,7 @@ final class DataRows {
   private DataRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(events(), find());
+    return Stream.of(events(), inPlace(), find());
   }
 
   private static Row events() {
@@ -36,6 +37,24 @@ final class DataRows {
             Line.of("durable-events-behind", "  the projection is done after", "ms")
                 .with(EVENTS, job, "behind")
                 .target(EVENTS, new Target.AtMost(200))));
+  }
+
+  private static Row inPlace() {
+    var job = new Job.Probe(InPlaceProbe.class.getName(), List.of(), List.of());
+    return new Row(
+        "durable-in-place",
+        "the cost of a state that can change in place",
+        Row.Group.DURABLE,
+        Row.Processes.ONE,
+        List.of(
+            Line.of("durable-in-place-json", "a list of 1,000 records: its JSON", "µs")
+                .with(EVENTS, job, "json"),
+            Line.of("durable-in-place-immutable", "  a change, if it is immutable", "µs")
+                .with(EVENTS, job, "immutable"),
+            Line.of("durable-in-place-compare", "  ArrayList: the comparison", "µs")
+                .with(EVENTS, job, "compare"),
+            Line.of("durable-in-place-copy", "  ArrayList: the copy", "µs")
+                .with(EVENTS, job, "copy")));
   }
 
   private static Row find() {

@@ -4,6 +4,7 @@ import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
 
+import dev.talma.benchmarks.durable.LimitProbe;
 import dev.talma.benchmarks.durable.WorkflowProbe;
 import dev.talma.benchmarks.durable.WorkflowQueueProbe;
 import dev.talma.benchmarks.durable.WorkflowSizeProbe;
@@ -16,7 +17,7 @@ final class WorkflowRows {
   private WorkflowRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(rates(), sizes(), queue());
+    return Stream.of(rates(), sizes(), queue(), limit(), backlog());
   }
 
   private static Row rates() {
@@ -88,6 +89,47 @@ final class WorkflowRows {
             queued(job, "restarted", "  heap after a restart", "MB")
                 .target(EVENTS, new Target.AtMost(256)),
             queued(job, "ended", "  100 at a time: ends", "1/s")));
+  }
+
+  private static Row limit() {
+    var job =
+        new Job.Probe(LimitProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(10));
+    return new Row(
+        "workflows-limit",
+        "steps with and without a limit, on PostgreSQL",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            Line.of("workflows-limit-plain", "steps without a limit", "1/s")
+                .with(EVENTS, job, "plain"),
+            Line.of("workflows-limit-roomy", "  with a limit that has room", "1/s")
+                .with(EVENTS, job, "roomy"),
+            Line.of("workflows-limit-full", "  with a full limit", "1/s")
+                .with(EVENTS, job, "full")));
+  }
+
+  private static Row backlog() {
+    var job =
+        new Job.Probe(
+            LimitProbe.class.getName(),
+            List.of("100000", "1000000"),
+            List.of("-Xms256m", "-Xmx256m"),
+            Duration.ofMinutes(45));
+    return new Row(
+        "workflows-backlog",
+        "a million workflows before a limit with 256 MB, on PostgreSQL",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            Line.of("workflows-backlog-small", "a backlog of 100,000: ends", "1/s")
+                .with(EVENTS, job, "small"),
+            Line.of("workflows-backlog-large", "  of a million", "1/s").with(EVENTS, job, "large"),
+            Line.of("workflows-backlog-growth", "  time for ten times as many", "x")
+                .with(EVENTS, job, "growth")
+                .target(EVENTS, new Target.AtMost(12)),
+            Line.of("workflows-backlog-heap", "  heap", "MB")
+                .with(EVENTS, job, "heap")
+                .target(EVENTS, new Target.AtMost(256))));
   }
 
   private static Line queued(Job job, String metric, String title, String unit) {

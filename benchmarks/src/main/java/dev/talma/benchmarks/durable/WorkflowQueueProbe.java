@@ -8,10 +8,14 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.WorkflowType;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 
 /// Measures the memory of workflows that wait for `withMaxRunning`, before and after a restart.
 ///
@@ -52,7 +56,7 @@ public final class WorkflowQueueProbe {
     try (var database = new PostgresDatabase()) {
       try (var system = open(database)) {
         long begin = System.nanoTime();
-        startAll(system, count);
+        callAll(count, number -> IMPORT.on(system, "row " + number).start(number));
         print(0, "started", count / ((System.nanoTime() - begin) / 1e9));
         print(0, "heap", megabytes(system));
       }
@@ -77,22 +81,27 @@ public final class WorkflowQueueProbe {
                 .withTypes(IMPORT.actors()));
   }
 
-  private static void startAll(ActorSystem system, int count) {
+  /// Lets 200 callers make so many calls.
+  static void callAll(int count, IntFunction<?> call) {
     var next = new AtomicInteger();
+    List<CompletableFuture<?>> calls = new ArrayList<>();
     try (var callers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int i = 0; i < CALLERS; i++) {
-        callers.execute(
-            () -> {
-              for (int number; (number = next.getAndIncrement()) < count; ) {
-                var _ = IMPORT.on(system, "row " + number).start(number);
-              }
-            });
+        calls.add(
+            CompletableFuture.runAsync(
+                () -> {
+                  for (int number; (number = next.getAndIncrement()) < count; ) {
+                    Object _ = call.apply(number);
+                  }
+                },
+                callers));
       }
     }
+    calls.forEach(CompletableFuture::join);
   }
 
   /// {@return the heap, when only the running workflows have their two actors}
-  private static double megabytes(ActorSystem system) {
+  static double megabytes(ActorSystem system) {
     while (system.counters().live() > 2L * RUNNING) {
       LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
     }

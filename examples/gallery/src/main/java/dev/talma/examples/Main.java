@@ -30,6 +30,10 @@ final class Main {
               "checkout",
               "practical.Checkout",
               "[FILE]: a workflow that is killed halfway; run it twice"),
+          new Example(
+              "agent-loop",
+              "practical.AgentLoop",
+              "[FILE]: an agent with tools and an approval; run it twice"),
           new Example("chat-room", "practical.ChatRoom", "[--serve]: a chat for the browser"),
           new Example(
               "job-queue",

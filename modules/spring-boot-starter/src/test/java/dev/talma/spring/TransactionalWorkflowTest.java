@@ -9,6 +9,7 @@ import dev.talma.ActorSystem;
 import dev.talma.Backoff;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -50,6 +52,8 @@ class TransactionalWorkflowTest {
   private static final Retry QUICK =
       Retry.upTo(2).withDelays(Backoff.between(Duration.ofMillis(1), Duration.ofMillis(2)));
 
+  private static final Limit LINES = Limit.of("lines").withMaxRunning(1);
+
   @Transactional(rollbackFor = Exception.class)
   static class Orders {
     public String run(Workflow.Body<String, String> body, String input, Workflow flow)
@@ -73,7 +77,8 @@ class TransactionalWorkflowTest {
   private volatile Workflow.Body<String, String> code = (input, _) -> input;
 
   private final WorkflowType<String, String> type =
-      WorkflowType.of("order", String.class, String.class, (input, flow) -> code.run(input, flow));
+      WorkflowType.of("order", String.class, String.class, (input, flow) -> code.run(input, flow))
+          .withProgress(String.class);
 
   private void inTransaction(Workflow.Body<String, String> body, Scenario scenario)
       throws SQLException {
@@ -90,6 +95,7 @@ class TransactionalWorkflowTest {
         .withBean(DataSource.class, () -> pool)
         .withBean(PlatformTransactionManager.class, () -> manager)
         .withBean(Orders.class)
+        .withBean(Limit.class, () -> LINES)
         .withBean(WorkflowType.class, () -> type)
         .run(
             context -> {
@@ -216,6 +222,50 @@ class TransactionalWorkflowTest {
           Await.until("it is stuck", PATIENCE, () -> order.status().phase() == Phase.STUCK);
           assertTrue(order.status().detail().contains("Begin the transaction inside the step"));
           assertEquals(List.of(), lines());
+        });
+  }
+
+  @Test
+  @Tag("WF-26")
+  void parallelStepsLimitsAndMendingWorkInTransaction() throws SQLException {
+    var own = new TransactionTemplate(manager);
+    inTransaction(
+        (_, flow) -> {
+          flow.progress("begun");
+          var beside =
+              flow.async(
+                  "a",
+                  String.class,
+                  _ -> {
+                    own.executeWithoutResult(_ -> insert("a"));
+                    return "a";
+                  },
+                  StepOptions.limit(LINES));
+          String first = beside.get();
+          flow.run(
+              "b",
+              _ -> {
+                insert("b");
+                if (flow.attempt().number() < 3) {
+                  throw new IllegalStateException("down");
+                }
+              },
+              QUICK.thenWaitForHelp().withLimit(LINES));
+          return first;
+        },
+        system -> {
+          var order = type.on(system, "1").start("in");
+          Await.until(
+              "it waits for help",
+              PATIENCE,
+              () -> order.status().detail().contains("waits for help"));
+          assertEquals(Optional.of("begun"), order.progress(String.class));
+          var fork = order.fork("2", "b");
+          Await.until(
+              "the fork waits", PATIENCE, () -> fork.status().detail().contains("waits for help"));
+          fork.retry();
+          assertEquals("a", fork.result(PATIENCE));
+          assertEquals(List.of("a", "b"), lines());
         });
   }
 }

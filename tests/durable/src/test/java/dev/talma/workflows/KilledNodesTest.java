@@ -85,6 +85,46 @@ class KilledNodesTest {
     }
   }
 
+  @Test
+  @Tag("WF-29")
+  void limitHoldsWhileNodesAreKilledInTurn() throws IOException {
+    try (PostgresServer database = TestPostgres.start();
+        Store reader = WorkflowNode.open(database.url());
+        var supplier = new SlowSupplier()) {
+      ports.addAll(List.of(FreePort.find(), FreePort.find(), FreePort.find()));
+      int kills = IS_FULL ? 3 : 1;
+      try {
+        for (int i = 0; i < 3; i++) {
+          nodes.add(new WorkflowNode(database.url(), ports, i, attempts::add));
+        }
+        nodes.forEach(WorkflowNode::awaitReady);
+        for (int i = 0; i < kills; i++) {
+          int before = supplier.calls();
+          for (int job = 0; job < 60; job++) {
+            nodes.get(i).tell("call %d %d-%d".formatted(supplier.port(), i, job));
+          }
+          awaitStored(reader, 60 * (i + 1), Phase.RUNNING, Phase.WAITING, Phase.DONE);
+          Await.until("calls run", PATIENCE, () -> supplier.calls() >= before + 30);
+          nodes.get(i).close();
+          nodes.set(i, new WorkflowNode(database.url(), ports, i, attempts::add));
+          nodes.get(i).awaitReady();
+        }
+        awaitStored(reader, 60 * kills, Phase.DONE);
+      } finally {
+        nodes.forEach(WorkflowNode::close);
+      }
+      int inOneSecond = supplier.mostWithin(Duration.ofSeconds(1));
+      System.out.printf(
+          "%d calls, at most %d at once, and %d in a second%n",
+          supplier.calls(), supplier.mostAtOnce(), inOneSecond);
+      assertEquals(WorkflowNode.AT_ONCE, supplier.mostAtOnce());
+      // A call may arrive in a later second than its permit, but only while it holds that permit.
+      assertTrue(
+          inOneSecond <= WorkflowNode.PER_SECOND + WorkflowNode.AT_ONCE,
+          () -> inOneSecond + " calls");
+    }
+  }
+
   /// Returns when the workflows are stored, and some of them are in the middle of their steps.
   private void startMore(Store reader, int count) throws IOException {
     int before = attempts.size();
@@ -149,16 +189,30 @@ class KilledNodesTest {
         callsOfCheckout("order-1 is done"));
   }
 
+  @Test
+  @Tag("WF-28")
+  void agentIsKilledHalfwayAndRepeatsNoCall() throws Exception {
+    assertEquals(5, callsOf("agent-loop", "(model|tool).*", "The process is killed").size());
+    assertEquals(
+        List.of(
+            "tool book: flight and room are booked", "model: answer: flight and room are booked"),
+        callsOf("agent-loop", "(model|tool).*", "The agent is done"));
+  }
+
   private List<String> callsOfCheckout(String end) throws Exception {
+    return callsOf("checkout", "POST.*", end);
+  }
+
+  private List<String> callsOf(String example, String call, String end) throws Exception {
     Process process =
         JavaProcess.start(
             Class.forName("dev.talma.examples.Main"),
             ProcessBuilder.Redirect.INHERIT,
-            "checkout",
-            folder.resolve("checkout.db").toString());
+            example,
+            folder.resolve("example.db").toString());
     List<String> lines = process.inputReader().lines().map(String::strip).toList();
     assertEquals(0, process.waitFor());
     Office.assertContains(end, lines.getLast());
-    return lines.stream().filter(line -> line.startsWith("POST")).toList();
+    return lines.stream().filter(line -> line.matches(call)).toList();
   }
 }

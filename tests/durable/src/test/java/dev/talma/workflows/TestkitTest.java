@@ -86,7 +86,9 @@ class TestkitTest {
   private final Trip input = new Trip("4711", "Ada");
 
   final WorkflowType<Trip, Ticket> trips =
-      WorkflowType.of("trip", Trip.class, Ticket.class, this::book).withMessages(Approved.class);
+      WorkflowType.of("trip", Trip.class, Ticket.class, this::book)
+          .withMessages(Approved.class)
+          .withWaitingForHelp();
 
   Ticket book(Trip trip, Workflow flow) {
     Room room =

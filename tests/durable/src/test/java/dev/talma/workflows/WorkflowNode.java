@@ -13,7 +13,9 @@ import dev.talma.durable.ValueType;
 import dev.talma.store.Stores;
 import dev.talma.support.JavaProcess;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
@@ -32,6 +34,11 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// names of the workflows to start, and leaves the cluster at the line `leave`.
 final class WorkflowNode implements AutoCloseable {
   static final int STEPS = 5;
+  static final int AT_ONCE = 10;
+  static final int PER_SECOND = 25;
+
+  private static final Limit CALLS =
+      Limit.of("calls").withMaxRunning(AT_ONCE).withRate(PER_SECOND, Duration.ofSeconds(1));
 
   sealed interface Till {
     record Add() implements Till, Request<Till, Integer> {}
@@ -134,7 +141,15 @@ final class WorkflowNode implements AutoCloseable {
             });
   }
 
+  /// A workflow with the name `call PORT ID` calls a [SlowSupplier] twice.
   private static List<String> job(String input, Workflow flow) {
+    if (input.startsWith("call ")) {
+      Workflow.Step<String> call =
+          _ -> SlowSupplier.call(Integer.parseInt(input.split(" ", -1)[1]));
+      var parallel = flow.async("beside", String.class, call, StepOptions.limit(CALLS));
+      return List.of(
+          flow.step("call", String.class, call, StepOptions.limit(CALLS)), parallel.get());
+    }
     List<String> tokens = new ArrayList<>();
     for (int i = 0; i < STEPS; i++) {
       int step = i;
@@ -183,7 +198,7 @@ final class WorkflowNode implements AutoCloseable {
                             .map(port -> "127.0.0.1:" + port)
                             .toArray(String[]::new))
                     .withTiming(Timing.local())
-                    .withTypes(JOB.actors(), TILL)
+                    .withTypes(JOB.actors(), CALLS.actors(), TILL)
                     .withSystem(system -> system.withStore(open(args[0]))));
     if (node.awaitReady(Duration.ofMinutes(2))) {
       System.out.println("ready");

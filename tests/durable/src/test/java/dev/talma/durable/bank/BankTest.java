@@ -113,6 +113,9 @@ class BankTest {
       audit.check(parked);
       branches.wires.check(audit.booked(Transfer.Way.WORKFLOW));
       ledger.check(site.any(0), audit);
+      Await.untilPasses(
+          PATIENCE,
+          () -> assertEquals(0, Wires.SCREENINGS.status(site.any(0)).running(), "leaked permits"));
       assertEquals(List.of(), parkedWork(site));
       assertTrue(
           confirmed.size() > 50, () -> "only " + confirmed.size() + " transfers were confirmed");
@@ -153,6 +156,7 @@ class BankTest {
         for (int i = 1; i <= FAULTS; i++) {
           int goal = confirmed.size() + 40 + random.nextInt(80);
           Await.until("transfers go on", PATIENCE, () -> confirmed.size() >= goal);
+          branches.wires.mend(site.any(i));
           site.suffer(faults.get(random.nextInt(faults.size())), random.nextInt());
         }
       } finally {
@@ -212,6 +216,7 @@ class BankTest {
     Await.untilPasses(
         PATIENCE,
         () -> {
+          branches.wires.mend(site.any(0));
           Set<Integer> open = audit(site).open();
           parkedWork(site).forEach(item -> parked.add(transferOf(item)));
           open.removeAll(parked);

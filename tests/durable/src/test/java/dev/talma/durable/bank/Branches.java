@@ -58,7 +58,7 @@ final class Branches {
   }
 
   ActorType<?>[] types() {
-    return Stream.concat(types.stream(), Stream.of(wires.type.actors()))
+    return Stream.concat(types.stream(), Stream.of(wires.type.actors(), Wires.SCREENINGS.actors()))
         .toArray(ActorType<?>[]::new);
   }
 

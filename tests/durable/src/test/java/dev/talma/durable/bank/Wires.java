@@ -3,11 +3,15 @@ package dev.talma.durable.bank;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.talma.ActorSystem;
 import dev.talma.Done;
+import dev.talma.TalmaException;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +25,8 @@ import java.util.concurrent.CountDownLatch;
 final class Wires {
   private static final Retry IMPATIENT = Retry.forever().withTimeout(Duration.ofSeconds(3));
 
+  static final Limit SCREENINGS = Limit.of("screenings").withMaxRunning(3).withMaxRunningPerKey(1);
+
   /// The tokens that the first step of each transfer has returned to later steps.
   private final Map<Integer, Set<String>> tokens = new ConcurrentHashMap<>();
 
@@ -29,9 +35,15 @@ final class Wires {
   private final Set<String> approvals = ConcurrentHashMap.newKeySet();
   private final Branches branches;
 
+  /// The keys of each transfer's screening, and the transfers that an operator has mended.
+  private final Map<Integer, Set<String>> screenings = new ConcurrentHashMap<>();
+
+  private final Set<Integer> mended = ConcurrentHashMap.newKeySet();
+
   final WorkflowType<Transfer, Done> type =
       WorkflowType.of("wire", Transfer.class, Done.class, this::wire)
           .withMaxRunning(4)
+          .withProgress(Integer.class)
           .withStopTimeout(Duration.ofMillis(200));
 
   Wires(Branches branches) {
@@ -47,6 +59,11 @@ final class Wires {
     var deposit = new Teller.Deposit(transfer);
     var vaults = branches.typeOf(transfer.to());
     String vault = "vault " + transfer.to();
+    flow.progress(transfer.id());
+    var options = Retry.upTo(1).thenWaitForHelp().withLimit(SCREENINGS.key(vault));
+    flow.all(
+        flow.async("screen", Done.class, key -> screen(transfer, key, flow), options),
+        flow.async("quote", Done.class, _ -> Done.DONE, options));
     String token =
         flow.step(
             "draw",
@@ -72,6 +89,36 @@ final class Wires {
     return flow.ask("deposit", vaults, vault, deposit);
   }
 
+  /// Every second screening waits for help.
+  private Done screen(Transfer transfer, String key, Workflow flow) {
+    screenings.computeIfAbsent(transfer.id(), _ -> ConcurrentHashMap.newKeySet()).add(key);
+    assertEquals(key, flow.attempt().checkpoint(String.class).orElse(key));
+    flow.attempt().checkpoint(String.class, key);
+    if (transfer.id() % 2 == 0 && !mended.contains(transfer.id())) {
+      throw new IllegalStateException("an injected outage of the screening");
+    }
+    return Done.DONE;
+  }
+
+  /// Retries, restarts or forks the wires that wait for help.
+  void mend(ActorSystem system) {
+    try {
+      for (String name : type.list(system, Phase.STUCK, "", 1_000)) {
+        var wire = type.on(system, name);
+        if (wire.cause().filter(it -> it.step().equals("screen")).isPresent()) {
+          int id = wire.progress(Integer.class).orElse(0);
+          switch (mended.add(id) ? id / 2 % 5 : 0) {
+            case 1, 2 -> wire.restart();
+            case 3 -> wire.fork(name + " again", "screen");
+            default -> wire.retry();
+          }
+        }
+      }
+    } catch (TalmaException | IllegalStateException _) {
+      // a fault has hit the operator, or a step still runs; the next call retries the wire
+    }
+  }
+
   /// The first attempt for every second wire hangs, until its time limit, a move or a shutdown
   /// interrupts it. It then hides the interrupt in one of three ways.
   private String approve(Transfer transfer) {
@@ -94,7 +141,10 @@ final class Wires {
   void check(List<Transfer> wires) {
     assertEquals(Set.of("approved"), approvals, "the results that later code has got");
     assertFalse(hung.isEmpty(), "no step has hung");
+    assertFalse(mended.isEmpty(), "no wire has waited for help");
     for (Transfer wire : wires) {
+      assertEquals(
+          1, screenings.get(wire.id()).size(), () -> "the keys of the screening of " + wire);
       assertEquals(
           1, tokens.get(wire.id()).size(), () -> "the results of a stored step of " + wire);
       assertEquals(fails(wire), undone.contains(wire.id()), () -> "the undo of " + wire);
