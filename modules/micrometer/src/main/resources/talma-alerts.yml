@@ -40,13 +40,25 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "Workflows of {{ $labels.type }} wait for mended code: {{ $value }}"
+          summary: "Workflows of {{ $labels.type }} wait for help or mended code: {{ $value }}"
       - alert: ProjectionLags
         expr: max by (job, projection) (talma_projection_lag_seconds) > 60
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "The projection {{ $labels.projection }} is {{ $value }} s behind"
+      - alert: ProjectionIsIncomplete
+        expr: talma_problems{kind="incomplete_projection"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A projection on {{ $labels.system }} lacks events that the retention has deleted"
+      - alert: RetentionIsBlocked
+        expr: talma_problems{kind="blocked_retention"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "A projection keeps {{ $labels.system }} from deleting old events"
       - alert: AsksFail
         expr: |
           sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled"}[5m]))

@@ -80,7 +80,7 @@ tests:
         eval_time: 8m
         exp_alerts:
           - exp_labels: {job: shop, type: trip, severity: ticket}
-            exp_annotations: {summary: "Workflows of trip wait for mended code: 1"}
+            exp_annotations: {summary: "Workflows of trip wait for help or mended code: 1"}
       - {alertname: WorkflowIsStuck, eval_time: 28m}
   - name: "ProjectionLags: a small lag, then a large one"
     interval: 1m
@@ -95,6 +95,32 @@ tests:
           - exp_labels: {job: shop, projection: sales, severity: ticket}
             exp_annotations: {summary: "The projection sales is 90 s behind"}
       - {alertname: ProjectionLags, eval_time: 28m}
+  - name: "ProjectionIsIncomplete: a blip, then a lasting problem"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="incomplete_projection",system="a"}'
+        values: '0 1 0 1x10 0x20'
+    alert_rule_test:
+      - {alertname: ProjectionIsIncomplete, eval_time: 1m}
+      - alertname: ProjectionIsIncomplete
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {kind: incomplete_projection, system: a, severity: ticket}
+            exp_annotations: {summary: "A projection on a lacks events that the retention has deleted"}
+      - {alertname: ProjectionIsIncomplete, eval_time: 28m}
+  - name: "RetentionIsBlocked: a blip, then a lasting problem"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="blocked_retention",system="a"}'
+        values: '0 1 0 1x10 0x20'
+    alert_rule_test:
+      - {alertname: RetentionIsBlocked, eval_time: 1m}
+      - alertname: RetentionIsBlocked
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {kind: blocked_retention, system: a, severity: ticket}
+            exp_annotations: {summary: "A projection keeps a from deleting old events"}
+      - {alertname: RetentionIsBlocked, eval_time: 28m}
   - name: "AsksFail: cancelled asks do not count"
     interval: 1m
     input_series:

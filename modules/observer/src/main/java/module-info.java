@@ -12,6 +12,8 @@ module dev.talma.observer {
 
   opens dev.talma.observer to
       dev.talma.codec; // which converts the questions and replies
+  opens dev.talma.observer.stored to
+      dev.talma.codec;
 
   provides dev.talma.spi.SystemProtocol with
       dev.talma.observer.ObserverProtocol;

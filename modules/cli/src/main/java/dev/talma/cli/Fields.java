@@ -10,6 +10,9 @@ record Fields(Map<String, Object> values) {
   /// A text that is JSON already, such as a stored state.
   record Json(String text) {}
 
+  /// A text whose lines are printed one below the other, such as a stack trace.
+  record Lines(String text) {}
+
   Fields() {
     this(new LinkedHashMap<>());
   }

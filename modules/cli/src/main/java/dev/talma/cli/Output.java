@@ -22,6 +22,9 @@ final class Output {
   /// The last column of a table has errors and states. `show` prints them as a whole.
   private static final int WIDEST_LAST_CELL = 100;
 
+  /// This field of a row is printed below its table.
+  static final String TRACE = "trace";
+
   @Option(names = "--json", description = "Prints JSON instead of text.")
   private boolean isJson;
 
@@ -67,9 +70,21 @@ final class Output {
   }
 
   private static List<String> lines(String name, Object value) {
+    if (value instanceof Optional<?> maybe
+        && maybe.orElse(null) instanceof Fields.Lines(String all)) {
+      return Stream.concat(
+              Stream.of("", name + ":"), all.lines().map(it -> "  " + it.replace("\t", "  ")))
+          .toList();
+    }
     if (value instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Fields top) {
       List<Fields> rows = list.stream().map(Fields.class::cast).toList();
-      List<String> table = lines(rows, List.copyOf(top.values().keySet()));
+      List<String> columns =
+          top.values().keySet().stream().filter(it -> !it.equals(TRACE)).toList();
+      List<String> table = new ArrayList<>(lines(rows, columns));
+      for (Fields row : rows) {
+        table.addAll(
+            lines(TRACE + " of " + row.values().get("name"), row.values().getOrDefault(TRACE, "")));
+      }
       return Stream.concat(Stream.of("", name + ":"), table.stream().map("  "::concat)).toList();
     }
     String text = text(value);

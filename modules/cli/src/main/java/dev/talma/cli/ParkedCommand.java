@@ -3,8 +3,11 @@ package dev.talma.cli;
 import dev.talma.durable.Intervention.Action;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,11 +41,12 @@ final class ParkedCommand {
     }
   }
 
-  @Command(description = "Shows parked work with its message and its whole error.")
+  @Command(description = "Shows parked work with its message, its error and its stack trace.")
   void show(
       @Parameters(paramLabel = "ID") String id, @Mixin Database database, @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
-      output.details(fields(find(store, id)));
+      StoredFailure work = find(store, id);
+      output.details(fields(work).and(Output.TRACE, work.trace().map(Fields.Lines::new)));
     }
   }
 
@@ -73,6 +77,44 @@ final class ParkedCommand {
     }
   }
 
+  @Command(name = "retry-all", description = "Lets the running program try all parked work again.")
+  int retryAll(
+      @Parameters(paramLabel = "TYPE", arity = "0..1", description = "Only for these receivers.")
+          Optional<String> type,
+      @Option(
+              names = "--error",
+              paramLabel = "TEXT",
+              defaultValue = "",
+              description = "Only if the error contains this text.")
+          String error,
+      @Option(names = "--force", description = "Also retries work that is partly done.")
+          boolean isForced,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    try (StoreAdmin store = database.open()) {
+      // The list is complete before the first retry, because failing work is parked again.
+      Map<String, Requests.Change> all = new LinkedHashMap<>();
+      List<StoredFailure> page = store.parkedAfter("", Requests.BATCH);
+      while (!page.isEmpty()) {
+        for (StoredFailure work : page) {
+          boolean isMatch =
+              type.map(work.receiver().type()::equals).orElse(true)
+                  && work.summary().contains(error);
+          if (isMatch && isPartlyDone(work) && !isForced) {
+            output.remark("The work " + work.id() + " is partly done, and needs --force.");
+          } else if (isMatch) {
+            all.put(work.id(), change(Action.RETRY, work, store));
+          }
+        }
+        page = store.parkedAfter(page.getLast().id(), Requests.BATCH);
+      }
+      return requests.makeAll(
+          all.values().stream().gather(Gatherers.windowFixed(Requests.BATCH)), store, output);
+    }
+  }
+
   @Command(description = "Lets the running program delete parked work for good.")
   int discard(
       @Parameters(paramLabel = "ID", arity = "1..*") List<String> ids,
@@ -85,22 +127,24 @@ final class ParkedCommand {
     }
   }
 
-  /// Work that fails again at once is parked with the same id, but with one more retry.
   private static List<Requests.Change> changes(
       Action action, List<StoredFailure> all, StoreAdmin store) {
-    return all.stream()
-        .map(
-            work ->
-                new Requests.Change(
-                    action,
-                    work.owner().type(),
-                    work.id(),
-                    () ->
-                        store
-                            .parked(work.id())
-                            .map(now -> action == Action.RETRY && now.retries() > work.retries())
-                            .orElse(true)))
-        .toList();
+    return all.stream().map(work -> change(action, work, store)).toList();
+  }
+
+  /// Work that fails again at once is parked with the same id, but with one more retry.
+  private static Requests.Change change(Action action, StoredFailure work, StoreAdmin store) {
+    String id = work.id();
+    int retries = work.retries();
+    return new Requests.Change(
+        action,
+        work.owner().type(),
+        id,
+        () ->
+            store
+                .parked(id)
+                .map(now -> action == Action.RETRY && now.retries() > retries)
+                .orElse(true));
   }
 
   private static List<StoredFailure> findAll(StoreAdmin store, List<String> ids) {
@@ -134,6 +178,6 @@ final class ParkedCommand {
         .and("retries", work.retries())
         .and("partlyDone", isPartlyDone(work))
         .and("message", new Fields.Json(work.message()))
-        .and("error", work.error());
+        .and("error", work.summary());
   }
 }

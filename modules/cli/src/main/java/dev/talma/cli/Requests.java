@@ -3,15 +3,25 @@ package dev.talma.cli;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /// Has a running system make changes. Only the system that owns an actor may change its data, so
-/// the requests go through the store, and this class watches the store for their effects.
+/// the requests go through the store, and this class watches the store for the answers.
 final class Requests {
   private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /// The operator, for the log of the program.
+  static final String BY = "talma-cli, " + System.getProperty("user.name");
+
+  /// The most requests that wait in the store at once.
+  static final int BATCH = 2_000;
 
   @Option(
       names = "--timeout",
@@ -19,47 +29,121 @@ final class Requests {
       description = "How long to wait for the running program; 20 by default.")
   private int seconds = 20;
 
-  /// @param isDone looks for the effect in the store
-  record Change(Intervention.Action action, String type, String name, BooleanSupplier isDone) {
-    Intervention intervention() {
-      return new Intervention(action, type, name, "talma-cli, " + System.getProperty("user.name"));
+  /// @param name the name of the changed thing, for the output
+  /// @param isDone looks for the effect in the store, because a node of `95c412dd` gives no answer
+  record Change(Intervention wanted, String name, BooleanSupplier isDone) {
+    Change(Intervention.Action action, String type, String name, BooleanSupplier isDone) {
+      this(new Intervention(action, type, name, BY), name, isDone);
+    }
+
+    Change(Intervention wanted, String name) {
+      this(wanted, name, () -> false);
     }
   }
 
-  /// Waits for the changes, and prints what became of each. A request that no system has taken in
-  /// time is withdrawn. {@return the exit code}
+  private record Result(Change change, String outcome, Optional<String> reason) {
+    boolean isDone() {
+      return reason.isEmpty();
+    }
+
+    Fields fields() {
+      return new Fields()
+          .and("type", change.wanted.type())
+          .and("name", change.name)
+          .and("outcome", outcome)
+          .and("reason", reason);
+    }
+  }
+
+  /// Waits for the changes, and prints what became of each. {@return the exit code}
   int make(List<Change> changes, StoreAdmin store, Output output) throws InterruptedException {
+    List<Result> results = await(changes, store);
+    results.forEach(it -> remark(it, output));
+    output.result(
+        results.stream().map(Result::fields).toList(),
+        results.stream().filter(Result::isDone).map(it -> "Done: " + it.change.wanted).toList());
+    return results.stream().allMatch(Result::isDone) ? 0 : 1;
+  }
+
+  /// Makes any number of changes, and prints their sums. Stops if no program takes a whole batch.
+  /// {@return the exit code}
+  int makeAll(Stream<List<Change>> batches, StoreAdmin store, Output output)
+      throws InterruptedException {
+    long done = 0;
+    long all = 0;
+    for (var each = batches.iterator(); each.hasNext(); ) {
+      List<Result> results = await(each.next(), store);
+      all += results.size();
+      done += results.stream().filter(Result::isDone).count();
+      if (!results.isEmpty() && results.stream().allMatch(it -> it.outcome.equals("withdrawn"))) {
+        remark(results.getFirst(), output);
+        output.remark("The further matches stay as they are, too.");
+        break;
+      }
+      results.forEach(it -> remark(it, output));
+    }
+    if (all == 0) {
+      throw CommandFailure.notFound("Nothing matches that this action could change");
+    }
+    output.result(
+        new Fields().and("done", done).and("notDone", all - done),
+        List.of("Done: %d. Not done: %d.".formatted(done, all - done)));
+    return done == all ? 0 : 1;
+  }
+
+  private static void remark(Result result, Output output) {
+    String words = result.outcome.equals("unknown") ? "Not done yet: " : "Not done: ";
+    result.reason.ifPresent(why -> output.remark(words + result.change.wanted + ". " + why));
+  }
+
+  /// Each answer begins the timeout again. Then the requests that no system has taken are
+  /// withdrawn.
+  private List<Result> await(List<Change> changes, StoreAdmin store) throws InterruptedException {
     if (seconds < 1) {
       throw CommandFailure.wrongUse("--timeout is at least 1 second, and not " + seconds);
     }
-    changes.forEach(change -> store.request(change.intervention()));
-    List<Change> open = new ArrayList<>(changes);
-    long end = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-    while (!open.isEmpty() && System.nanoTime() - end < 0) {
+    changes.forEach(change -> store.request(change.wanted));
+    Map<Change, Result> results = new HashMap<>();
+    long last = System.nanoTime();
+    while (results.size() < changes.size()
+        && System.nanoTime() - last < Duration.ofSeconds(seconds).toNanos()) {
       Thread.sleep(PAUSE);
-      open.removeIf(change -> change.isDone.getAsBoolean());
-    }
-    List<Fields> results = new ArrayList<>();
-    List<String> lines = new ArrayList<>();
-    for (Change change : changes) {
-      Intervention wanted = change.intervention();
-      boolean isWithdrawn = store.remove(wanted);
-      String outcome = !open.contains(change) ? "done" : isWithdrawn ? "withdrawn" : "unknown";
-      results.add(
-          new Fields().and("type", change.type).and("name", change.name).and("outcome", outcome));
-      switch (outcome) {
-        case "done" -> lines.add("Done: " + wanted);
-        case "withdrawn" ->
-            output.remark(
-                "Not done: %s. No running program with the type %s has taken the request within %d s, so it is withdrawn."
-                    .formatted(wanted, change.type, seconds));
-        default ->
-            output.remark(
-                "Not done yet: %s. The program has taken the request, and its log says what has happened."
-                    .formatted(wanted));
+      int before = results.size();
+      Set<Intervention> waiting = Set.copyOf(store.requested());
+      for (Change change : changes) {
+        if (!results.containsKey(change) && !waiting.contains(change.wanted)) {
+          answer(change, store).ifPresent(it -> results.put(change, it));
+        }
       }
+      last = results.size() > before ? System.nanoTime() : last;
     }
-    output.result(results, lines);
-    return open.isEmpty() ? 0 : 1;
+    return changes.stream()
+        .map(change -> results.computeIfAbsent(change, it -> withdraw(it, store)))
+        .toList();
+  }
+
+  private static Optional<Result> answer(Change change, StoreAdmin store) {
+    return store
+        .takeAnswer(change.wanted)
+        .or(() -> Optional.of("").filter(_ -> change.isDone.getAsBoolean()))
+        .map(
+            why ->
+                why.isEmpty()
+                    ? new Result(change, "done", Optional.empty())
+                    : new Result(change, "failed", Optional.of(why)));
+  }
+
+  private Result withdraw(Change change, StoreAdmin store) {
+    return store.remove(change.wanted)
+        ? new Result(
+            change,
+            "withdrawn",
+            Optional.of(
+                "No running program with the type %s has taken the request within %d s, so it is withdrawn."
+                    .formatted(change.wanted.type(), seconds)))
+        : new Result(
+            change,
+            "unknown",
+            Optional.of("The program has taken the request, and its log says what has happened."));
   }
 }

@@ -8,8 +8,6 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -108,21 +106,9 @@ final class StateCommand {
       if (!store.hasData(actor)) {
         throw CommandFailure.notFound("The store has no data of " + actor);
       }
-      // A busy name has new data at once, but its revisions begin again.
-      var seen = new AtomicLong(revision(store, actor));
-      BooleanSupplier isDone =
-          () -> {
-            long now = revision(store, actor);
-            return (seen.getAndSet(now) > now && now > 0) || !store.hasData(actor);
-          };
-      Intervention erase = Intervention.erase(actor, "");
-      return requests.make(
-          List.of(new Requests.Change(erase.action(), type, erase.name(), isDone)), store, output);
+      var change = new Requests.Change(Intervention.erase(actor, Requests.BY), name);
+      return requests.make(List.of(change), store, output);
     }
-  }
-
-  private static long revision(StoreAdmin store, ActorId actor) {
-    return store.read(actor).map(Loaded::revision).orElse(0L);
   }
 
   @Command(description = "Lists the next reminders of all actors.")

@@ -29,6 +29,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       StateCommand.class,
       ParkedCommand.class,
       WorkflowsCommand.class,
+      LimitsCommand.class,
+      ProjectionsCommand.class,
       SqlCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
@@ -36,7 +38,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "0:success",
       "1:the command has failed",
       "2:the command line is wrong",
-      "3:there is no such actor, workflow or parked work"
+      "3:there is no such actor, workflow, limit or parked work"
     })
 public final class TalmaCli {
   private TalmaCli() {}

@@ -6,43 +6,29 @@ import dev.talma.durable.Intervention.Action;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.observer.StoredWorkflow;
 import dev.talma.observer.StoredWorkflow.Status;
-import java.util.ArrayList;
+import dev.talma.observer.stored.Remedy;
+import dev.talma.observer.stored.Step;
+import dev.talma.observer.stored.Timeline;
+import dev.talma.observer.stored.WorkflowFilter;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-    name = "workflows",
-    description = "Lists, shows and ends workflows, and skips a stuck undo.")
+@Command(name = "workflows", description = "Lists, shows, mends and ends workflows.")
 final class WorkflowsCommand {
   private static final int ALL_EVENTS = Integer.MAX_VALUE - 1;
-
-  /// The labels of stored workflows.
-  enum Phase {
-    RUNNING,
-    WAITING,
-    STUCK,
-    DONE,
-    FAILED,
-    CANCELLED,
-    ABANDONED
-  }
 
   @Command(description = "Lists workflows by type and name.")
   void list(
       @Parameters(paramLabel = "TYPE", arity = "0..1", description = "By default, all types.")
           Optional<String> type,
       @Mixin Database database,
-      @Option(
-              names = "--phase",
-              paramLabel = "PHASE",
-              description = "One of ${COMPLETION-CANDIDATES}.")
-          Optional<Phase> phase,
+      @Mixin Matches matches,
       @Option(
               names = "--after",
               paramLabel = "NAME",
@@ -55,16 +41,17 @@ final class WorkflowsCommand {
       throw CommandFailure.wrongUse("--after needs a TYPE");
     }
     try (StoreAdmin store = database.open()) {
-      List<String> known = types(store);
-      if (type.isPresent() && !known.contains(type.get())) {
-        throw CommandFailure.notFound(
-            "The store has no workflow of the type %s. Its types are %s"
-                .formatted(type.get(), known));
-      }
-      List<String> types = type.map(List::of).orElse(known);
-      Optional<String> label = phase.map(Phase::name);
       output.table(
-          limit.read(n -> rows(store, types, label, after, n), output, "TYPE and --after"),
+          limit.read(
+              n ->
+                  matches
+                      .pages(store, type, after, n)
+                      .flatMap(List::stream)
+                      .limit(n)
+                      .map(row -> listed(store, row))
+                      .toList(),
+              output,
+              "TYPE and --after"),
           "There is no such workflow.",
           "type",
           "name",
@@ -74,30 +61,13 @@ final class WorkflowsCommand {
     }
   }
 
-  private static List<String> types(StoreAdmin store) {
-    List<String> phases = Stream.of(Phase.values()).map(Phase::name).toList();
-    return store.groups(1).stream()
-        .filter(group -> group.label().filter(phases::contains).isPresent())
-        .map(StoreAdmin.Group::type)
-        .distinct()
-        .toList();
-  }
-
-  private static List<Fields> rows(
-      StoreAdmin store, List<String> types, Optional<String> label, String after, int limit) {
-    List<Fields> rows = new ArrayList<>();
-    for (String type : types) {
-      for (StoreAdmin.Row row : store.actors(type, label, after, limit - rows.size())) {
-        rows.add(
-            new Fields()
-                .and("type", type)
-                .and("name", row.actor().name())
-                .and("phase", row.label())
-                .and("changed", row.changed())
-                .and("detail", row.state().flatMap(Status::of).map(Status::detail)));
-      }
-    }
-    return rows;
+  private static Fields listed(StoreAdmin store, StoreAdmin.Row row) {
+    return new Fields()
+        .and("type", row.actor().type())
+        .and("name", row.actor().name())
+        .and("phase", row.label())
+        .and("changed", row.changed())
+        .and("detail", WorkflowFilter.detail(store, row));
   }
 
   @Command(description = "Shows where a workflow stands, and its timeline.")
@@ -107,7 +77,12 @@ final class WorkflowsCommand {
       @Mixin Database database,
       @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow workflow = find(store, new ActorId(type, name), ALL_EVENTS);
+      StoredWorkflow workflow = find(store, new ActorId(type, name), 1);
+      Timeline timeline =
+          Timeline.read(store, new ActorId(type, name), ALL_EVENTS, Integer.MAX_VALUE);
+      if (timeline.steps().stream().anyMatch(it -> it.begin().isEmpty())) {
+        output.remark("Some entries have no times, because an older Talma has stored them.");
+      }
       Status status = workflow.status();
       output.details(
           new Fields()
@@ -118,18 +93,26 @@ final class WorkflowsCommand {
               .and("until", status.until())
               .and("cancelled", status.isCancelled())
               .and("result", workflow.result().map(Fields.Json::new))
-              .and(
-                  "timeline", workflow.timeline().stream().map(WorkflowsCommand::fields).toList()));
+              .and("progress", timeline.progress().map(Fields.Json::new))
+              .and("origin", timeline.origin())
+              .and("fork", timeline.fork())
+              .and("timeline", timeline.steps().stream().map(WorkflowsCommand::fields).toList())
+              .and("open", timeline.open().stream().map(WorkflowsCommand::fields).toList())
+              .and(Output.TRACE, timeline.trace().map(Fields.Lines::new)));
     }
   }
 
-  private static Fields fields(StoredWorkflow.Event event) {
+  private static Fields fields(Step event) {
     Object value = event.outcome().equals("ok") ? new Fields.Json(event.value()) : event.value();
     return new Fields()
         .and("number", event.number())
         .and("kind", event.kind())
         .and("name", event.name())
         .and("outcome", event.outcome())
+        .and("begin", event.begin())
+        .and("millis", event.millis())
+        .and("attempts", Optional.of(event.attempts()).filter(it -> it > 0))
+        .and(Output.TRACE, event.trace().map(Fields.Lines::new))
         .and("value", Optional.of(value).filter(_ -> !event.value().isEmpty()));
   }
 
@@ -153,12 +136,7 @@ final class WorkflowsCommand {
             "The workflow %s runs its undos already, and is stuck at the undo \"%s\". Repair its cause, or call skip-undo"
                 .formatted(workflow, before.timeline().getLast().name()));
       }
-      // A stuck workflow may be cancelled a second time, so the mark alone says nothing.
-      BooleanSupplier isDone =
-          () ->
-              find(store, workflow, 1).status().isCancelled()
-                  && store.requested().stream()
-                      .noneMatch(it -> it.type().equals(type) && it.name().equals(name));
+      BooleanSupplier isDone = () -> find(store, workflow, 1).status().isCancelled();
       var change = new Requests.Change(Action.CANCEL, type, name, isDone);
       int exit = requests.make(List.of(change), store, output);
       if (exit == 0 && find(store, workflow, 1).status().phase().equals("STUCK")) {
@@ -206,14 +184,118 @@ final class WorkflowsCommand {
             "The workflow %s is not stuck at the undo \"%s\". It is %s: %s"
                 .formatted(workflow, undo, before.status().phase(), before.status().detail()));
       }
-      BooleanSupplier isDone =
-          () ->
-              find(store, workflow, ALL_EVENTS).timeline().stream()
-                  .anyMatch(it -> it.number() >= last.number() && it.outcome().equals("skipped"));
-      Intervention skip = Intervention.skipUndo(type, name, undo, "");
-      var change = new Requests.Change(skip.action(), type, skip.name(), isDone);
+      var change = new Requests.Change(Intervention.skipUndo(type, name, undo, Requests.BY), name);
       return requests.make(List.of(change), store, output);
     }
+  }
+
+  @Command(description = "Lets the running program try the failed steps of a workflow again now.")
+  int retry(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    ActorId workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      StoredWorkflow _ = findOpen(store, workflow);
+      var change = new Requests.Change(Intervention.retryNow(workflow, Requests.BY), name);
+      return requests.make(List.of(change), store, output);
+    }
+  }
+
+  @Command(description = "Lets the running program run a workflow again from its input.")
+  int restart(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    ActorId workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      StoredWorkflow _ = find(store, workflow, 1);
+      var change = new Requests.Change(Intervention.restart(workflow, Requests.BY), name);
+      return requests.make(List.of(change), store, output);
+    }
+  }
+
+  @Command(description = "Lets the running program go on from a step, in a new workflow.")
+  int fork(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NEW_NAME") String fork,
+      @Parameters(paramLabel = "STEP", description = "Its name, or # and its number.") String step,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    ActorId workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      StoredWorkflow _ = find(store, workflow, 1);
+      var change = new Requests.Change(Intervention.fork(workflow, fork, step, Requests.BY), name);
+      return requests.make(List.of(change), store, output);
+    }
+  }
+
+  @Command(description = "Lets the running program change all workflows that match.")
+  int all(
+      @Parameters(
+              paramLabel = "ACTION",
+              description = "retry, restart, fork, cancel, abandon or skip-undo.")
+          String action,
+      @Parameters(paramLabel = "TYPE") String type,
+      @Mixin Matches matches,
+      @Option(
+              names = "--step",
+              paramLabel = "STEP",
+              defaultValue = "",
+              description = "The step to fork from, or the undo to skip.")
+          String step,
+      @Option(
+              names = "--suffix",
+              paramLabel = "TEXT",
+              defaultValue = "",
+              description = "A fork gets the name of its origin and this text.")
+          String suffix,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    Remedy remedy = new Remedy(action, step, suffix);
+    check(remedy, matches);
+    try (StoreAdmin store = database.open()) {
+      return requests.makeAll(
+          matches
+              .pages(store, Optional.of(type), "", Requests.BATCH)
+              .map(rows -> changes(remedy, rows, store)),
+          store,
+          output);
+    }
+  }
+
+  private static void check(Remedy remedy, Matches matches) {
+    try {
+      Intervention _ = remedy.of(WorkflowFilter.START, Requests.BY);
+    } catch (IllegalArgumentException wrong) {
+      throw CommandFailure.wrongUse(String.valueOf(wrong.getMessage()));
+    }
+    if (!remedy.step().isEmpty() && !Set.of("fork", "skip-undo").contains(remedy.action())) {
+      throw CommandFailure.wrongUse("--step is only for fork and skip-undo");
+    }
+    if (matches.selectsAll()) {
+      throw CommandFailure.wrongUse(
+          "Select workflows with --phase, --name, --since or --before. --name '*' selects all");
+    }
+  }
+
+  private static List<Requests.Change> changes(
+      Remedy remedy, List<StoreAdmin.Row> rows, StoreAdmin store) {
+    return rows.stream()
+        .filter(row -> remedy.includes(store, row))
+        .map(row -> new Requests.Change(remedy.of(row.actor(), Requests.BY), row.actor().name()))
+        .toList();
   }
 
   private static StoredWorkflow findOpen(StoreAdmin store, ActorId workflow) {

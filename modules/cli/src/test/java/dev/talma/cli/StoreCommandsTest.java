@@ -110,7 +110,11 @@ class StoreCommandsTest {
     try (ActorSystem shop = shop(Stores.postgres(source))) {
       String id = park(shop);
       assertPlain(Run.of("parked", "list", store).prints(id, "payment:47\\n11", "declined"), 2);
-      assertPlain(Run.of("parked", "show", id, store).prints("charge", "IllegalStateException"), 9);
+      String shown =
+          Run.of("parked", "show", id, store)
+              .prints("charge", "IllegalStateException", "at dev.talma.cli.StoreCommandsTest");
+      assertPlain(shown.substring(0, shown.indexOf("\ntrace:")), 9);
+      assertFalse(shop.parkedWork().list(1).getFirst().error().contains("StoreCommandsTest"));
       assertPlain(
           Run.of("parked", "list", "--json", store)
               .prints("\"message\":{\"type\":\"Charge\",\"cents\":9007199254740993}"),

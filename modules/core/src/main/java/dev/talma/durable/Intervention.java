@@ -1,9 +1,8 @@
 package dev.talma.durable;
 
 import dev.talma.ActorSystem;
-import dev.talma.internal.Erasure;
 import dev.talma.internal.Interventions;
-import dev.talma.internal.StuckUndo;
+import dev.talma.internal.Operation;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,8 +13,8 @@ import java.util.Optional;
 /// @param action the change
 /// @param type the type of the workflow. For parked work, the type of its sender, or of the
 ///   reminder's actor
-/// @param name the name of the workflow, or the [id][ParkedWork.Item#id()] of the parked work.
-///   [#skipUndo] makes the name of an undo
+/// @param name the name of the workflow, or the [id][ParkedWork.Item#id()] of the parked work. The
+///   static methods make the names of all other changes
 /// @param by the operator and the tool, for the log
 public record Intervention(Action action, String type, String name, String by) {
 
@@ -23,7 +22,7 @@ public record Intervention(Action action, String type, String name, String by) {
   public enum Action {
     /// See [ParkedWork#retry].
     RETRY,
-    /// See [ParkedWork#discard], [#skipUndo] and [#erase].
+    /// See [ParkedWork#discard]. Also the action of each change from a static method.
     DISCARD,
     /// Cancels a workflow, whose undos then run.
     CANCEL,
@@ -39,24 +38,68 @@ public record Intervention(Action action, String type, String name, String by) {
     Objects.requireNonNull(by, "by");
   }
 
-  /// {@return a change that skips the undo at which a workflow is stuck} Its action is
-  /// [Action#DISCARD], and its name is `undo/`, the URL-encoded undo, `/`, and the workflow.
+  /// {@return a change that skips the undo at which a workflow is stuck}
   ///
   /// @param type the type of the workflow
   /// @param workflow the name of the workflow
   /// @param undo the name of the undo
   /// @param by the operator and the tool, for the log
   public static Intervention skipUndo(String type, String workflow, String undo, String by) {
-    return new Intervention(Action.DISCARD, type, new StuckUndo(workflow, undo).id(), by);
+    return Operation.Verb.SKIP_UNDO.of(type, by, workflow, undo);
   }
 
-  /// {@return a change that [erases][ActorSystem#erase] an actor} Its action is [Action#DISCARD],
-  /// and its name is `erase/` and the name of the actor.
+  /// {@return a change that [erases][ActorSystem#erase] an actor}
   ///
   /// @param actor the actor
   /// @param by the operator and the tool, for the log
   public static Intervention erase(ActorId actor, String by) {
-    return new Intervention(Action.DISCARD, actor.type(), Erasure.PREFIX + actor.name(), by);
+    return Operation.Verb.ERASE.of(actor.type(), by, actor.name());
+  }
+
+  /// {@return a change that lets each failed step of a workflow make its next attempt now}
+  ///
+  /// @param workflow the workflow
+  /// @param by the operator and the tool, for the log
+  public static Intervention retryNow(ActorId workflow, String by) {
+    return Operation.Verb.RETRY.of(workflow.type(), by, workflow.name());
+  }
+
+  /// {@return a change that runs a workflow again from its input}
+  ///
+  /// @param workflow the workflow
+  /// @param by the operator and the tool, for the log
+  public static Intervention restart(ActorId workflow, String by) {
+    return Operation.Verb.RESTART.of(workflow.type(), by, workflow.name());
+  }
+
+  /// {@return a change that lets a new workflow go on from a step of another one}
+  ///
+  /// @param workflow the workflow
+  /// @param name the name of the new workflow
+  /// @param step the first step that runs again: its name, or `#` and the number of its entry
+  /// @param by the operator and the tool, for the log
+  public static Intervention fork(ActorId workflow, String name, String step, String by) {
+    return Operation.Verb.FORK.of(workflow.type(), by, workflow.name(), name, step);
+  }
+
+  /// {@return a change that replaces all bounds of a limit of workflows}
+  ///
+  /// @param limit the name of the limit
+  /// @param rules JSON with any of `running`, `runningPerKey`, `rate` and `ratePerKey`, such as
+  ///   `{"running":10,"rate":{"count":100,"time":"PT1S"}}`
+  /// @param by the operator and the tool, for the log
+  public static Intervention changeLimit(String limit, String rules, String by) {
+    return Operation.Verb.CHANGE_LIMIT.of(limit, by, "limit", rules);
+  }
+
+  /// {@return a change that skips the event at which a projection fails}
+  ///
+  /// @param projection the name of the projection
+  /// @param position the position of the event
+  /// @param by the operator and the tool, for the log
+  public static Intervention skipEvent(String projection, long position, String by) {
+    return Operation.Verb.SKIP_EVENT.of(
+        "projection-" + projection, by, "driver", Long.toString(position));
   }
 
   /// Makes the change, waits until it is stored, and logs it.
@@ -68,20 +111,23 @@ public record Intervention(Action action, String type, String name, String by) {
   /// @throws StoreException if the store cannot be reached
   /// @throws dev.talma.AskException if the actor does not reply in time
   public boolean carryOut(ActorSystem system) {
-    return Interventions.carryOut(this, system);
+    return attempt(system).isEmpty();
+  }
+
+  /// As [#carryOut], with the reason of a refusal.
+  ///
+  /// @param system a system that knows the type
+  /// @return why nothing has changed; empty if the change is made
+  public Optional<String> attempt(ActorSystem system) {
+    return Interventions.attempt(this, system);
   }
 
   /// {@return the action and its object, such as `cancel the workflow trip:4711`}
   @Override
   public String toString() {
-    Optional<ActorId> erased = Erasure.actorOf(this);
-    if (erased.isPresent()) {
-      return "erase the actor " + erased.get();
-    }
-    Optional<StuckUndo> undo = StuckUndo.of(this);
-    if (undo.isPresent()) {
-      return "skip the undo \"%s\" of the workflow %s:%s"
-          .formatted(undo.get().name(), type, undo.get().workflow());
+    Optional<Operation> operation = Operation.of(this);
+    if (operation.isPresent()) {
+      return operation.get().describe(type);
     }
     String verb = action.name().toLowerCase(Locale.ROOT);
     return action == Action.RETRY || action == Action.DISCARD

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /// A store, as an operator sees it. No method needs the classes of the program, starts an actor, or
-/// takes an actor from its owner. Only [#request] and [#remove] write.
+/// takes an actor from its owner. Only the methods for interventions write.
 ///
 /// *Threading*: any thread. Each method waits for the store.
 ///
@@ -89,6 +89,20 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param intervention the change
   /// @return false if another caller has removed it
   boolean remove(Intervention intervention);
+
+  /// Keeps the result of an intervention for the tool that has requested it, for at least an hour.
+  /// A new [#request] for the same change deletes it. By default, does nothing.
+  ///
+  /// @param intervention the change
+  /// @param refusal why it is not done; the empty text if it is
+  default void answer(Intervention intervention, String refusal) {}
+
+  /// {@return the text of [#answer], which this call deletes; empty if there is none yet}
+  ///
+  /// @param intervention the change
+  default Optional<String> takeAnswer(Intervention intervention) {
+    return Optional.empty();
+  }
 
   /// Closes the connections of a tool. Does nothing if this object belongs to a [Store].
   @Override

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param attempts how many attempts have ended with an exception of the program
 /// @param retries how often [ParkedWork#retry] has taken the work out of the parked work
 /// @param time when the work was parked; for other work, when it comes again
-/// @param error the last failure, as text
+/// @param error the last failure, as text: its [#summary()], and then its [#trace()]
 public record StoredFailure(
     String id,
     ActorId owner,
@@ -32,6 +32,7 @@ public record StoredFailure(
     int retries,
     Instant time,
     String error) {
+  private static final String TRACE = "\nStack trace: ";
 
   /// What happens to the work next.
   public enum Status {
@@ -50,5 +51,17 @@ public record StoredFailure(
     public boolean isParked() {
       return this == PARKED || this == PARTLY_DONE;
     }
+  }
+
+  /// {@return the error without its stack trace}
+  public String summary() {
+    int end = error.lastIndexOf(TRACE);
+    return end < 0 ? error : error.substring(0, end);
+  }
+
+  /// {@return the stack trace at the end of the error; empty if it has none}
+  public Optional<String> trace() {
+    int begin = error.lastIndexOf(TRACE);
+    return begin < 0 ? Optional.empty() : Optional.of(error.substring(begin + TRACE.length()));
   }
 }

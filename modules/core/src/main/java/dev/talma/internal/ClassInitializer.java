@@ -51,6 +51,7 @@ final class ClassInitializer implements Runnable {
       internal.Log
       internal.LogContext
       internal.OpenSystems
+      internal.Operation$Verb
       internal.Passivation
       internal.PendingAsk
       internal.ProblemBoard

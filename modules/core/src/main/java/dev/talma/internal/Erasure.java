@@ -8,7 +8,6 @@ import dev.talma.ExitReason;
 import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
-import dev.talma.durable.Intervention;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.support.Names;
@@ -29,9 +28,6 @@ import java.util.function.Consumer;
 /// A kill before that transaction drops the mailbox. A second kill ends an actor that has loaded
 /// the former state in between.
 public final class Erasure {
-  /// Begins the name of an [Intervention#erase]. No id of parked work has a slash.
-  public static final String PREFIX = "erase/";
-
   // These are real times, as the times of the store's calls are.
   private static final Duration FOR_SENT_MESSAGES = Duration.ofSeconds(2);
   private static final Duration FOR_LOCKS = Duration.ofSeconds(5);
@@ -50,13 +46,6 @@ public final class Erasure {
     this.durable = system.durable(type);
     this.type = type;
     this.actor = new ActorId(type.name(), Names.checkNamed(type.name(), name));
-  }
-
-  /// {@return the actor that an intervention erases; empty if it does something else}
-  public static Optional<ActorId> actorOf(Intervention wanted) {
-    return wanted.action() == Intervention.Action.DISCARD && wanted.name().startsWith(PREFIX)
-        ? Optional.of(new ActorId(wanted.type(), wanted.name().substring(PREFIX.length())))
-        : Optional.empty();
   }
 
   static boolean erase(ActorSystem any, ActorId actor) {

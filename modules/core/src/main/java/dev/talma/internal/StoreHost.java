@@ -98,11 +98,13 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
-  public void carryOut(Intervention intervention) {
+  public String carryOut(Intervention intervention) {
     try {
-      boolean _ = intervention.carryOut(system.facade());
-    } catch (RuntimeException _) {
-      // it is in the log, and the operator's tool sees that nothing has changed
+      return intervention.attempt(system.facade()).orElse("");
+    } catch (IllegalArgumentException | IllegalStateException refused) {
+      return String.valueOf(refused.getMessage());
+    } catch (RuntimeException failure) {
+      return "The change is not confirmed, but may still happen: " + failure;
     }
   }
 

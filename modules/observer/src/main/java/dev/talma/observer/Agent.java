@@ -138,6 +138,10 @@ final class Agent implements Handler<Question> {
       case Question.Inventory ask -> askStore(ask, ctx, store -> store.inventory(ask));
       case Question.StoredActors ask -> askStore(ask, ctx, store -> store.entries(ask));
       case Question.Intervene ask -> askStore(ask, ctx, store -> store.intervene(ask));
+      case Question.Workflows ask -> askStore(ask, ctx, store -> store.workflows(ask));
+      case Question.ParkedIds ask -> askStore(ask, ctx, store -> store.parkedIds(ask));
+      case Question.Mend ask ->
+          askStore(ask, ctx, store -> store.mender(ask.by()).make(ask.change()));
     }
   }
 
@@ -179,7 +183,7 @@ final class Agent implements Handler<Question> {
   private static Reply answer(Supplier<Reply> answer) {
     try {
       return answer.get();
-    } catch (StoreException e) {
+    } catch (StoreException | IllegalArgumentException e) {
       return new Reply.Failed(String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       return new Reply.Failed(Texts.of(e));

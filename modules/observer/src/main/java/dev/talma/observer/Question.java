@@ -1,7 +1,9 @@
 package dev.talma.observer;
 
 import dev.talma.Request;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
+import dev.talma.observer.stored.WorkflowFilter;
 import java.util.Optional;
 
 /// What the page asks a node. The browser sends a question as JSON, and the [Agent] of the node
@@ -60,6 +62,20 @@ sealed interface Question {
   /// @param by the operator, for the log; the [WebServer] sets it
   record Intervene(Intervention.Action action, String actorType, String name, Optional<String> by)
       implements Question, Request<Question, Reply> {}
+
+  /// Asks for a page of workflows, with the numbers of all workflows and the limits.
+  record Workflows(WorkflowFilter filter, ActorId after)
+      implements Question, Request<Question, Reply> {}
+
+  /// Asks for a page of parked work, without its texts.
+  ///
+  /// @param after the id of the last item of the page before
+  record ParkedIds(String after) implements Question, Request<Question, Reply> {}
+
+  /// Makes a change. As for [Stop], the page needs control.
+  ///
+  /// @param by the operator, for the log; the [WebServer] sets it
+  record Mend(Change change, Optional<String> by) implements Question, Request<Question, Reply> {}
 
   /// A timer of the agent sends this message if nobody has asked a question for a while.
   record Quiet() implements Question {}

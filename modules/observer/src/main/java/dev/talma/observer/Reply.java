@@ -1,5 +1,9 @@
 package dev.talma.observer;
 
+import dev.talma.durable.ActorId;
+import dev.talma.observer.stored.StoredLimit;
+import dev.talma.observer.stored.Timeline;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -246,7 +250,32 @@ sealed interface Reply {
   /// @param actorType the name of its type
   /// @param name its name
   /// @param stored its status and its journal
-  record Workflow(String actorType, String name, StoredWorkflow stored) {}
+  /// @param timeline its times and open calls; a node of `95c412dd` has none
+  /// @param now the time of the system's clock, at which the bars of open calls end
+  record Workflow(
+      String actorType,
+      String name,
+      StoredWorkflow stored,
+      Optional<Timeline> timeline,
+      Optional<Instant> now) {}
+
+  /// A page of workflows.
+  ///
+  /// @param next the place after which the search goes on; empty at its end
+  record Workflows(
+      List<StoreReader.Group> groups,
+      List<StoreReader.Entry> entries,
+      Optional<ActorId> next,
+      List<StoredLimit> limits)
+      implements Reply {}
+
+  /// A page of parked work; empty after the last page.
+  record ParkedIds(List<StoreReader.ParkedId> items) implements Reply {}
+
+  /// The results of several changes.
+  ///
+  /// @param next the place after which further workflows may match
+  record Mended(int done, List<String> refusals, Optional<ActorId> next) implements Reply {}
 
   /// An outline of the store.
   ///

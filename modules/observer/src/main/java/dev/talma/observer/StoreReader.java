@@ -13,6 +13,9 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Stored;
+import dev.talma.observer.stored.StoredLimit;
+import dev.talma.observer.stored.Timeline;
+import dev.talma.observer.stored.WorkflowFilter;
 import dev.talma.spi.PlainText;
 import java.net.URLDecoder;
 import java.time.Duration;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /// Answers the questions about the store of a system. No answer starts an actor.
 ///
@@ -30,6 +34,7 @@ record StoreReader(ActorSystem system) {
   private static final int COUNTED = 10_000;
 
   private static final int REMINDERS = 20;
+  private static final int WORKFLOWS = 25;
   private static final int MOST_ROWS = 1_000;
   private static final int EVENTS = 500;
   private static final int SHORT = 300;
@@ -58,7 +63,11 @@ record StoreReader(ActorSystem system) {
       String error,
       int attempts,
       boolean isPartlyDone,
-      long age) {}
+      long age,
+      Optional<String> trace) {}
+
+  /// What a retry of all parked work needs to know of an item.
+  record ParkedId(String id, String actorType, String receiverType, boolean isPartlyDone) {}
 
   /// A reminder with the path of its actor.
   record Due(String path, Alarm reminder) {}
@@ -91,9 +100,7 @@ record StoreReader(ActorSystem system) {
     int count = Math.clamp(ask.parked(), 1, MOST_ROWS);
     List<StoredFailure> parked = admin.parkedAfter("", count + 1);
     return new Reply.Inventory(
-        admin.groups(COUNTED).stream()
-            .map(group -> new Group(group.type(), group.label(), group.count()))
-            .toList(),
+        groups().toList(),
         parked.stream().limit(count).map(this::parked).toList(),
         parked.size() > count,
         admin.reminders(REMINDERS).stream()
@@ -109,10 +116,11 @@ record StoreReader(ActorSystem system) {
         work.reminder().isPresent() ? Optional.empty() : Optional.of(path(work.owner())),
         work.reminder(),
         Texts.cut(work.message(), LONG),
-        PlainText.of(work.error()),
+        PlainText.of(work.summary()),
         work.attempts(),
         work.status() == StoredFailure.Status.PARTLY_DONE,
-        Math.max(0, -until(work.time())));
+        Math.max(0, -until(work.time())),
+        work.trace());
   }
 
   Reply entries(Question.StoredActors ask) {
@@ -124,12 +132,10 @@ record StoreReader(ActorSystem system) {
   }
 
   private Entry entry(StoreAdmin.Row row) {
-    String state = row.state().orElse("");
     String summary =
-        row.label()
-            .flatMap(_ -> StoredWorkflow.Status.of(state))
-            .map(StoredWorkflow.Status::detail)
-            .orElse(state);
+        WorkflowFilter.isPhase(row.label())
+            ? WorkflowFilter.detail(admin(), row)
+            : row.state().orElse("");
     return new Entry(
         path(row.actor()),
         row.actor().name(),
@@ -138,12 +144,39 @@ record StoreReader(ActorSystem system) {
         row.changed().map(time -> Math.max(0, -until(time))));
   }
 
+  private Stream<Group> groups() {
+    return admin().groups(COUNTED).stream().map(it -> new Group(it.type(), it.label(), it.count()));
+  }
+
+  Reply workflows(Question.Workflows ask) {
+    WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), WORKFLOWS);
+    return new Reply.Workflows(
+        groups().filter(it -> WorkflowFilter.isPhase(it.label())).toList(),
+        page.rows().stream().map(this::entry).toList(),
+        page.next(),
+        StoredLimit.all(admin()));
+  }
+
+  Reply parkedIds(Question.ParkedIds ask) {
+    return new Reply.ParkedIds(
+        admin().parkedAfter(ask.after(), MOST_ROWS).stream()
+            .map(
+                it ->
+                    new ParkedId(
+                        it.id(),
+                        it.owner().type(),
+                        it.receiver().type(),
+                        it.status() == StoredFailure.Status.PARTLY_DONE))
+            .toList());
+  }
+
+  Mender mender(Optional<String> by) {
+    return new Mender(system, admin(), by.orElse("the observer"));
+  }
+
   Reply intervene(Question.Intervene ask) {
-    String by = ask.by().orElse("the observer");
-    return new Intervention(ask.action(), ask.actorType(), ask.name(), by).carryOut(system)
-        ? new Reply.Done()
-        : new Reply.Failed(
-            "Nothing has changed: the work is no longer parked or stuck, has ended, or has passed its point of no return");
+    Mender mender = mender(ask.by());
+    return mender.one(new Intervention(ask.action(), ask.actorType(), ask.name(), mender.by()));
   }
 
   // --- one actor
@@ -190,7 +223,14 @@ record StoreReader(ActorSystem system) {
             .flatMap(StoredWorkflow.Status::of)
             .flatMap(_ -> store.admin())
             .flatMap(admin -> StoredWorkflow.read(admin, actor, EVENTS))
-            .map(read -> new Reply.Workflow(actor.type(), actor.name(), shortened(read)));
+            .map(
+                read ->
+                    new Reply.Workflow(
+                        actor.type(),
+                        actor.name(),
+                        shortened(read),
+                        Optional.of(Timeline.read(admin(), actor, EVENTS, SHORT)),
+                        Optional.of(system.settings().timeSource().now())));
     return new Stored(
         data.state().map(state -> Texts.cut(state, LONGEST_STATE)),
         data.revision(),

@@ -4,30 +4,24 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.observer.stored.JsonValues;
+import dev.talma.observer.stored.Step;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /// A workflow as its store has it. A tool can read it without the classes of the program, and
 /// without starting it.
 ///
 /// @param status where the workflow stands
-/// @param timeline what has happened, in order; the journal has no times. If the workflow is stuck
-///   at an undo, that undo is the last event
+/// @param timeline what has happened, in order. If the workflow is stuck at an undo, that undo is
+///   the last event
 /// @param hasMore whether the journal has further entries after the timeline
 /// @param result the result as JSON; empty unless the workflow is done
 public record StoredWorkflow(
     Status status, List<Event> timeline, boolean hasMore, Optional<String> result) {
-  private static final JsonFactory JSON = new JsonFactory();
 
   /// Where a workflow stands.
   ///
@@ -41,7 +35,7 @@ public record StoredWorkflow(
     ///
     /// @param state the state as JSON; its end may be cut off
     public static Optional<Status> of(String state) {
-      Map<String, String> values = values(state);
+      Map<String, String> values = JsonValues.of(state);
       String phase = values.get("/status/phase");
       return phase == null || !values.containsKey("/id")
           ? Optional.empty()
@@ -69,42 +63,8 @@ public record StoredWorkflow(
   ///   text
   public record Event(long number, String kind, String name, String outcome, String value) {
 
-    /// The tag of an entry has the kind, the type of the value or a mark, and the name.
-    private static Event of(JournalEntry entry) {
-      String[] tag = entry.tag().replaceFirst("\\x1f[-\\d ]+$", "").split(" ", 3);
-      String type = tag.length == 3 ? tag[1] : "";
-      if (type.equals("!pivot") || type.equals("!closed")) { // a note has its kind in its mark
-        return new Event(entry.number(), type.substring(1), tag[2], "ok", "");
-      }
-      type = type.equals("!refused") ? "!failed" : type;
-      String value =
-          switch (type) {
-            case "!failed" -> exception(values(entry.json()), "");
-            case "-", "!timeout", "!cancelled", "!skipped" -> "";
-            default -> entry.json();
-          };
-      boolean isOk = !type.startsWith("!") || (tag[0].equals("SLEEP") && type.equals("!timeout"));
-      return new Event(
-          entry.number(),
-          tag[0].toLowerCase(Locale.ROOT).replace('_', ' '),
-          tag[tag.length - 1],
-          isOk ? "ok" : type.substring(1),
-          value);
-    }
-
-    /// {@return the undo that waits for its next attempt, if there is one}
-    private static Optional<Event> ofPendingUndo(long number, Map<String, String> state) {
-      return Optional.ofNullable(state.get("/pending/call/name"))
-          .filter(_ -> "UNDO".equals(state.get("/pending/call/kind")))
-          .map(
-              name ->
-                  new Event(number, "undo", name, "stuck", exception(state, "/pending/failure")));
-    }
-
-    private static String exception(Map<String, String> values, String path) {
-      return values.getOrDefault(path + "/exception", "")
-          + ": "
-          + values.getOrDefault(path + "/message", "");
+    private static Event of(Step step) {
+      return new Event(step.number(), step.kind(), step.name(), step.outcome(), step.value());
     }
   }
 
@@ -122,31 +82,19 @@ public record StoredWorkflow(
     if (entries.isEmpty() || !entries.getFirst().tag().startsWith("INPUT ")) {
       return Optional.empty();
     }
-    Map<String, String> values = values(state);
+    Map<String, String> values = JsonValues.of(state);
     boolean hasMore = entries.size() > limit;
-    Optional<Event> stuck =
-        Event.ofPendingUndo(entries.size() + 1L, values)
+    Optional<Step> stuck =
+        Step.pending(entries.size() + 1L, values, "/pending")
+            .filter(it -> it.kind().equals("undo"))
             .filter(_ -> !hasMore && status.orElseThrow().phase().equals(StoreAdmin.STUCK));
     return Optional.of(
         new StoredWorkflow(
             status.orElseThrow(),
-            Stream.concat(entries.stream().limit(limit).map(Event::of), stuck.stream()).toList(),
+            Stream.concat(entries.stream().limit(limit).map(Step::of), stuck.stream())
+                .map(Event::of)
+                .toList(),
             hasMore,
             Optional.ofNullable(values.get("/result/json"))));
-  }
-
-  /// {@return the texts, numbers and booleans in a JSON text, by their paths}
-  private static Map<String, String> values(String json) {
-    Map<String, String> values = new HashMap<>();
-    try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
-      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-        if (token.isScalarValue() && token != JsonToken.VALUE_NULL) {
-          values.put(parser.streamReadContext().pathAsPointer().toString(), parser.getString());
-        }
-      }
-    } catch (JacksonException _) {
-      // a list has only the beginning of a long state
-    }
-    return values;
   }
 }

@@ -46,6 +46,7 @@ import javax.net.ssl.SSLContext;
 /// question goes to all nodes.
 final class WebServer implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(4);
+  private static final Duration FOR_CHANGES = Duration.ofSeconds(30);
   private static final int LONGEST_QUESTION = 64 * 1024;
   private static final byte[] NOT_FOUND = "There is no such page".getBytes(UTF_8);
 
@@ -196,7 +197,7 @@ final class WebServer implements AutoCloseable {
       return;
     }
     Optional<String> node = node(exchange.getRequestURI());
-    if (question instanceof Question.Intervene && node.isEmpty()) {
+    if (changesStore(question) && node.isEmpty()) {
       send(exchange, 400, "text/plain", "Name the node that makes the change".getBytes(UTF_8));
       return;
     }
@@ -220,6 +221,7 @@ final class WebServer implements AutoCloseable {
       case Question.Stop stop -> new Question.Stop(stop.path(), stop.kill(), by);
       case Question.Intervene it ->
           new Question.Intervene(it.action(), it.actorType(), it.name(), by);
+      case Question.Mend it -> new Question.Mend(it.change(), by);
       default -> question;
     };
   }
@@ -246,24 +248,25 @@ final class WebServer implements AutoCloseable {
     if (question instanceof Question.Stop && !settings.control()) {
       return new Reply.Failed("This page may not stop actors. Open it with withControl()");
     }
-    if (question instanceof Question.Intervene && !settings.control()) {
+    if (changesStore(question) && !settings.control()) {
       return new Reply.Failed("This page may not change stored work. Open it with withControl()");
     }
     if (!(question instanceof Request<?, ?> request)) {
       return new Reply.Failed("This is no question");
     }
+    Duration timeout = changesStore(question) ? FOR_CHANGES : TIMEOUT;
     try {
-      return agent.ask((Request<Question, Reply>) request, TIMEOUT);
+      return agent.ask((Request<Question, Reply>) request, timeout);
     } catch (TalmaException e) {
-      return new Reply.Failed(why(e));
+      return new Reply.Failed(why(e, timeout));
     }
   }
 
-  private static String why(TalmaException failure) {
+  private static String why(TalmaException failure, Duration timeout) {
     String text = String.valueOf(failure.getMessage());
     return switch (failure) {
       case AskTimeoutException _ ->
-          "No answer within " + TIMEOUT.toSeconds() + " s. It may be overloaded, paused or cut off";
+          "No answer within " + timeout.toSeconds() + " s. It may be overloaded, paused or cut off";
       case NodeLostException _ -> "The connection to this node was lost";
       case TargetStoppedException _, NoProcessException _, NotAnsweredException _ -> text;
       default ->
@@ -271,5 +274,9 @@ final class WebServer implements AutoCloseable {
               ? Nodes.NO_OBSERVER
               : text;
     };
+  }
+
+  private static boolean changesStore(Object question) {
+    return question instanceof Question.Intervene || question instanceof Question.Mend;
   }
 }

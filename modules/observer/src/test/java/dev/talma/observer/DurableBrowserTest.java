@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
@@ -16,7 +15,6 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.durable.Retries;
 import dev.talma.store.Stores;
-import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Workflow;
@@ -25,8 +23,6 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -35,21 +31,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
-import org.openqa.selenium.OutputType;
-import org.openqa.selenium.chrome.ChromeDriver;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// An operator's bad day with two nodes and PostgreSQL, in a real browser. Leaves pictures of the
 /// page in `target/screenshots`.
 @Tag("long")
-class DurableBrowserTest {
-  private static final Duration SOON = Duration.ofSeconds(40);
+class DurableBrowserTest extends OperatorDesk {
 
   /// This text becomes code if the page does not escape it, and forges a line of the log.
   private static final String HTML =
@@ -63,8 +55,6 @@ class DurableBrowserTest {
     record Remind() implements Payment {}
   }
 
-  private final ChromeDriver browser = Browsers.browser();
-  private final LoggedErrors log = new LoggedErrors(Level.INFO);
   private final AtomicBoolean isBankDown = new AtomicBoolean(true);
 
   private final ActorType<Payment> payments =
@@ -117,12 +107,6 @@ class DurableBrowserTest {
                 .withTiming(Timing.lan())
                 .withTypes(payments, trips.actors())
                 .withSystem(s -> s.withStore(Stores.postgres(database))));
-  }
-
-  @AfterEach
-  void close() {
-    browser.quit();
-    log.close();
   }
 
   @Test
@@ -206,6 +190,7 @@ class DurableBrowserTest {
         shows("main", "The bank has declined the payment 4711"); // from before the page opened
         picture("failures");
       }
+      case "#workflows" -> shows("main", "trip:rome", "trip:atlantis", "This page only looks");
       case "#cluster" -> shows("main", "north", "south", "this page");
       default -> shows("main", "Types of actors");
     }
@@ -243,6 +228,9 @@ class DurableBrowserTest {
         "{\"type\":\"Intervene\",\"action\":\"DISCARD\",\"actorType\":\"payment\",\"name\":\"%s\"}"
             .formatted(node.parkedWork().list(1).getFirst().id());
     assertTrue(Http.askNode(page, "north", discard).contains("may not change stored work"));
+    String skip =
+        "{\"type\":\"Mend\",\"change\":{\"type\":\"SkipEvent\",\"projection\":\"p\",\"position\":1}}";
+    assertTrue(Http.askNode(page, "north", skip).contains("may not change stored work"));
     assertEquals(2, node.parkedWork().count());
   }
 
@@ -315,38 +303,5 @@ class DurableBrowserTest {
         log.messages().stream()
             .filter(line -> line.chars().anyMatch(Character::isISOControl))
             .toList());
-  }
-
-  /// Waits until the page has shown the link. Without that, a test would read the former view.
-  private void go(String link) {
-    browser.executeAsyncScript(
-        """
-        const [link, done] = arguments;
-        if (location.hash === link) return done();
-        addEventListener("hashchange", () => done(), { once: true });
-        location.hash = link;
-        """,
-        link);
-  }
-
-  private void press(String button) {
-    browser.findElement(By.xpath(button)).click();
-    browser.switchTo().alert().accept();
-  }
-
-  private void shows(String selector, String... parts) {
-    Await.untilPasses(
-        SOON,
-        () -> {
-          String shown = text(browser, selector);
-          for (String part : parts) {
-            assertTrue(shown.contains(part), part + " is not in:\n" + shown);
-          }
-        });
-  }
-
-  private void picture(String name) throws IOException {
-    Path folder = Files.createDirectories(Path.of("target/screenshots"));
-    Files.write(folder.resolve(name + ".png"), browser.getScreenshotAs(OutputType.BYTES));
   }
 }

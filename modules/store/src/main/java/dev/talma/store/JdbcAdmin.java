@@ -143,6 +143,29 @@ final class JdbcAdmin implements StoreAdmin {
   }
 
   @Override
+  public void answer(Intervention intervention, String refusal) {
+    int _ =
+        writes.write(
+            "answer an operator",
+            session -> InterventionRows.answer(session, intervention, refusal));
+  }
+
+  @Override
+  public Optional<String> takeAnswer(Intervention intervention) {
+    Optional<String> answer =
+        read(
+            "read an answer",
+            Optional.empty(),
+            session -> InterventionRows.answerTo(session, intervention));
+    if (answer.isPresent()) {
+      int _ =
+          writes.write(
+              "remove an answer", session -> InterventionRows.removeAnswer(session, intervention));
+    }
+    return answer;
+  }
+
+  @Override
   public void close() {
     closing.run();
   }

@@ -12,6 +12,7 @@ import dev.talma.durable.StoredFailure;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,7 @@ final class MemoryAdmin implements StoreAdmin {
   private final MemoryStore store;
   private final Map<ActorId, MemoryRows> actors;
   private final List<Intervention> requested = new ArrayList<>();
+  private final Map<Intervention, String> answers = new HashMap<>();
 
   MemoryAdmin(MemoryStore store, Map<ActorId, MemoryRows> actors) {
     this.store = store;
@@ -150,6 +152,7 @@ final class MemoryAdmin implements StoreAdmin {
 
   @Override
   public void request(Intervention intervention) {
+    var _ = takeAnswer(intervention);
     boolean _ = store.call(() -> requested.contains(intervention) || requested.add(intervention));
   }
 
@@ -161,6 +164,16 @@ final class MemoryAdmin implements StoreAdmin {
   @Override
   public boolean remove(Intervention intervention) {
     return store.call(() -> requested.remove(intervention));
+  }
+
+  @Override
+  public void answer(Intervention intervention, String refusal) {
+    var _ = store.call(() -> Optional.ofNullable(answers.put(intervention, refusal)));
+  }
+
+  @Override
+  public Optional<String> takeAnswer(Intervention intervention) {
+    return store.call(() -> Optional.ofNullable(answers.remove(intervention)));
   }
 
   @Override

@@ -102,7 +102,7 @@ public final class Projection {
         name ->
             target instanceof SendingTarget<?> sending && !name.equals(DRIVER)
                 ? sending.actor()
-                : ProjectionDriver.actor(feed, target, beginsNow);
+                : ProjectionDriver.actor(feed, target, beginsNow, this);
     ActorType<ProjectionCommand> type =
         ActorType.of(feed.actorType(), ProjectionCommand.class, factory);
     this.actors =

@@ -17,6 +17,12 @@ sealed interface ProjectionCommand {
 
   record Shown(Optional<Projection.Failure> failure) {}
 
+  /// See [dev.talma.durable.Intervention#skipEvent].
+  record SkipEvent(long position)
+      implements ProjectionCommand, Request<ProjectionCommand, Answer> {}
+
+  record Answer(Optional<String> refusal) {}
+
   // --- for the actor of a SendingTarget; the reply is its position afterwards
 
   record ShowPosition() implements ProjectionCommand, Request<ProjectionCommand, Long> {}

@@ -5,6 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.Context;
 import dev.talma.Mailbox;
+import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 /// The actor is a loop, because a `finally` block also runs after a kill. So the actor ends only
 /// after its threads, and `close()` waits for the program's code.
 final class ProjectionDriver implements ProjectionTarget.Run {
+  private final Projection projection;
   private final EventFeed<?> feed;
   private final Context<ProjectionCommand> ctx;
   private final ActorSystem system;
@@ -32,7 +34,9 @@ final class ProjectionDriver implements ProjectionTarget.Run {
 
   private volatile boolean isKilled;
 
-  private ProjectionDriver(EventFeed<?> feed, Context<ProjectionCommand> ctx) {
+  private ProjectionDriver(
+      Projection projection, EventFeed<?> feed, Context<ProjectionCommand> ctx) {
+    this.projection = projection;
     this.feed = feed;
     this.ctx = ctx;
     this.system = ctx.system();
@@ -42,12 +46,12 @@ final class ProjectionDriver implements ProjectionTarget.Run {
 
   /// @param beginsNow see [Projection#fromNow]
   static Actor<ProjectionCommand> actor(
-      EventFeed<?> feed, ProjectionTarget target, boolean beginsNow) {
+      EventFeed<?> feed, ProjectionTarget target, boolean beginsNow, Projection projection) {
     return (mailbox, ctx) -> {
       if (target.isActor() && ctx.saved(Long.class).isEmpty()) {
         ctx.save(0L); // the two share a durable type, and an actor that never saves is reported
       }
-      var driver = new ProjectionDriver(feed, ctx);
+      var driver = new ProjectionDriver(projection, feed, ctx);
       driver.drive(new ProjectionRounds(feed, target, beginsNow, ctx.system(), driver), mailbox);
     };
   }
@@ -73,6 +77,8 @@ final class ProjectionDriver implements ProjectionTarget.Run {
     switch (command) {
       case ProjectionCommand.ShowFailure show ->
           ctx.reply(show, new ProjectionCommand.Shown(failure));
+      case ProjectionCommand.SkipEvent skip ->
+          ctx.reply(skip, new ProjectionCommand.Answer(skip(skip.position(), failure)));
       case ProjectionCommand.Hurry(boolean evenIfFailing) -> {
         if (evenIfFailing || failure.isEmpty()) {
           hurries.release();
@@ -81,6 +87,22 @@ final class ProjectionDriver implements ProjectionTarget.Run {
       default ->
           throw new IllegalArgumentException(command + " is not for the driver of a projection");
     }
+  }
+
+  /// {@return the refusal} Only the failing event is skipped, so a wrong number loses nothing.
+  private Optional<String> skip(long position, Optional<Projection.Failure> failure) {
+    try {
+      if (failure.flatMap(Projection.Failure::position).equals(Optional.of(position))
+          && projection.skip(system, position)) {
+        return Optional.empty();
+      }
+    } catch (TalmaException unreachable) {
+      return Optional.of(String.valueOf(unreachable.getMessage()));
+    }
+    return Optional.of(
+        "The %s does not fail at position %d. %s"
+            .formatted(
+                projection, position, failure.map(Projection.Failure::text).orElse("It goes on")));
   }
 
   /// Passes the interrupts of a kill on to a thread.

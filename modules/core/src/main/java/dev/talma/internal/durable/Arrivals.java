@@ -137,7 +137,7 @@ public final class Arrivals {
     }
     AskFailure why;
     if (message.isBegun) {
-      why = new AskFailure.HandledBefore(Failures.INTERRUPTED + ": " + Failures.text(thrown));
+      why = new AskFailure.HandledBefore(Failures.INTERRUPTED + ": " + Failures.withTrace(thrown));
     } else if (isInterrupted || message.isDisturbed()) {
       why = new AskFailure.NotSent(actor, Failures.text(thrown));
     } else {

@@ -103,7 +103,9 @@ final class Checkup {
         parked.update(found.get().backlog.parked(), now);
         overdue.update(found.get().backlog.overdue(), now);
         stuck.update(found.get().backlog.stuck(), now);
-        found.get().requested.stream().filter(it -> own.contains(it.type())).forEach(this::take);
+        found.get().requested.stream()
+            .filter(it -> own.contains(it.type()) || isForProjection(it))
+            .forEach(this::take);
       }
     } catch (CompletionException failure) {
       // The search for due actors reports an outage. The numbers stay until the store is back.
@@ -113,10 +115,21 @@ final class Checkup {
     }
   }
 
+  /// The type of a projection into tables is not durable.
+  private boolean isForProjection(Intervention wanted) {
+    return wanted.type().startsWith("projection-") && system.host.type(wanted.type()) != null;
+  }
+
   /// All nodes see an intervention, and the node that removes it carries it out.
   private void take(Intervention wanted) {
-    if (call(admin -> admin.remove(wanted)).orElse(false)) {
-      system.host.carryOut(wanted);
+    if (!system.host.isClosing() && call(admin -> admin.remove(wanted)).orElse(false)) {
+      String refusal = system.host.carryOut(wanted);
+      var _ =
+          call(
+              admin -> {
+                admin.answer(wanted, refusal);
+                return true;
+              });
     }
   }
 

@@ -164,7 +164,7 @@ final class DurableLog {
                 plain(what),
                 work.id(),
                 plain(work.receiver()),
-                plain(work.error()),
+                plain(work.summary()),
                 advice));
   }
 
@@ -176,7 +176,7 @@ final class DurableLog {
                 plain(work.reminder().orElseThrow()),
                 plain(work.receiver()),
                 work.origin(),
-                plain(work.error()),
+                plain(work.summary()),
                 parked));
   }
 

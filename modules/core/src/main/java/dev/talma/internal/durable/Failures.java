@@ -7,6 +7,7 @@ import dev.talma.durable.StoredTimer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Makes the entries for failed work.
 final class Failures {
@@ -15,6 +16,7 @@ final class Failures {
 
   private static final int LONGEST_ERROR = 4_000;
   private static final int MOST_CAUSES = 10;
+  private static final int MOST_FRAMES = 25;
 
   private Failures() {}
 
@@ -139,5 +141,22 @@ final class Failures {
     return text.length() <= LONGEST_ERROR
         ? text.toString()
         : text.substring(0, LONGEST_ERROR) + "…";
+  }
+
+  /// {@return the [#text] and the first frames of each cause} See [StoredFailure#trace()].
+  static String withTrace(Throwable thrown) {
+    try {
+      StringBuilder all = new StringBuilder(text(thrown));
+      Throwable each = thrown;
+      for (int i = 0; each != null && i < MOST_CAUSES; i++, each = each.getCause()) {
+        all.append(i == 0 ? "\nStack trace: " : "\nCaused by: ").append(each.getClass().getName());
+        Stream.of(each.getStackTrace())
+            .limit(MOST_FRAMES)
+            .forEach(frame -> all.append("\n\tat ").append(frame));
+      }
+      return all.toString();
+    } catch (RuntimeException | StackOverflowError unprintable) {
+      return text(thrown);
+    }
   }
 }

@@ -329,7 +329,7 @@ final class Outbox {
     switch (answer) {
       case Done _ -> confirm(channel, entry);
       case AskFailure.Failed(Throwable cause) ->
-          failed(channel, entry, Fate.Cause.PROGRAM, Failures.text(cause));
+          failed(channel, entry, Fate.Cause.PROGRAM, Failures.withTrace(cause));
       case AskFailure.HandledBefore(Object error) ->
           failed(channel, entry, Fate.Cause.PARTLY_DONE, error.toString());
       default -> interrupted(channel, entry);

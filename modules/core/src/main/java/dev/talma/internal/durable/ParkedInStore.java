@@ -43,7 +43,7 @@ record ParkedInStore(Store store, SystemHost host) implements ParkedWork {
         work.reminder().isPresent() ? Optional.empty() : Optional.of(work.owner()),
         work.reminder(),
         work.message(),
-        work.error(),
+        work.summary(),
         work.attempts(),
         work.status() == StoredFailure.Status.PARTLY_DONE,
         work.time());

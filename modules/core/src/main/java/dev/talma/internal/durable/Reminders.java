@@ -205,7 +205,7 @@ final class Reminders {
     ReminderEntry entry = present(work);
     if (marker != null) {
       StoredFailure parked =
-          partlyDone(marker, Failures.INTERRUPTED + ": " + Failures.text(thrown));
+          partlyDone(marker, Failures.INTERRUPTED + ": " + Failures.withTrace(thrown));
       String slot = work.entry.slot();
       giveUp(commits.system, parked, work.entry, Optional.ofNullable(entries.get(slot)), step)
           .ifPresent(next -> change(slot, next));
@@ -232,7 +232,7 @@ final class Reminders {
     StoredFailure earlier = failureOf(actor, entry);
     int inARow = entry.interruptions() + 1; // never at once, because each attempt is a crash
     Fate fate = DurableSystem.fate(cause, earlier.attempts(), inARow, type);
-    StoredFailure failure = Failures.after(earlier, fate, now, Failures.text(thrown));
+    StoredFailure failure = Failures.after(earlier, fate, now, Failures.withTrace(thrown));
     step.put(failure);
     if (fate instanceof Fate.Again) {
       return Optional.of(entry.with(failure, inARow));

@@ -39,7 +39,9 @@ public interface SystemHost {
   boolean retry(ActorId owner, String id);
 
   /// Carries out the intervention of an operator, and waits. Logs a failure, and does not throw it.
-  void carryOut(Intervention intervention);
+  ///
+  /// @return why it is not done; the empty text if it is
+  String carryOut(Intervention intervention);
 
   Problems problems();
 

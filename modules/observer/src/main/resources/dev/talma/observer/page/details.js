@@ -2,7 +2,7 @@
 
 import { crashed } from "/failures.js";
 import { count, duration, list, number, simple, tag } from "/parts.js";
-import { due } from "/store.js";
+import { due, json } from "/store.js";
 import { workflow } from "/workflow.js";
 
 const { a, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
@@ -94,10 +94,10 @@ const requests = (asks) =>
 
 const alarms = (timers) =>
   list(
-    [["Key", ""], ["Message", "main"], ["Every", "number minor"], ["Due", "number"]],
+    [["Key", "whole"], ["Message", "words"], ["Every", "number minor"], ["Due", "number"]],
     timers.map((timer, i) => ({
       key: i,
-      cells: [timer.key, code(null, timer.message), timer.period === null ? "" : duration(timer.period), due(timer)],
+      cells: [timer.key, json(timer.message), timer.period === null ? "" : duration(timer.period), due(timer)],
     })),
   );
 

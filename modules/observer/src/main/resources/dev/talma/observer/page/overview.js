@@ -1,8 +1,10 @@
 // What needs attention, the load, and the busiest actors.
 
 import { h } from "/preact.js";
+import { skipEvent } from "/mend.js";
 import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, simple, tag } from "/parts.js";
 import { types } from "/types.js";
+import { filterWorkflows } from "/workflows.js";
 
 const { a, article, div, h1, p, span, strong } = tag;
 
@@ -12,12 +14,12 @@ const WELL = "All actors keep up";
 /** The nodes see only after 5 s that an actor is stuck. Until then, the page must not say that all is well. */
 const isLooking = ({ times }) => times.at(-1) - times[0] < 5;
 
-export function overview(state) {
+export function overview(state, act) {
   const nodes = state.pulses();
   if (Object.keys(state.nodes).length === 0) return div({ class: "attention" }, h1(null, LOOKING));
   return div(
     null,
-    attention(state, nodes),
+    attention(state, act, nodes),
     load(state),
     types(nodes),
     div(
@@ -74,6 +76,8 @@ function work(state, nodes, field, order, none, columns) {
 /** The problems whose causes the view of the store shows. */
 const IN_STORE = { parked_work: "Show the parked work", stuck_workflows: "Show the workflows", overdue_reminders: "Show the reminders" };
 
+const TO_STUCK = { href: "#workflows", onClick: () => filterWorkflows({ actorType: "", phase: "STUCK", name: "", since: "", before: "" }) };
+
 const RANKS = { OUTAGE: 0, DEGRADED: 1 };
 
 const SIGNS = { OUTAGE: "bad", DEGRADED: "warn", CYCLE: "bad", STUCK: "bad", FLOODED: "warn", CRASHING: "bad" };
@@ -92,7 +96,7 @@ export function troubles(nodes) {
   return [...all.values()].sort((one, other) => rank(one) - rank(other));
 }
 
-function attention(state, nodes) {
+function attention(state, act, nodes) {
   const all = troubles(nodes);
   const present = all.filter(({ trouble }) => trouble.ended === null).length;
   const silent = Object.entries(state.nodes).filter(([, reply]) => reply.type === "Failed");
@@ -121,7 +125,8 @@ function attention(state, nodes) {
           trouble.ended === null ? null : span({ class: "note" }, ` ended ${duration(trouble.ended)} ago`),
         ),
         p(null, linked(state, node, trouble.detail, trouble.actors)),
-        p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", href: "#store" }, IN_STORE[trouble.problem.kind]) : null),
+        p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", ...(trouble.problem.kind === "stuck_workflows" ? TO_STUCK : { href: "#store" }) }, IN_STORE[trouble.problem.kind]) : null),
+        state.control && trouble.ended === null ? skipEvent(act, node, trouble) : null,
       )),
     silent.map(([node, reply]) =>
       article({ key: node, class: "trouble warn" }, p(null, strong(null, `${node} ${state.cluster?.ready === false ? "cannot be asked" : "does not answer"}`)), p(null, reply.reason))),

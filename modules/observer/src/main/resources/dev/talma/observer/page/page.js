@@ -5,9 +5,11 @@ import { actors, STEP } from "/actors.js";
 import { changes, cluster } from "/cluster.js";
 import { details } from "/details.js";
 import { failures } from "/failures.js";
+import { changeOne, results } from "/mend.js";
 import { overview, troubles } from "/overview.js";
 import { tag } from "/parts.js";
 import { forgetStore, lookAtStore, store, storeNode } from "/store.js";
+import { filterWorkflows, lookAtWorkflows, workflows } from "/workflows.js";
 
 const { a, button, div, header, img, input, main, nav, span } = tag;
 
@@ -16,8 +18,9 @@ const POINTS = 300;
 
 /** After this time, the page no longer waits for a reply: the program is paused, or has ended. */
 const PATIENCE = 10_000;
+const PATIENCE_FOR_CHANGES = 40_000;
 
-const VIEWS = { overview: "Overview", actors: "Actors", store: "Store", failures: "Failures", cluster: "Cluster" };
+const VIEWS = { overview: "Overview", actors: "Actors", workflows: "Workflows", store: "Store", failures: "Failures", cluster: "Cluster" };
 
 const state = {
   view: "overview",
@@ -55,7 +58,7 @@ async function ask(question, node) {
     method: "POST",
     headers: { "Content-Type": "application/json" },
     body: JSON.stringify(question),
-    signal: AbortSignal.timeout(PATIENCE),
+    signal: AbortSignal.timeout(["Mend", "Intervene"].includes(question.type) ? PATIENCE_FOR_CHANGES : PATIENCE),
   });
   if (!response.ok) throw new Error(await response.text());
   return response.json();
@@ -140,11 +143,14 @@ async function lookAtActor() {
   }
 }
 
+/** The views that need a store, and their questions. */
+const OF_STORE = { store: lookAtStore, workflows: lookAtWorkflows };
+
 /** Asks everything that the page shows now. */
 async function refresh() {
   try {
     await Promise.all([
-      look().then(() => (state.view === "actors" && state.text === "" ? lookAtTree() : state.view === "store" ? lookAtStore(state, askOne) : null)),
+      look().then(() => (state.view === "actors" && state.text === "" ? lookAtTree() : OF_STORE[state.view]?.(state, askOne))),
       state.view === "actors" && state.text !== "" ? search().then(show) : null,
       state.shown === null ? null : lookAtActor().then(show),
     ]);
@@ -170,16 +176,18 @@ async function tick() {
 // --- actions
 
 const act = {
+  show,
+  ask: askOne,
+  mend: (actorType, change) => askOne({ type: "Mend", change }, storeNode(state, actorType)),
   refresh() {
     show();
     return refresh();
   },
   async intervene(action, actorType, name, what) {
     const note = action === "RETRY" ? " It leaves this list for new attempts, and is parked again if they fail." : "";
-    if (confirm(`${action[0]}${action.slice(1).toLowerCase()} ${what}?${note}`)) {
-      const reply = await askOne({ type: "Intervene", action, actorType, name }, storeNode(state, actorType));
-      if (reply.type === "Failed") alert(reply.reason);
-      await refresh();
+    const words = `${action[0]}${action.slice(1).toLowerCase()} ${what}`;
+    if (confirm(`${words}?${note}`)) {
+      await changeOne(act, words, () => askOne({ type: "Intervene", action, actorType, name }, storeNode(state, actorType)));
     }
   },
   async toggle(node, path) {
@@ -219,6 +227,7 @@ function type(event) {
 function navigate() {
   const [view, node, path] = location.hash.slice(1).split("/").map(decodeURIComponent);
   if (state.view !== "store") forgetStore();
+  if (state.view !== "workflows") filterWorkflows({});
   state.view = view in VIEWS ? view : "overview";
   state.shown = path === undefined ? null : { node, path };
   state.details = null;
@@ -233,7 +242,7 @@ function key(event) {
     event.preventDefault();
   } else if (event.key === "Escape" && state.shown !== null) {
     location.hash = state.view;
-  } else if (event.key === "Escape" && isTyping) {
+  } else if (event.key === "Escape" && event.target.type === "search") {
     event.target.value = "";
     type(event);
     event.target.blur();
@@ -255,7 +264,7 @@ function theme(next) {
 
 // --- the page
 
-const CONTENT = { overview, actors, store, failures, cluster };
+const CONTENT = { overview, actors, workflows, store, failures, cluster };
 
 function badge(view) {
   const nodes = state.pulses();
@@ -275,7 +284,7 @@ function page() {
         null,
         Object.entries(VIEWS)
           .filter(([each]) => each !== "cluster" || state.cluster !== null)
-          .filter(([each]) => each !== "store" || view === "store" || storeNode(state) !== undefined)
+          .filter(([each]) => !(each in OF_STORE) || view === each || storeNode(state) !== undefined)
           .map(([each, title]) =>
             a({ key: each, href: `#${each}`, "aria-current": each === view ? "page" : undefined }, title, badge(each))),
       ),
@@ -291,6 +300,7 @@ function page() {
     state.trouble === null ? null : div({ class: "offline", role: "status" }, state.trouble),
     main(null, CONTENT[view](state, act)),
     state.shown === null ? null : details(state, act),
+    results(act),
   );
 }
 

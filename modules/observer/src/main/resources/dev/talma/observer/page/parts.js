@@ -10,7 +10,7 @@ export const tag = new Proxy({}, {
   get: (_, name) => (props, ...children) => h(name, props, ...children),
 });
 
-const { a, div, h2, section, span, table, tbody, td, th, thead, tr } = tag;
+const { a, details, div, h2, pre, section, span, summary, table, tbody, td, th, thead, tr } = tag;
 
 // --- texts
 
@@ -83,7 +83,10 @@ export const card = (title, note, ...content) =>
 
 export const nothing = (text) => div({ class: "nothing" }, text);
 
-/** A table. Each column has a title, and may be `number`, `wide` or `minor`. */
+/** @param {string | null | undefined} trace */
+export const stackTrace = (trace) => (trace ? details({ class: "trace" }, summary(null, "Stack trace"), pre({ class: "stack" }, trace)) : null);
+
+/** A table. Each column has a title, and may be `number`, `wide`, `minor`, `whole` or `words`. */
 export const list = (columns, rows) =>
   div(
     { class: "scroll" },

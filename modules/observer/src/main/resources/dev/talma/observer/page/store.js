@@ -1,15 +1,17 @@
 // @ts-check
 // What the store keeps: parked work, workflows, stored actors and reminders.
 
-import { actor, brief, card, duration, list, nothing, number, tag } from "/parts.js";
+import { changeAll } from "/mend.js";
+import { actor, brief, card, duration, list, nothing, number, stackTrace, tag } from "/parts.js";
 
-const { article, button, code, div, p, pre, span, strong } = tag;
+const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 
 /**
  * @typedef {{ actorType: string, label: string | null, count: number }} Group
  * @typedef {{ key: string, message: string, left: number, period: number | null }} Alarm
  * @typedef {{ id: string, actorType: string, receiver: string, sender: string | null, reminder: string | null,
- *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number }} Parked
+ *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number, trace: string | null }} Parked
+ * @typedef {{ id: string, actorType: string, receiverType: string, isPartlyDone: boolean }} ParkedId
  * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null }} Entry
  * @typedef {{ type: "Failed", reason: string }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
@@ -17,12 +19,14 @@ const { article, button, code, div, p, pre, span, strong } = tag;
  * @typedef {{ type: "Entries", entries: Entry[], hasMore: boolean }} Entries
  * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[] }} Pulse
  * @typedef {{ view: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
- * @typedef {"RETRY" | "DISCARD" | "CANCEL" | "ABANDON"} Action
- * @typedef {{ refresh: () => Promise<void>,
+ * @typedef {"RETRY" | "DISCARD"} Action
+ * @typedef {{ refresh: () => Promise<void>, show: () => void, ask: (question: object, node: string) => Promise<any>,
+ *   mend: (actorType: string, change: object) => Promise<any>,
  *   intervene: (action: Action, actorType: string, name: string, what: string) => Promise<void> }} Act
  */
 
 const PAGE = 25;
+const BATCH = 50;
 const MOST_COUNTED = 10_000;
 
 /** What this view shows. */
@@ -107,9 +111,16 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
     shown.parked += PAGE;
     return act.refresh();
   };
+  const receivers = [...new Set(parked.map(({ receiver }) => receiver.slice(1, receiver.indexOf(":"))))];
+  const retry = (/** @type {string} */ type) => {
+    const what = `Retry all parked work${type && ` for ${type}`}`;
+    const onClick = () => confirm(`${what}? Partly done work stays parked.`) && changeAll(act, what, retries(act, type));
+    return button({ onClick }, `Retry all${type && ` for ${type}`}`);
+  };
   return card(
     "Parked work",
     parked.length > 0 && !state.control ? "This page only looks. To retry, open it with control, or use talma-cli" : null,
+    parked.length > 0 && state.control ? div({ class: "actions all" }, retry(""), receivers.length > 1 || hasMoreParked ? receivers.map(retry) : null) : null,
     parked.length === 0 ? nothing("No message and no reminder is parked.") : parked.map((work) => parkedItem(state, act, work)),
     hasMoreParked ? button({ class: "plain", onClick: more }, "Show more") : null,
   );
@@ -138,6 +149,7 @@ function parkedItem(state, act, work) {
       ),
       p({ class: "cause error" }, work.error),
       work.isPartlyDone ? p({ class: "caution" }, "Partly done: a retry repeats the changes that the actor has stored.") : null,
+      stackTrace(work.trace),
       pre(null, work.message),
       p({ class: "soft id" }, work.id),
     ),
@@ -147,7 +159,44 @@ function parkedItem(state, act, work) {
   );
 }
 
+/**
+ * The list is complete before the first retry, because failing work is parked again.
+ * @param {Act} act
+ * @param {string} receiverType the empty text for all types
+ */
+async function* retries(act, receiverType) {
+  /** @type {Map<string, ParkedId>} */
+  const found = new Map();
+  for (let after = ""; after !== undefined; ) {
+    const reply = await act.ask({ type: "ParkedIds", after }, shown.node);
+    if (reply.type === "Failed") throw new Error(reply.reason);
+    for (const work of reply.items) found.set(work.id, work);
+    after = reply.items.at(-1)?.id;
+  }
+  const all = [...found.values()].filter((work) => receiverType === "" || work.receiverType === receiverType);
+  yield { type: "Mended", done: 0, refusals: all.filter((work) => work.isPartlyDone).map(({ id }) => `The work ${id} is partly done. Retry it by itself`) };
+  for (const actorType of new Set(all.map((work) => work.actorType))) {
+    const ids = all.filter((work) => work.actorType === actorType && !work.isPartlyDone).map(({ id }) => id);
+    for (let from = 0; from < ids.length; from += BATCH) {
+      yield await act.mend(actorType, { type: "RetryParked", actorType, ids: ids.slice(from, from + BATCH) });
+    }
+  }
+}
+
 // --- stored actors and workflows
+
+/**
+ * @param {Group} group
+ * @param {boolean} isChosen
+ * @param {() => unknown} onClick
+ */
+export const chip = (group, isChosen, onClick) =>
+  button(
+    { key: `${group.actorType} ${group.label}`, class: "chip", "aria-pressed": isChosen, onClick },
+    group.actorType,
+    group.label === null ? null : span({ class: `state ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
+    strong(null, `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`),
+  );
 
 /**
  * @param {State} state
@@ -163,24 +212,13 @@ function storedActors(state, act, groups) {
     Object.assign(shown, { group, after, entries: null });
     return act.refresh();
   };
-  const chip = (/** @type {Group} */ group) =>
-    button(
-      {
-        key: `${group.actorType} ${group.label}`,
-        class: "chip",
-        "aria-pressed": group.actorType === shown.group?.actorType && group.label === shown.group.label,
-        onClick: choose(group, [""]),
-      },
-      group.actorType,
-      group.label === null ? null : span({ class: `state ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
-      strong(null, `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`),
-    );
+  const chips = groups.map((each) => chip(each, each.actorType === shown.group?.actorType && each.label === shown.group.label, choose(each, [""])));
   const { entries, after, group } = shown;
   const last = entries?.type === "Entries" && entries.hasMore ? entries.entries.at(-1) : undefined;
   return card(
     "Stored actors and workflows",
     "whether or not they run",
-    groups.length === 0 ? nothing("The store has no actors.") : [div({ class: "chips" }, groups.map(chip)), rows(state)],
+    groups.length === 0 ? nothing("The store has no actors.") : [div({ class: "chips" }, chips), rows(state)],
     after.length > 1 ? button({ class: "plain", onClick: choose(group, after.slice(0, -1)) }, "← Back") : null,
     last === undefined ? null : button({ class: "plain", onClick: choose(group, [...after, last.name]) }, "Next →"),
   );
@@ -208,6 +246,12 @@ function rows(state) {
 // --- reminders
 
 /**
+ * JSON whose lines may break after a comma.
+ * @param {string} text
+ */
+export const json = (text) => code(null, text.split(/(?<=,)/).map((part) => [part, wbr(null)]));
+
+/**
  * When a timer or a reminder is due.
  * @param {Alarm} alarm
  */
@@ -224,13 +268,13 @@ const reminders = (state, inventory) =>
     inventory.reminders.length === 0
       ? nothing("No actor has a reminder.")
       : list(
-          [["Actor", "main"], ["Key", ""], ["Message", "wide minor"], ["Every", "number minor"], ["Due", "number"]],
+          [["Actor", "words"], ["Key", "whole"], ["Message", "words minor"], ["Every", "number minor"], ["Due", "number"]],
           inventory.reminders.map(({ path, reminder }) => ({
             key: `${path} ${reminder.key}`,
             cells: [
               actor(state, shown.node, path),
               code(null, reminder.key),
-              code(null, reminder.message),
+              json(reminder.message),
               reminder.period === null ? "" : duration(reminder.period),
               due(reminder),
             ],

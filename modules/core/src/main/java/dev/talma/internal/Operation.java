@@ -1,0 +1,68 @@
+package dev.talma.internal;
+
+import dev.talma.durable.Intervention;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A change for which [Intervention.Action] has no constant, because a new one would break the
+/// switches of programs. It is a `DISCARD` whose name has the verb and the URL-encoded arguments,
+/// with slashes between them. No id of parked work has a slash.
+///
+/// @param verb the change
+/// @param arguments the name of the actor, and what the verb needs
+public record Operation(Verb verb, List<String> arguments) {
+  /// The names of the constants are stored.
+  public enum Verb {
+    ERASE(1, "erase the actor %s:%s"),
+    RETRY(1, "retry the workflow %s:%s"),
+    RESTART(1, "restart the workflow %s:%s"),
+    FORK(3, "fork the workflow %s:%s as \"%s\", from the step \"%s\""),
+    SKIP_UNDO(2, "skip the undo \"%3$s\" of the workflow %1$s:%2$s"),
+    CHANGE_LIMIT(2, "change the limit %1$s to %3$s"),
+    SKIP_EVENT(2, "skip the event at position %3$s in %1$s");
+
+    private final int arity;
+    private final String words;
+
+    Verb(int arity, String words) {
+      this.arity = arity;
+      this.words = words;
+    }
+
+    public Intervention of(String type, String by, String... arguments) {
+      String name =
+          Stream.of(arguments)
+              .map(it -> URLEncoder.encode(it, StandardCharsets.UTF_8))
+              .collect(Collectors.joining("/", name() + "/", ""));
+      return new Intervention(Intervention.Action.DISCARD, type, name, by);
+    }
+  }
+
+  /// {@return the operation in an intervention; empty if its action says all}
+  public static Optional<Operation> of(Intervention wanted) {
+    if (wanted.action() != Intervention.Action.DISCARD) {
+      return Optional.empty();
+    }
+    String[] parts = wanted.name().split("/", -1);
+    try {
+      List<String> arguments =
+          Stream.of(parts)
+              .skip(1)
+              .map(it -> URLDecoder.decode(it, StandardCharsets.UTF_8))
+              .toList();
+      return Optional.of(new Operation(Verb.valueOf(parts[0]), arguments))
+          .filter(it -> it.verb.arity == arguments.size());
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  public String describe(String type) {
+    return verb.words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray());
+  }
+}

@@ -1,0 +1,70 @@
+package dev.talma.observer;
+
+import dev.talma.ActorSystem;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.observer.stored.Remedy;
+import dev.talma.observer.stored.StoredLimit;
+import dev.talma.observer.stored.WorkflowFilter;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+
+/// Makes the changes that the page asks for.
+///
+/// @param by the operator, for the log
+record Mender(ActorSystem system, StoreAdmin store, String by) {
+  /// So many changes run at once, and share their commits.
+  private static final int BATCH = 50;
+
+  Reply make(Change change) {
+    return switch (change) {
+      case Change.OneWorkflow it -> one(it.remedy().of(it.workflow(), by));
+      case Change.Fork it -> one(Intervention.fork(it.workflow(), it.name(), it.step(), by));
+      case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
+      case Change.Bounds it ->
+          StoredLimit.read(store, it.limit())
+              .map(limit -> one(limit.change(it.bounds(), by)))
+              .orElseGet(() -> new Reply.Failed("The store has no limit " + it.limit()));
+      case Change.RetryParked it ->
+          all(
+              it.ids().stream()
+                  .map(id -> new Intervention(Intervention.Action.RETRY, it.actorType(), id, by))
+                  .toList(),
+              Optional.empty());
+      case Change.Matches(WorkflowFilter filter, ActorId after, Remedy remedy) -> {
+        WorkflowFilter.Page page = filter.page(store, after, BATCH);
+        yield all(
+            page.rows().stream()
+                .filter(row -> remedy.includes(store, row))
+                .map(row -> remedy.of(row.actor(), by))
+                .toList(),
+            page.next());
+      }
+    };
+  }
+
+  Reply one(Intervention wanted) {
+    return attempt(wanted).<Reply>map(Reply.Failed::new).orElseGet(Reply.Done::new);
+  }
+
+  private Reply all(List<Intervention> wanted, Optional<ActorId> next) {
+    List<String> refusals =
+        wanted.stream()
+            .gather(Gatherers.mapConcurrent(BATCH, this::attempt))
+            .flatMap(Optional::stream)
+            .toList();
+    return new Reply.Mended(wanted.size() - refusals.size(), refusals, next);
+  }
+
+  private Optional<String> attempt(Intervention wanted) {
+    try {
+      return wanted.attempt(system);
+    } catch (IllegalArgumentException | IllegalStateException refused) {
+      return Optional.of(String.valueOf(refused.getMessage()));
+    } catch (RuntimeException failure) {
+      return Optional.of("The change is not confirmed, but may still happen: " + Texts.of(failure));
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package dev.talma.observer.stored;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// A limit of workflows, as its store has it.
+///
+/// @param bounds each bound by its name, as an operator writes it: `10`, `100/1m` or `none`
+/// @param declared the bounds in the code
+/// @param permits how many permits are taken or offered
+/// @param waiting the length of the backlog
+public record StoredLimit(
+    String name,
+    Map<String, String> bounds,
+    Map<String, String> declared,
+    long permits,
+    long waiting) {
+  private static final List<String> BOUNDS =
+      List.of("running", "runningPerKey", "rate", "ratePerKey");
+  private static final String NONE = "none";
+  private static final Pattern HOLDER = Pattern.compile("/holders/\\d+/serial");
+
+  /// {@return all limits of a store}
+  public static List<StoredLimit> all(StoreAdmin store) {
+    return store.groups(1).stream()
+        .filter(it -> it.label().equals(Optional.of("LIMIT")))
+        .flatMap(it -> read(store, it.type()).stream())
+        .toList();
+  }
+
+  /// {@return a limit; empty if there is none with this name}
+  public static Optional<StoredLimit> read(StoreAdmin store, String name) {
+    Map<String, String> state = Timeline.state(store, new ActorId(name, "limit"));
+    return Optional.ofNullable(state.get("/waiting"))
+        .map(
+            waiting ->
+                new StoredLimit(
+                    name,
+                    boundsAt(state, "/rules/"),
+                    boundsAt(state, "/declared/"),
+                    state.keySet().stream().filter(HOLDER.asMatchPredicate()).count(),
+                    Long.parseLong(waiting)));
+  }
+
+  private static Map<String, String> boundsAt(Map<String, String> state, String path) {
+    Map<String, String> bounds = new LinkedHashMap<>();
+    for (String bound : BOUNDS) {
+      String time = state.get(path + bound + "/time");
+      bounds.put(
+          bound,
+          time == null
+              ? state.getOrDefault(path + bound, NONE)
+              : state.get(path + bound + "/count")
+                  + "/"
+                  + time.substring(2).toLowerCase(Locale.ROOT));
+    }
+    return bounds;
+  }
+
+  /// {@return the change of some bounds} The others stay.
+  ///
+  /// @throws IllegalArgumentException if a bound is not legal
+  public Intervention change(Map<String, String> changed, String by) {
+    List<String> rules = new ArrayList<>();
+    for (String bound : BOUNDS) {
+      String text = changed.getOrDefault(bound, bounds.getOrDefault(bound, NONE)).strip();
+      if (!text.equals(NONE)) {
+        rules.add("\"" + bound + "\":" + (bound.startsWith("rate") ? rate(text) : count(text)));
+      }
+    }
+    return Intervention.changeLimit(name, "{" + String.join(",", rules) + "}", by);
+  }
+
+  private static String count(String text) {
+    if (!text.matches("\\d{1,10}") || Long.parseLong(text) > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException(
+          "How many run at once is a number from 0, or none, and not \"" + text + "\"");
+    }
+    return Integer.valueOf(text).toString();
+  }
+
+  private static String rate(String text) {
+    String[] parts = text.split("/", 2);
+    Duration time =
+        Optional.of(parts)
+            .filter(it -> it.length == 2 && it[0].matches("[1-9]\\d{0,8}"))
+            .flatMap(it -> duration(it[1]))
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "A rate is like 100/1s, 20/5m or none, and not \"" + text + "\""));
+    return "{\"count\":%s,\"time\":\"%s\"}".formatted(parts[0], time);
+  }
+
+  /// {@return a positive time such as `s`, `0.5s`, `1h30m` or `7d`; empty for any other text}
+  public static Optional<Duration> duration(String text) {
+    String iso = (text.endsWith("d") ? "P" : "PT") + (text.length() == 1 ? "1" : "") + text;
+    try {
+      return Optional.of(Duration.parse(iso)).filter(Duration::isPositive);
+    } catch (DateTimeException _) {
+      return Optional.empty();
+    }
+  }
+}

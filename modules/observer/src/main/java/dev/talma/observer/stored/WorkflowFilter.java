@@ -1,0 +1,132 @@
+package dev.talma.observer.stored;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoreAdmin;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Selects stored workflows. An empty component selects all.
+///
+/// @param name the beginning of the name, in which `*` stands for any text
+/// @param since the earliest time of the last change
+/// @param before the last change is before this time
+public record WorkflowFilter(
+    Optional<String> actorType,
+    Optional<String> phase,
+    String name,
+    Optional<Instant> since,
+    Optional<Instant> before) {
+  /// The place before all workflows.
+  public static final ActorId START = new ActorId("", "");
+
+  static final Set<String> OPEN = Set.of("RUNNING", "WAITING", StoreAdmin.STUCK);
+  private static final Set<String> ENDED = Set.of("DONE", "FAILED", "CANCELLED", "ABANDONED");
+  private static final int MOST_READ = 5_000;
+  private static final int CHUNK = 250;
+
+  /// Some matching workflows, sorted by type and name.
+  ///
+  /// @param next the place after which the search goes on; empty at its end
+  public record Page(List<StoreAdmin.Row> rows, Optional<ActorId> next) {}
+
+  /// Refuses times that select nothing.
+  public WorkflowFilter {
+    if (since.isPresent() && before.isPresent() && !since.get().isBefore(before.get())) {
+      throw new IllegalArgumentException(
+          "No time is since %s and before %s".formatted(since.get(), before.get()));
+    }
+  }
+
+  /// {@return whether a label is that of a workflow}
+  public static boolean isPhase(Optional<String> label) {
+    return label.filter(it -> OPEN.contains(it) || ENDED.contains(it)).isPresent();
+  }
+
+  /// {@return the types that have stored workflows, sorted}
+  public static List<String> types(StoreAdmin store) {
+    return store.groups(1).stream()
+        .filter(it -> isPhase(it.label()))
+        .map(StoreAdmin.Group::type)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// {@return the next matches} Reads about 5,000 rows at most, so even an empty page may have a
+  /// next one. The type, the phase and the beginning of the name follow an index.
+  public Page page(StoreAdmin store, ActorId after, int count) {
+    List<StoreAdmin.Row> found = new ArrayList<>();
+    // All stores sort these characters alike, and escape none of them.
+    String prefix = name.replaceFirst("(?s)[^\\w .:/@+-].*", "");
+    ActorId last = after;
+    int read = 0;
+    for (String type : actorType.map(List::of).orElseGet(() -> types(store))) {
+      boolean hasMore = type.compareTo(after.type()) >= 0;
+      while (hasMore) {
+        String from =
+            Collections.max(
+                List.of(justBefore(prefix), type.equals(last.type()) ? last.name() : ""));
+        List<StoreAdmin.Row> rows = store.actors(type, phase, from, CHUNK);
+        for (StoreAdmin.Row row : rows) {
+          boolean isMatch = matches(row);
+          if (read++ == MOST_READ || (isMatch && found.size() == count)) {
+            return new Page(found, Optional.of(last));
+          }
+          if (isMatch) {
+            found.add(row);
+          }
+          last = row.actor();
+        }
+        hasMore =
+            rows.size() == CHUNK
+                && (last.name().startsWith(prefix) || last.name().compareTo(prefix) < 0);
+      }
+    }
+    return new Page(found, Optional.empty());
+  }
+
+  private static String justBefore(String prefix) {
+    int end = prefix.length() - 1;
+    return end < 0 ? "" : prefix.substring(0, end) + (char) (prefix.charAt(end) - 1) + "~";
+  }
+
+  private boolean matches(StoreAdmin.Row row) {
+    return isPhase(row.label())
+        && hasName(row.actor().name())
+        && since.map(it -> !changed(row).isBefore(it)).orElse(true)
+        && before.map(it -> changed(row).isBefore(it)).orElse(true);
+  }
+
+  private static Instant changed(StoreAdmin.Row row) {
+    return row.changed()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "This store keeps no times of changes. Filter without a time"));
+  }
+
+  private boolean hasName(String candidate) {
+    String[] parts = name.split("\\*", -1);
+    int from = 0;
+    for (String part : parts) {
+      int at = candidate.indexOf(part, from);
+      if (at < 0) {
+        return false;
+      }
+      from = at + part.length();
+    }
+    return candidate.startsWith(parts[0]);
+  }
+
+  /// {@return where a listed workflow stands} Reads its state if the row ends before that text.
+  public static String detail(StoreAdmin store, StoreAdmin.Row row) {
+    String path = "/status/detail";
+    return row.state()
+        .map(state -> JsonValues.of(state).get(path))
+        .orElseGet(() -> Timeline.state(store, row.actor()).getOrDefault(path, ""));
+  }
+}

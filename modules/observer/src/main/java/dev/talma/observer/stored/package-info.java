@@ -1,0 +1,5 @@
+/// Reads workflows and limits without their classes, for the page and `talma-cli`. This is no API.
+@NullMarked
+package dev.talma.observer.stored;
+
+import org.jspecify.annotations.NullMarked;
