@@ -217,6 +217,21 @@ class StoreCommandsTest {
   }
 
   @Test
+  void toolReadsJournalWithoutTheColumnOfTimes() throws SQLException {
+    PGSimpleDataSource source = TestPostgres.newSchema();
+    String store = "--postgres=" + source.getUrl() + "&user=postgres";
+    try (ActorSystem shop = shop(Stores.postgres(source))) {
+      var trip = trips.on(shop, "4711").start("Rome");
+      Await.until("the trip waits", () -> trip.status().detail().contains("cooling off"));
+    }
+    Run.of("workflows", "show", "trip", "4711", "--json", store).prints("\"attempts\":1");
+    execute(source, "alter table talma_entry drop column times");
+    Run show = Run.of("workflows", "show", "trip", "4711", store);
+    show.prints("a room in Rome");
+    assertTrue(show.err().contains("have no times"), show::toString);
+  }
+
+  @Test
   void onlyPrintedSqlCreatesTables() throws SQLException {
     PGSimpleDataSource source = TestPostgres.newSchema();
     String store = "--postgres=" + source.getUrl() + "&user=postgres";

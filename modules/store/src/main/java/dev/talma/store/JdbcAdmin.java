@@ -92,7 +92,9 @@ final class JdbcAdmin implements StoreAdmin {
   @Override
   public List<JournalEntry> entries(ActorId actor, long after, int limit) {
     return read(
-        "read a journal", List.of(), session -> JournalRows.page(session, actor, after, limit));
+        "read a journal",
+        List.of(),
+        session -> JournalRows.pageForTool(session, actor, after, limit));
   }
 
   @Override

@@ -64,9 +64,29 @@ final class JournalRows {
   /// See [Store#entries].
   static List<JournalEntry> page(Session session, ActorId actor, long after, int limit)
       throws SQLException {
+    return readPage(PAGE, session, actor, after, limit);
+  }
+
+  /// As [#page]. A tool migrates nothing, so it may meet the table of `95c412dd`, without times.
+  static List<JournalEntry> pageForTool(Session session, ActorId actor, long after, int limit)
+      throws SQLException {
+    List<String> columns = new ArrayList<>();
+    session.read(
+        "select * from talma_entry limit 1",
+        row -> {
+          for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            columns.add(row.getMetaData().getColumnName(i));
+          }
+        });
+    String sql = columns.contains("times") ? PAGE : PAGE.replace("times", "null");
+    return readPage(sql, session, actor, after, limit);
+  }
+
+  private static List<JournalEntry> readPage(
+      String sql, Session session, ActorId actor, long after, int limit) throws SQLException {
     List<JournalEntry> page = new ArrayList<>();
     session.read(
-        PAGE,
+        sql,
         row -> page.add(new JournalEntry(row.getLong(1), tagOf(row), row.getString(3))),
         actor.type(),
         Texts.write(actor.name()),

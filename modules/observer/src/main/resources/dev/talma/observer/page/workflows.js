@@ -130,7 +130,7 @@ function matches(state, act, { entries, next }) {
     button({ class: action === "abandon" ? "danger" : "", onClick: () => mendAll(act, action) }, title));
   const none = shown.after.length > 1 ? "No further workflow matches." : "No workflow matches.";
   return [
-    state.control && (entries.length > 0 || next !== null) ? div({ class: "actions all" }, span({ class: "soft" }, "All that match, on all pages:"), all) : null,
+    state.control && (entries.length > 0 || next !== null) ? div({ class: "actions all" }, span({ class: "soft" }, "All that match:"), all) : null,
     entries.length === 0
       ? nothing(next === null ? none : `No match up to ${next.type}:${next.name}. The next page searches further.`)
       : list(
