@@ -37,6 +37,7 @@ final class ClassInitializer implements Runnable {
       internal.Companions
       internal.Ending
       internal.Ending$Step
+      internal.Erasure
       internal.ExitCallers
       internal.HandlerCell
       internal.HandlerCell$Phase
@@ -62,6 +63,7 @@ final class ClassInitializer implements Runnable {
       internal.SystemShutdown
       internal.SystemSignal$1
       internal.Timer$Repeat
+      internal.TopicDelivery
       internal.TreeNode
       internal.Undeliverable$1
       internal.dispatch.Dispatcher
