@@ -529,7 +529,7 @@ public interface Context<M> extends ActorOwner {
   /// it keeps its due time.
   ///
   /// {@snippet :
-  /// ctx.remindOn("report", Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")), new Report());
+  /// ctx.remindOn("nightly", NIGHTLY, new Report.Run());
   /// }
   ///
   /// @param key names the reminder

@@ -39,15 +39,21 @@ sealed interface Command {
   /// Lets each failed step make its next attempt now.
   record RetryNow() implements Command, Request<Command, Answer> {}
 
+  /// Restarts the workflow.
+  ///
   /// @param id names this request, so that a repeat restarts nothing
   record RestartNow(String id) implements Command, Request<Command, Answer> {}
 
+  /// Forks the workflow.
+  ///
   /// @param name the name of the new workflow
   /// @param step see [WorkflowHandle#fork]
   record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
 
   record ShowCause() implements Command, Request<Command, Optional<Pending>> {}
 
+  /// Reads a checkpoint or the progress.
+  ///
   /// @param step the key of the step whose checkpoint is wanted; empty for the progress
   record ShowValue(Optional<String> step) implements Command, Request<Command, Optional<Encoded>> {}
 
@@ -108,6 +114,8 @@ sealed interface Command {
   record NeedsPermit(String ticket, boolean isOffer)
       implements Command, Request<Command, Boolean> {}
 
+  /// Replaces a checkpoint or the progress.
+  ///
   /// @param step as for [ShowValue]
   record StoreValue(Optional<String> step, Encoded value)
       implements Command, Request<Command, Done> {}

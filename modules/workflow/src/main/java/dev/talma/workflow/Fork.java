@@ -138,10 +138,9 @@ final class Fork {
         branches.add(Branch.label(branches.size() + 1, entry.call().name()));
       }
       boolean isKept =
-          entry.call().kind() == Kind.ENDED && !entry.isNote()
-              ? i < lastWait || (branches.contains(entry.call().name()) && !entry.value().isMark())
-              : entry.call().kind() == Kind.MESSAGE
-                  || (i < place && !entry.value().is(Encoded.OVERDUE));
+          (entry.call().kind() == Kind.ENDED && !entry.isNote())
+              ? (i < lastWait || (branches.contains(entry.call().name()) && !entry.value().isMark()))
+              : (entry.call().kind() == Kind.MESSAGE || (i < place && !entry.value().is(Encoded.OVERDUE)));
       if (isKept) {
         kept.add(entry);
       }

@@ -29,6 +29,8 @@ sealed interface LimitCommand {
   record Acquire(Ticket ticket, Optional<Duration> timeout)
       implements LimitCommand, Request<LimitCommand, Optional<Long>> {}
 
+  /// Gives a permit back.
+  ///
   /// @param serial keeps a late release from freeing the permit of a later attempt
   record Release(String ticket, long serial) implements LimitCommand {}
 

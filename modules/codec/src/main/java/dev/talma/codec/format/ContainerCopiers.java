@@ -182,7 +182,7 @@ final class ContainerCopiers {
 
     @Override
     public boolean hasSameParts(Object value, Object copy) {
-      return value instanceof Object[] all && copy instanceof Object[] copies
+      return (value instanceof Object[] all && copy instanceof Object[] copies)
           ? areSameInOrder(Arrays.asList(all), Arrays.asList(copies), element)
           : Objects.deepEquals(value, copy);
     }
