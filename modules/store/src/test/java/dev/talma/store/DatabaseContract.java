@@ -215,7 +215,7 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_failure");
     store = open();
     assertEquals(Optional.of("5"), load(ANN).state());
-    assertEquals("4", query("select max(number) from talma_migration"));
+    assertEquals("5", query("select max(number) from talma_migration"));
     assertEquals("1", query("select version from talma_version"), "for nodes of format 1");
   }
 

@@ -72,7 +72,7 @@ public final class TestWorkflows {
             "The settings have another type \"%s\", which would take over after a kill, and never crash. Give the result of crashing to withTypes"
                 .formatted(copy.name()));
       }
-      flow.system().actor(copy, flow.name()).kill();
+      flow.system().actor(copy, flow.attempt().workflow()).kill();
       new CountDownLatch(1).await(); // until the kill interrupts this thread
     }
   }

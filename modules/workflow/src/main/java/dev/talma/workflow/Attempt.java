@@ -22,6 +22,12 @@ public final class Attempt {
     this.runs = runs;
   }
 
+  /// {@return the name of the workflow that makes this attempt} For a fork, it is not
+  /// [Workflow#name()].
+  public String workflow() {
+    return workflow.name();
+  }
+
   /// {@return 1 for the first attempt} An attempt that a crash or a move has cut off does not
   /// count.
   public int number() {

@@ -66,7 +66,9 @@ final class Attempts<T> {
     while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
       link.announce();
       boolean mayHaveBegun =
-          pending.failure().isPresent() || link.run.next() != Frontier.Next.NOT_BEGUN;
+          link.lineage.effects().containsKey(pending.key())
+              || pending.failure().isPresent()
+              || link.run.next() != Frontier.Next.NOT_BEGUN;
       // A repeated ask has no second effect, and tells its undo what has happened.
       boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
       if (calls.isCancelDue() && !mustFinish) {

@@ -70,6 +70,7 @@ final class Branches {
       return;
     }
     readJournal();
+    boolean isHeld = isHeld();
     for (Branch each : all()) {
       Optional.ofNullable(each.child).ifPresent(child -> takeReport(each, child));
       if (each.until().filter(time -> !time.isAfter(ctx.now())).isPresent()) {
@@ -77,11 +78,26 @@ final class Branches {
       }
       if (each.child == null && each.isCancelled && each.finishing.isEmpty()) {
         end(each, List.of(each.cancelled(ctx.now())));
-      } else if (each.child == null && each.pause.isEmpty()) {
+      } else if (each.child == null && each.pause.isEmpty() && !isHeld) {
         launch(each);
       }
     }
     save();
+  }
+
+  /// Whether a cancellation is on its way to the function, which may still catch it.
+  private boolean isHeld() {
+    return state.progress().isCancelled()
+        && Cancellation.of(state.phase(), state.notebook.entries()) == Cancellation.PENDING;
+  }
+
+  void cancel() {
+    all().forEach(each -> Optional.ofNullable(each.child).ifPresent(child -> child.run.cancel()));
+  }
+
+  /// Whether an attempt runs, or is due.
+  boolean hasWork() {
+    return all().stream().anyMatch(each -> each.pause.isEmpty());
   }
 
   private void readJournal() {
@@ -96,7 +112,7 @@ final class Branches {
       } else if (named != null && call.kind() == Kind.CANCEL) {
         named.isCancelled = true;
         if (entry.value().equals(Encoded.plain(true))) {
-          cutOff(named);
+          Optional.ofNullable(named.child).ifPresent(child -> child.run.interrupt());
         }
       }
     }
@@ -113,7 +129,9 @@ final class Branches {
       var fresh =
           new Branch.Stored(
               Pending.of(new Call(Kind.STEP, start.call().name()), key, since, Optional.empty()),
-              seen < inherited ? Next.BEGUN : Next.NOT_BEGUN,
+              (seen < inherited || state.extras().lineage().effects().containsKey(key))
+                  ? Next.BEGUN
+                  : Next.NOT_BEGUN,
               Optional.empty(),
               Optional.empty());
       var branch = new Branch(++started, state.extras().branches().getOrDefault(key, fresh));
@@ -133,7 +151,7 @@ final class Branches {
     Progress own =
         Progress.of(state.progress().id(), state.progress().trace(), Phase.RUNNING)
             .withPending(Optional.of(branch.pending));
-    var start = new Link.Start(state.self, own, Extras.NONE, List.of(), driver.runs);
+    var start = new Link.Start(state.self, own, state.extras(), List.of(), driver.runs);
     boolean isPastPivot = state.notebook.note(Encoded.PIVOT).isPresent();
     try {
       var child =
@@ -252,7 +270,7 @@ final class Branches {
     }
     return branch.child != null
         || branch.finishing.isPresent()
-        || (branch.pause.isEmpty() && state.phase() != Phase.STUCK);
+        || (branch.pause.isEmpty() && state.extras().bug().isEmpty() && !isHeld());
   }
 
   Optional<Branch> withKey(String key) {

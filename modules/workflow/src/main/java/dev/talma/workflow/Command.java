@@ -3,7 +3,6 @@ package dev.talma.workflow;
 import dev.talma.Done;
 import dev.talma.Request;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// The messages of a [Keeper]. They are stored, and go to other nodes, so their names must stay.
@@ -80,8 +79,7 @@ sealed interface Command {
 
   record Inherit(Entry entry) implements Command {}
 
-  record Forked(String id, Map<String, String> keys, List<Recipient> recipients)
-      implements Command {}
+  record Forked(String id, Lineage lineage, List<Recipient> recipients) implements Command {}
 
   // --- reminders
 

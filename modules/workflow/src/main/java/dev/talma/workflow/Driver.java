@@ -90,7 +90,8 @@ final class Driver {
   }
 
   /// Stores an entry that is no call of the function.
-  void arrive(Entry entry) {
+  void arrive(Entry arrival) {
+    Entry entry = arrival.at(ctx.now());
     state.notebook.append(entry);
     Optional.ofNullable(child).ifPresent(present -> present.arrived(entry));
     if (state.phase() == Phase.WAITING
@@ -130,7 +131,7 @@ final class Driver {
   void load() {
     if (progress().isQueued()) {
       resume();
-    } else if ((state.phase() == Phase.RUNNING && finishing().isEmpty())
+    } else if ((state.status().phase() == Phase.RUNNING && finishing().isEmpty())
         || (state.phase() == Phase.STUCK && ctx.reminder(WAKE).isEmpty() && !waitsForHelp())) {
       recover();
     }
@@ -144,9 +145,7 @@ final class Driver {
 
   /// Whether nothing else brings the next replay: no queue, and no reminder of a stuck function.
   boolean canReplay() {
-    return !progress().isQueued()
-        && state.extras().bug().isEmpty()
-        && progress().restarts().delay().isZero();
+    return !progress().isQueued() && state.extras().bug().isEmpty() && !progress().isBackingOff();
   }
 
   /// Lets the function bring the code of its parallel steps.
@@ -173,6 +172,7 @@ final class Driver {
   /// Brings a cancellation to the function, and to its step if that is interruptible.
   void cancel() {
     Optional.ofNullable(child).ifPresent(present -> present.run.cancel());
+    branches.cancel();
     resume();
   }
 
@@ -212,7 +212,7 @@ final class Driver {
         state.self,
         restarts.count(),
         restarts.delay().toSeconds());
-    String detail = "the next run, after " + restarts.count() + " runs without progress";
+    String detail = Progress.BACKING_OFF + restarts.count() + " runs without progress";
     pause(new WorkflowStatus(Phase.WAITING, detail, Optional.of(ctx.now().plus(restarts.delay()))));
   }
 
@@ -410,7 +410,10 @@ final class Driver {
         state.count("stuck", pending.call().kind() == Call.Kind.UNDO ? "undo" : "step");
       }
     }
-    state.save(progress().withPending(Optional.of(pending)).with(Restarts.NONE));
+    state.save(progress().withPending(Optional.of(pending)));
+    if (!branches.hasWork()) { // a parallel step may end the process, too
+      state.save(progress().with(Restarts.NONE));
+    }
     pause(pending.status(waiting.needsHelp()));
     present.isWaiting = true;
     present.run.releasePermit();
@@ -503,6 +506,9 @@ final class Driver {
                 pause(running(taken.step().orElseThrow()));
                 awaitFinishing(step);
               });
+    }
+    if (branches.hasRunningStep()) {
+      state.save(progress().with(Restarts.NONE));
     }
     branches.leave();
   }

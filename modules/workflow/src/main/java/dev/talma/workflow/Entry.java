@@ -58,13 +58,18 @@ record Entry(Call call, Encoded value, Optional<Timing> timing) {
     return call.kind() == Call.Kind.ASYNC && value.is(Encoded.NOTHING);
   }
 
-  String tag(Instant now) {
+  /// {@return the entry with this time, unless it has one}
+  Entry at(Instant now) {
+    return new Entry(call, value, timing.or(() -> Optional.of(Timing.of(now, now, 0))));
+  }
+
+  String tag() {
     return call.kind().name()
         + " "
         + value.type()
         + " "
         + call.name()
-        + timing.orElseGet(() -> Timing.of(now, now, 0)).suffix();
+        + timing.map(Timing::suffix).orElse("");
   }
 
   String messageClass() {

@@ -59,7 +59,7 @@ final class Flow implements Workflow {
 
   @Override
   public String name() {
-    return calls.self.name();
+    return link.lineage.past().map(Lineage.Past::name).orElse(calls.self.name());
   }
 
   @Override
@@ -426,6 +426,11 @@ final class Flow implements Workflow {
   /// {@return the answer for a change after the last call of the journal} The mark of a change is
   /// stored before the next step begins. So if that step has begun, code without the change ran it.
   private boolean isNew(Call change, Optional<Boolean> ifUnknown) {
+    Optional<Lineage.Past> past =
+        link.lineage.past().filter(it -> calls.replay.made() < it.calls());
+    if (past.isPresent()) {
+      return past.get().changes().contains(change.name());
+    }
     Optional<Boolean> earlier = Optional.ofNullable(changes.get(change.name()));
     return switch (link.run.next()) {
       case BEGUN -> false;

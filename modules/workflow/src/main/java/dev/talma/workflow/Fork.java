@@ -127,20 +127,29 @@ final class Fork {
   }
 
   /// {@return the new journal} It has all messages, and the ends that its calls need.
-  List<Entry> kept(int place) {
+  List<Entry> kept(int place, String id) {
     int lastWait =
         last(place, entry -> entry.call().kind() == Kind.AWAIT || entry.call().kind() == Kind.JOIN);
     Set<String> branches = new HashSet<>();
+    Set<String> children = new HashSet<>();
+    Map<Call, Integer> starts = new HashMap<>();
     List<Entry> kept = new ArrayList<>();
     for (int i = 0; i < journal.size(); i++) {
       Entry entry = journal.get(i);
       if (entry.isAsync() && i < place) {
         branches.add(Branch.label(branches.size() + 1, entry.call().name()));
+      } else if (entry.isStart() && i < place) {
+        children.add(
+            Recipient.Parent.keyOfStart(
+                id, entry.call(), starts.merge(entry.call(), 1, Integer::sum)));
       }
+      boolean hasKeptStart =
+          branches.contains(entry.call().name()) || children.contains(entry.call().name());
       boolean isKept =
           (entry.call().kind() == Kind.ENDED && !entry.isNote())
-              ? (i < lastWait || (branches.contains(entry.call().name()) && !entry.value().isMark()))
-              : (entry.call().kind() == Kind.MESSAGE || (i < place && !entry.value().is(Encoded.OVERDUE)));
+              ? (i < lastWait || (hasKeptStart && !entry.value().isMark()))
+              : (entry.call().kind() == Kind.MESSAGE
+                  || (i < place && !entry.value().is(Encoded.OVERDUE)));
       if (isKept) {
         kept.add(entry);
       }
@@ -148,8 +157,20 @@ final class Fork {
     return kept;
   }
 
-  /// {@return the replaced keys of the new workflow} See [Lineage#keys()].
-  Map<String, String> keys(String id, Lineage before) {
+  /// {@return the lineage of the new run}
+  ///
+  /// @param hasBegunNext whether the call after the journal may have begun
+  Lineage lineage(
+      String name, String id, Lineage before, Optional<Pending> pending, boolean hasBegunNext) {
+    Lineage.Past earlier = before.past().orElse(new Lineage.Past(name, 0, Set.of(), Map.of()));
+    long calls =
+        Entry.callsIn(journal.subList(0, ending())) + (hasBegunNext && !hasBegunUndos() ? 1 : 0);
+    Set<String> changes = new HashSet<>(names(Kind.CHANGED));
+    changes.addAll(earlier.changes());
+    Map<String, String> effects = new HashMap<>(earlier.effects());
+    pending
+        .filter(it -> it.failure().isPresent())
+        .ifPresent(it -> effects.put(it.key(), "the " + it.call()));
     Map<String, String> keys = new HashMap<>(before.keys());
     Map<Call, Integer> occurrences = new HashMap<>();
     for (int i = 0; i < journal.size(); i++) {
@@ -162,8 +183,25 @@ final class Fork {
         keys.put(
             Replay.key(id, call, occurrence),
             Replay.key(before.key(id, call, occurrence), call, 0));
+      } else if (i > pivot && mayHaveHadEffect(journal.get(i))) {
+        effects.put(before.key(id, call, occurrence), "the " + call);
       }
     }
-    return keys;
+    var past =
+        new Lineage.Past(
+            earlier.name(),
+            Math.max(calls, earlier.calls()),
+            changes,
+            hasBegunUndos() ? Map.of() : effects);
+    return new Lineage(
+        keys, Optional.of(past), before.origin(), Optional.empty(), Optional.empty());
+  }
+
+  /// A stored time is a step without attempts.
+  private static boolean mayHaveHadEffect(Entry entry) {
+    return entry.isAsync()
+        || entry.isStart()
+        || (STEPS.contains(entry.call().kind())
+            && entry.timing().filter(it -> it.attempts() == 0).isEmpty());
   }
 }

@@ -1,6 +1,7 @@
 package dev.talma.workflow;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -17,7 +18,13 @@ final class Inbox {
   private boolean isClosed;
 
   /// The order in which the messages and ends have arrived.
-  private final IdentityHashMap<Entry, Integer> places = new IdentityHashMap<>();
+  private final IdentityHashMap<Entry, Place> places = new IdentityHashMap<>();
+
+  /// A place in the order of arrival.
+  record Place(long millis, int number) {
+    static final Comparator<Place> ORDER =
+        Comparator.comparingLong(Place::millis).thenComparingInt(Place::number);
+  }
 
   /// {@return the messages of a journal that no call has received}
   static List<Entry> unread(List<Entry> journal) {
@@ -34,7 +41,9 @@ final class Inbox {
   /// Ignores an entry that is no arrival.
   void add(Entry entry) {
     if (!entry.call().kind().isOfFunction()) {
-      places.put(entry, places.size());
+      places.put(
+          entry,
+          new Place(entry.timing().map(it -> it.begin() + it.millis()).orElse(0L), places.size()));
     }
     if (entry.call().kind() == Call.Kind.MESSAGE) {
       messages.computeIfAbsent(entry.messageClass(), _ -> new ArrayDeque<>()).add(entry);
@@ -68,12 +77,12 @@ final class Inbox {
   }
 
   /// {@return the place of an end in the order of arrival; empty if it has not arrived}
-  Optional<Integer> placeOfEnd(String key) {
+  Optional<Place> placeOfEnd(String key) {
     return Optional.ofNullable(ends.get(key)).map(places::get);
   }
 
   /// As [#placeOfEnd], for the next message of a class.
-  Optional<Integer> placeOfMessage(String messageClass) {
+  Optional<Place> placeOfMessage(String messageClass) {
     return Optional.ofNullable(messages.get(messageClass)).map(Deque::peek).map(places::get);
   }
 

@@ -74,6 +74,9 @@ final class Keeper {
   }
 
   private void handle(Command command) {
+    if (mending.forwards(command)) {
+      return;
+    }
     if (driver.look()) {
       driver.branches.settle(); // first, so that an answer knows the steps of this report
     }

@@ -4,10 +4,13 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Cancellable;
 import dev.talma.Context;
+import dev.talma.ReplyTo;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
+import dev.talma.spi.TimeSource;
 import dev.talma.workflow.LimitCommand.Ticket;
 import dev.talma.workflow.Permits.Holder;
 import java.time.Duration;
@@ -42,6 +45,14 @@ final class LimitActor {
   /// Each offer loads a workflow.
   private static final int MOST_OFFERS = 500;
 
+  /// While permits come back quickly, an asker waits so long for its turn. That saves its workflow
+  /// three commits and a replay. This is real time, as the time of a commit is.
+  private static final Duration SHORT_WAIT = Duration.ofMillis(200);
+
+  private static final int SHORT_BACKLOG = 1_000;
+
+  private record Asker(LimitCommand.Acquire request, ReplyTo<Optional<Long>> reply, long since) {}
+
   private final Context<LimitCommand> ctx;
   private final String name;
   private final Permits permits;
@@ -52,6 +63,12 @@ final class LimitActor {
 
   private Optional<Instant> refill = Optional.empty();
   private boolean isAuditing;
+
+  /// The askers whose tickets are in the backlog, by the names of these tickets.
+  private final Map<String, Asker> askers = new HashMap<>();
+
+  private long lastRelease = System.nanoTime() - SHORT_WAIT.toNanos();
+  private boolean isDismissing;
 
   private LimitActor(Context<LimitCommand> ctx, String name, LimitRules declared) {
     this.ctx = ctx;
@@ -112,7 +129,8 @@ final class LimitActor {
 
   private void handle(LimitCommand command) {
     switch (command) {
-      case LimitCommand.Acquire acquire -> ctx.reply(acquire, acquire(acquire));
+      case LimitCommand.Acquire acquire -> acquire(acquire);
+      case LimitCommand.Dismiss() -> dismiss();
       case LimitCommand.Release(String ticket, long serial) ->
           holder(ticket, serial).ifPresent(this::free);
       case LimitCommand.Unanswered(String ticket, long serial) ->
@@ -142,7 +160,7 @@ final class LimitActor {
 
   /// A ticket that has a permit keeps its turn: it takes its offer, or its former attempt was cut
   /// off.
-  private Optional<Long> acquire(LimitCommand.Acquire request) {
+  private void acquire(LimitCommand.Acquire request) {
     Ticket ticket = request.ticket();
     Instant now = ctx.now();
     Optional<Holder> former = permits.of(ticket.name());
@@ -150,13 +168,48 @@ final class LimitActor {
     boolean isItsTurn =
         former.isPresent() || (!backlog.hasReady() && !backlog.isBlocked(ticket.key()));
     if (isItsTurn && permits.hasRoom(now) && permits.hasRoomFor(ticket.key(), now)) {
-      return Optional.of(permits.take(ticket, now, request.timeout().map(now.plus(SLACK)::plus)));
+      ctx.reply(request, take(request));
+      return;
     }
     backlog.add(ticket);
-    return Optional.empty();
+    if (backlog.size() < SHORT_BACKLOG && isRecent(lastRelease)) {
+      askers.put(ticket.name(), new Asker(request, ctx.deferReply(request), System.nanoTime()));
+    } else {
+      ctx.reply(request, Optional.empty());
+    }
+  }
+
+  private Optional<Long> take(LimitCommand.Acquire request) {
+    Instant now = ctx.now();
+    return Optional.of(
+        permits.take(request.ticket(), now, request.timeout().map(now.plus(SLACK)::plus)));
+  }
+
+  private void grant(Ticket ticket) {
+    Asker asker = askers.remove(ticket.name());
+    if (asker != null && asker.reply.isOpen()) {
+      asker.reply.reply(take(asker.request));
+    } else {
+      ask(permits.offer(ticket, ctx.now()));
+    }
+  }
+
+  private static boolean isRecent(long nanoTime) {
+    return System.nanoTime() - nanoTime < SHORT_WAIT.toNanos();
+  }
+
+  private void dismiss() {
+    isDismissing = false;
+    for (Asker each : List.copyOf(askers.values())) {
+      if (!isRecent(each.since)) {
+        askers.remove(each.request.ticket().name());
+        each.reply.reply(Optional.empty());
+      }
+    }
   }
 
   private void free(Holder holder) {
+    lastRelease = System.nanoTime();
     permits.remove(holder);
     audits.remove(holder.serial());
     backlog.unblock(holder.ticket().key());
@@ -169,7 +222,7 @@ final class LimitActor {
       backlog
           .take(key -> permits.hasRoomFor(key, now))
           .filter(ticket -> permits.of(ticket.name()).isEmpty()) // a ticket can wait twice
-          .ifPresent(ticket -> ask(permits.offer(ticket, now)));
+          .ifPresent(this::grant);
     }
     Permits.State state = permits.state(backlog.size());
     if (!ctx.saved(Permits.State.class).equals(Optional.of(state))) {
@@ -183,6 +236,17 @@ final class LimitActor {
           .start(
               "refill", new LimitCommand.Refill(), Collections.min(List.of(left, LONGEST_PAUSE)));
     }
+    if (!isDismissing && !askers.isEmpty()) {
+      isDismissing = true;
+      ActorSystem system = ctx.system();
+      Cancellable _ =
+          TimeSource.system()
+              .schedule(
+                  SHORT_WAIT,
+                  () ->
+                      Thread.startVirtualThread(
+                          () -> tell(system, name, new LimitCommand.Dismiss())));
+    }
     if (!isAuditing && !state.holders().isEmpty()) {
       isAuditing = true;
       ctx.timers().start("audit", new LimitCommand.Audit(), AUDIT);
@@ -193,6 +257,7 @@ final class LimitActor {
 
   private void audit() {
     isAuditing = false;
+    dismiss(); // its own message may be lost
     Instant now = ctx.now();
     permits.forgetIdleKeys(now);
     for (Holder each : permits.all()) {

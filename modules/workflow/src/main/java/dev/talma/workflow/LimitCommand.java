@@ -45,5 +45,8 @@ sealed interface LimitCommand {
   /// A rate may have room again.
   record Refill() implements LimitCommand {}
 
+  /// The askers that wait for their turn may have waited long enough.
+  record Dismiss() implements LimitCommand {}
+
   record Audit() implements LimitCommand {}
 }

@@ -40,7 +40,10 @@ final class Link {
 
   private boolean isStopped;
   private final WorkflowHandle<?, ?> self;
-  private final Lineage lineage;
+  final Lineage lineage;
+
+  /// The limit of which the whole workflow has a permit.
+  private Optional<String> admittedBy;
 
   /// The permit of the next or present attempt.
   private Optional<Permit> permit = Optional.empty();
@@ -77,6 +80,7 @@ final class Link {
     this.runs = start.runs;
     this.self = start.self;
     this.lineage = start.extras.lineage();
+    this.admittedBy = start.extras.permit().map(Permit::limit);
     this.mailbox = mailbox;
     this.ctx = ctx;
     this.journal = new ArrayList<>(start.journal);
@@ -135,6 +139,12 @@ final class Link {
 
   /// Returns when the next attempt has its permit. If it has to wait, the run ends.
   void acquire(Limit limit, Pending step, Duration timeout) {
+    if (admittedBy.equals(Optional.of(limit.name()))) {
+      throw fault(
+          new IllegalArgumentException(
+              "The %s has the limit \"%s\" of its own workflow, and could wait for ever. Give it another limit"
+                  .formatted(step.call(), limit.name())));
+    }
     if (permit.isEmpty() && OuterTransaction.isActive()) {
       outside = _ -> acquire(limit, step, timeout);
       throw new Unwind();
@@ -210,7 +220,9 @@ final class Link {
     run.leave(report);
     if (report instanceof Report.Waiting waiting) {
       pending = Optional.of(waiting.pending());
-    } else if (!(report instanceof Report.Admitted)) {
+    } else if (report instanceof Report.Admitted(Permit whole)) {
+      admittedBy = Optional.of(whole.limit());
+    } else {
       isAnnounced = true;
     }
     awaitKeeper();

@@ -5,7 +5,6 @@ import dev.talma.Context;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,19 +81,21 @@ final class Mending {
       Progress before = state.progress();
       LOG.info(
           "The workflow {} is restarted. It was {}", self, PlainText.of(state.status().toString()));
+      Lineage next = nextLineage(plan).withRestart(request);
       driver.freeThread();
       state.notebook.clear();
-      plan.kept(1).forEach(state.notebook::append);
-      begin(
-          before.id(),
-          before.recipients(),
-          new Lineage(
-              plan.keys(before.id(), lineage()),
-              lineage().origin(),
-              Optional.empty(),
-              Optional.of(request)));
+      plan.kept(1, before.id()).forEach(state.notebook::append);
+      begin(before.id(), before.recipients(), next);
     }
     return refusal.map(why -> "The workflow " + self + " was not restarted: " + why);
+  }
+
+  private Lineage nextLineage(Fork plan) {
+    boolean hasBegunNext =
+        state.progress().pending().isPresent()
+            || state.frontier().next() != Frontier.Next.NOT_BEGUN;
+    return plan.lineage(
+        self.name(), state.progress().id(), lineage(), state.progress().pending(), hasBegunNext);
   }
 
   private void begin(String id, List<Recipient> recipients, Lineage lineage) {
@@ -143,22 +144,14 @@ final class Mending {
   /// One commit ends this workflow and stores the messages that begin the fork. So never both run.
   private void handOver(WorkflowHandle<?, ?> fork, Fork plan, int place) {
     Progress before = state.progress();
-    plan.kept(place).forEach(entry -> fork.actor().send(new Command.Inherit(entry)));
+    plan.kept(place, before.id()).forEach(entry -> fork.actor().send(new Command.Inherit(entry)));
     fork.actor()
         .send(
             new Command.Forked(
                 before.id(),
-                plan.keys(before.id(), lineage()),
+                nextLineage(plan).withOrigin(self.name()),
                 before.isOpen() ? before.recipients() : List.of()));
-    state.save(
-        state
-            .extras()
-            .withLineage(
-                new Lineage(
-                    lineage().keys(),
-                    lineage().origin(),
-                    Optional.of(fork.name()),
-                    lineage().restart())));
+    state.save(state.extras().withLineage(lineage().withFork(fork.name())));
     if (before.isOpen()) {
       driver.freeThread();
       state.save(before.with(List.<Recipient>of()));
@@ -172,23 +165,30 @@ final class Mending {
     }
   }
 
+  /// Passes on what is meant for the work of this workflow. {@return false if it has no fork}
+  boolean forwards(Command command) {
+    boolean follows =
+        command instanceof Command.Cancel
+            || command instanceof Command.ShowCancellation
+            || command instanceof Command.Deliver
+            || command instanceof Command.Watch;
+    Optional<String> fork = lineage().fork().filter(_ -> follows);
+    fork.ifPresent(name -> ctx.forward(command, self.type().on(ctx.system(), name).actor()));
+    return fork.isPresent();
+  }
+
   // --- in the fork
 
   Optional<String> reserve(String origin) {
     if (state.phase() != Phase.NOT_STARTED || !lineage().origin().orElse(origin).equals(origin)) {
       return Optional.of("the name of " + self + " is taken");
     }
-    state.save(
-        Extras.NONE.withLineage(
-            new Lineage(Map.of(), Optional.of(origin), Optional.empty(), Optional.empty())));
+    state.save(Extras.NONE.withLineage(Lineage.NONE.withOrigin(origin)));
     return Optional.empty();
   }
 
   void forked(Command.Forked forked) {
-    begin(
-        forked.id(),
-        forked.recipients(),
-        new Lineage(forked.keys(), lineage().origin(), Optional.empty(), Optional.empty()));
+    begin(forked.id(), forked.recipients(), forked.lineage());
     state.notebook.entries().stream().filter(Entry::isStart).forEach(ending::tellChild);
   }
 }

@@ -96,8 +96,9 @@ final class Notebook {
     return messageIds.contains(id);
   }
 
-  void append(Entry entry) {
-    long number = journal.append(entry.tag(time.now()), entry.value().json()).number();
+  void append(Entry given) {
+    Entry entry = given.at(time.now());
+    long number = journal.append(entry.tag(), entry.value().json()).number();
     if (number == entries.size() + 1) {
       remember(entry);
     }

@@ -47,7 +47,7 @@ final class Parallel {
     }
 
     /// {@return the place of its end in the order of arrival; empty if it has not ended}
-    abstract Optional<Long> place();
+    abstract Optional<Inbox.Place> place();
 
     abstract T result();
 
@@ -80,6 +80,11 @@ final class Parallel {
     private final Function<Encoded, T> decode;
     private boolean isInterruptible;
 
+    /// A parallel step may read a result that the function has waited for, but not the inbox.
+    private Encoded value = Encoded.NOTHING;
+
+    private volatile Optional<T> decoded = Optional.empty();
+
     /// @param target its name in a cancellation
     /// @param end the name of the entry with its result
     Task(Call call, String target, String end, Function<Encoded, T> decode) {
@@ -91,17 +96,14 @@ final class Parallel {
     }
 
     @Override
-    Optional<Long> place() {
-      return link.inbox().placeOfEnd(end).map(Long::valueOf);
+    Optional<Inbox.Place> place() {
+      return link.inbox().placeOfEnd(end);
     }
 
     @Override
     boolean hasFailed() {
       return link.inbox().end(end).filter(Encoded::isMark).isPresent();
     }
-
-    /// A parallel step may read a result that the function has waited for, so this field has it.
-    private Encoded value = Encoded.NOTHING;
 
     @Override
     void resolve() {
@@ -121,7 +123,9 @@ final class Parallel {
       if (value.is(Encoded.CANCELLED)) {
         throw new StepFailedException(call, Failure.of("it was cancelled"));
       }
-      return decode.apply(calls.successful(call, value));
+      T result = decoded.orElseGet(() -> decode.apply(calls.successful(call, value)));
+      decoded = Optional.of(result);
+      return result;
     }
 
     @Override
@@ -144,8 +148,11 @@ final class Parallel {
 
   <T> Started<T> step(
       Call call, boolean isInterruptible, Branch.Code code, Function<Encoded, T> decode) {
+    // A step that an earlier run has begun needs its undo, so it is cancelled after its start.
+    boolean isNew = !link.lineage.effects().containsKey(calls.replay.nextKeyOf(call));
     Encoded _ =
-        calls.resultOf(call, () -> calls.isCancelDue() ? Encoded.CANCELLED : Encoded.NOTHING);
+        calls.resultOf(
+            call, () -> (isNew && calls.isCancelDue()) ? Encoded.CANCELLED : Encoded.NOTHING);
     String label = Branch.label(steps.size() + 1, call.name());
     var task = new Task<>(call, label, label, decode);
     task.isInterruptible = isInterruptible;
@@ -166,18 +173,18 @@ final class Parallel {
   <M> Promise<M> message(Class<M> type) {
     return new Base<>(waits.receiveCall(type).name()) {
       private Optional<M> message = Optional.empty();
-      private Optional<Long> taken = Optional.empty();
+      private Optional<Inbox.Place> taken = Optional.empty();
 
       @Override
-      Optional<Long> place() {
-        return taken.or(() -> link.inbox().placeOfMessage(name).map(Long::valueOf));
+      Optional<Inbox.Place> place() {
+        return taken.or(() -> link.inbox().placeOfMessage(name));
       }
 
       @Override
       void resolve() {
-        Optional<Long> next = place();
+        Optional<Inbox.Place> next = place();
         message = waits.receive(type, Optional.empty());
-        taken = next.or(() -> Optional.of(0L));
+        taken = next.or(() -> Optional.of(new Inbox.Place(0, 0)));
         super.resolve();
       }
 
@@ -191,8 +198,8 @@ final class Parallel {
   Promise<Done> timer(String name, Instant end) {
     return new Base<>(name) {
       @Override
-      Optional<Long> place() {
-        return Optional.of(Long.MAX_VALUE / 2 + end.toEpochMilli())
+      Optional<Inbox.Place> place() {
+        return Optional.of(new Inbox.Place(end.toEpochMilli(), Integer.MAX_VALUE))
             .filter(_ -> isResolved || !end.isAfter(calls.time.now()));
       }
 
@@ -259,7 +266,7 @@ final class Parallel {
     return IntStream.range(0, promises.size())
         .boxed()
         .filter(i -> counts.test(promises.get(i)) && promises.get(i).place().isPresent())
-        .min(Comparator.comparing(i -> promises.get(i).place().orElse(Long.MAX_VALUE)));
+        .min(Comparator.comparing(i -> promises.get(i).place().orElseThrow(), Inbox.Place.ORDER));
   }
 
   private static Optional<Integer> allEnded(List<? extends Base<?>> promises) {

@@ -50,6 +50,8 @@ record Progress(
 
   static final WorkflowStatus QUEUED = WorkflowStatus.of(Phase.RUNNING, "queued by withMaxRunning");
 
+  static final String BACKING_OFF = "the next run, after ";
+
   static final Progress NONE = of("", Map.of(), Phase.NOT_STARTED);
 
   /// Counts the runs that were cut off without progress: a step may kill its process.
@@ -93,6 +95,11 @@ record Progress(
   /// Whether the workflow was started, and has not ended.
   boolean isOpen() {
     return phase() != Phase.NOT_STARTED && !phase().isEnded();
+  }
+
+  /// Whether the workflow pauses after too many [Restarts].
+  boolean isBackingOff() {
+    return phase() == Phase.WAITING && status.detail().startsWith(BACKING_OFF);
   }
 
   boolean isQueued() {

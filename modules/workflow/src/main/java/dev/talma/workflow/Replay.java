@@ -111,6 +111,18 @@ final class Replay {
     return lineage.key(id, call, occurrences.getOrDefault(call, 0));
   }
 
+  /// {@return the steps of an earlier run that this run has not reached, in words}
+  List<String> unreached() {
+    Map<String, String> left = new HashMap<>(lineage.effects());
+    occurrences.forEach(
+        (call, count) -> {
+          for (int i = 1; i <= count && !left.isEmpty(); i++) {
+            left.remove(lineage.key(id, call, i));
+          }
+        });
+    return left.values().stream().distinct().sorted().toList();
+  }
+
   /// {@return the key that a call will have}
   String nextKeyOf(Call call) {
     return lineage.key(id, call, occurrences.getOrDefault(call, 0) + 1);

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 /// object and not through the mailbox: a keeper that ends takes no more messages, and still stores
 /// the result of the last step.
 ///
-/// Each interrupt of Talma goes through [#cutOff]. From then on, the run stores nothing more,
-/// whatever its step returns or throws.
+/// Each interrupt of Talma goes through [#cutOff] or [#interrupt]. From then on, the run stores
+/// nothing more, whatever its step returns or throws.
 ///
 /// *Threading*: any thread.
 final class Run {
@@ -45,6 +45,7 @@ final class Run {
   private boolean isStopping;
   private boolean isCutOff;
   private boolean isInterruptible;
+  private @Nullable Thread thread;
   private boolean isCancelled;
   private final Map<Integer, Branch.Code> codes = new HashMap<>();
   private Optional<Encoded> published = Optional.empty();
@@ -85,6 +86,7 @@ final class Run {
       return Optional.empty();
     }
     isInterruptible = interruptible;
+    thread = Thread.currentThread();
     step = call;
     next = Next.BEGUN;
     attempt = new Object();
@@ -176,15 +178,21 @@ final class Run {
     return taken;
   }
 
-  /// Cuts off an interruptible attempt, and lets no further one begin.
-  void cancel() {
-    synchronized (this) {
-      isCancelled = true;
-      if (attempt == null || !isInterruptible) {
-        return;
-      }
+  /// Interrupts an interruptible attempt, and lets no further one begin.
+  synchronized void cancel() {
+    isCancelled = true;
+    if (attempt != null && isInterruptible) {
+      interrupt();
     }
-    cutOff();
+  }
+
+  /// As [#cutOff()], but the run ends only when the attempt's code returns, or at its time limit.
+  /// So no undo overtakes a step that ignores the interrupt.
+  synchronized void interrupt() {
+    isCutOff = true;
+    if (attempt != null && thread != null) {
+      thread.interrupt();
+    }
   }
 
   /// As [#take()], for a keeper that ends. No further step begins.
@@ -270,15 +278,17 @@ final class Run {
   ///
   /// @return whether the attempt was cut off
   boolean cutOff(Object late, Report failure) {
+    boolean isFirst;
     synchronized (this) {
-      if (isCutOff || !late.equals(attempt)) {
+      if (!late.equals(attempt)) {
         return false;
       }
+      isFirst = !isCutOff;
       leave(failure);
       isCutOff = true;
     }
     cutOff();
-    return true;
+    return isFirst;
   }
 
   /// Interrupts the runner. A step that ignores the interrupt keeps no other function waiting.

@@ -8,7 +8,7 @@ public interface StepInterceptor {
 
   /// Runs one attempt.
   ///
-  /// @param flow the workflow; only its name, id and system may be used
+  /// @param flow the workflow; only its name, id, system and attempt may be used
   /// @param step the name of the step
   /// @param key the idempotency key of the step
   /// @param attempt the code of the step

@@ -7,6 +7,7 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -58,6 +59,7 @@ final class Undos {
         new StringBuilder(calls.link.converted(() -> calls.codecs.failure(stored)).message());
     flow.parallel.cancelAll();
     undos.removeIf(undo -> !undo.isNeeded.getAsBoolean());
+    reportUnreached();
     for (Registered undo : undos) {
       Call call = calls.call(Kind.UNDO, undo.name);
       Workflow.Step<Encoded> attempt =
@@ -73,6 +75,22 @@ final class Undos {
       }
     }
     return End.without(phase, detail.toString());
+  }
+
+  /// Only a run that reaches a step has its undo. So the steps of a replaced run need an operator.
+  private void reportUnreached() {
+    List<String> steps = calls.replay.unreached();
+    if (!steps.isEmpty()) {
+      undos.addLast(
+          new Registered(
+              "earlier run",
+              () -> true,
+              _ -> {
+                throw new WorkflowFailedException(
+                    "Before its restart or fork, it has made %s, which this run has not reached. Take back by hand what needs it, and skip this undo"
+                        .formatted(String.join(", ", steps)));
+              }));
+    }
   }
 
   // --- calls inside an undo

@@ -37,7 +37,8 @@ import javax.sql.DataSource;
 /// not implement this interface.
 public interface Workflow {
 
-  /// {@return the name of this workflow}
+  /// {@return the name of this workflow} In a [fork][WorkflowHandle#fork], it stays the name of the
+  /// origin, so that the names which the function derives from it stay, too.
   String name();
 
   /// {@return a random id that this workflow has got at its start} It stays the same in each
@@ -371,7 +372,7 @@ public interface Workflow {
   }
 
   /// Waits until one promise has ended, with a result or a failure. The winner is stored, and the
-  /// others go on. Of several that have ended, the earliest wins, and timers come last.
+  /// others go on. Of several that have ended, the earliest wins.
   ///
   /// @param promises at least one promise
   /// @param <P> the type of the promises

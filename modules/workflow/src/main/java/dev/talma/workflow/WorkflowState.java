@@ -78,7 +78,7 @@ final class WorkflowState {
     boolean endsFirst =
         branches.phase() == Phase.WAITING
             && own.until().filter(branches.until().orElse(Instant.MAX)::isAfter).isPresent();
-    return own.phase() != Phase.WAITING || endsFirst ? own : branches;
+    return (own.phase() != Phase.WAITING || endsFirst || progress.isBackingOff()) ? own : branches;
   }
 
   void save(Extras next) {

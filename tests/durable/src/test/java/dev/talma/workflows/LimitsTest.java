@@ -237,4 +237,28 @@ class LimitsTest extends Office {
     assertThrows(IllegalArgumentException.class, () -> NONE.withMaxRunning(-1));
     assertThrows(IllegalArgumentException.class, () -> NONE.withRate(1, Duration.ZERO));
   }
+
+  @Test
+  @Tag("WF-29")
+  void stepCannotHaveTheLimitOfItsWorkflow() {
+    use(NONE.withMaxRunning(1));
+    type = type.withLimit(this::limitOf);
+    await(job().start("in"), Phase.STUCK, "Give it another limit");
+    assertEquals(List.of(), effects);
+  }
+
+  @Test
+  @Tag("WF-27")
+  void restartedStepThatWaitsForItsPermitKeepsItsUndo() {
+    use(NONE);
+    gate.open();
+    Workflow.Body<String, String> call = code;
+    start((input, flow) -> call.run(input, flow) + flow.receive(Note.class));
+    await(Phase.WAITING, "Note");
+    limit.withMaxRunning(0).applyTo(system());
+    job().restart();
+    await(Phase.WAITING, "a permit");
+    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
+    assertEquals(List.of("1", "undo"), effects);
+  }
 }

@@ -225,4 +225,54 @@ class MendingTest extends Office {
     assertRefused("point of no return", job()::restart);
     assertRefused("point of no return", () -> job().fork("2", "charge"));
   }
+
+  @Test
+  @Tag("WF-27")
+  void newRunSeesTheNameAndTheChangesOfItsOrigin() {
+    type = type.withWaitingForHelp();
+    start(this::order);
+    await(Phase.STUCK, "waits for help");
+    code =
+        (input, flow) ->
+            flow.changed("new bank")
+                ? step(flow, "second charge")
+                : order(input, flow) + flow.name() + flow.changed("later");
+    job().restart();
+    await(Phase.STUCK, "waits for help");
+    isDown = false;
+    assertEquals("ship1true", job().fork("2", "quote").result(LONG));
+    assertEquals(List.of(1), distinctKeys("charge"));
+  }
+
+  @Test
+  @Tag("WF-27")
+  void messagesAndCancellationFollowTheFork() {
+    start(
+        (input, flow) ->
+            input.equals("in")
+                ? flow.child(type, "child", "part").get()
+                : flow.receive(Note.class).text() + flow.receive(Approved.class));
+    await(job("child"), Phase.WAITING, "Note");
+    var fork = job("child").fork("again", "Note");
+    job("child").deliver("1", new Note("for the fork"));
+    await(fork, Phase.WAITING, "Approved");
+    job().cancel();
+    await(fork, Phase.CANCELLED, "");
+  }
+
+  @Test
+  @Tag("WF-27")
+  void stepThatTheNewRunDoesNotReachIsReported() {
+    type = type.withWaitingForHelp();
+    start(this::order);
+    await(Phase.STUCK, "waits for help");
+    code =
+        (_, _) -> {
+          throw new WorkflowFailedException("sold out");
+        };
+    job().restart();
+    await(Phase.STUCK, "it has made the step \"charge\"");
+    job().skipUndo("earlier run");
+    await(Phase.FAILED, "sold out");
+  }
 }

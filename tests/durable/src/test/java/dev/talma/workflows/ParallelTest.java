@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -282,5 +283,75 @@ class ParallelTest extends Office {
     assertEquals(5, entries.size());
     assertContains(begin.toEpochMilli() + " 7000 0", entries.get(2).tag());
     assertContains(time.now().toEpochMilli() + " 0 1", entries.get(4).tag());
+  }
+
+  @Test
+  @Tag("WF-28")
+  void messageAfterTheDeadlineLosesAlsoIfTheFunctionLooksLate() {
+    start(
+        (_, flow) -> {
+          var deadline = flow.timer("deadline", Duration.ofHours(1));
+          flow.receive(Approved.class);
+          return "late " + flow.any(flow.message(Note.class), deadline).equals(deadline);
+        });
+    await(Phase.WAITING, "Approved");
+    time.advance(Duration.ofHours(2));
+    job().deliver("1", new Note("too late"));
+    job().deliver("2", new Approved("Ada"));
+    assertEquals("late true", job().result(LONG));
+  }
+
+  @Test
+  @Tag("WF-28")
+  void cancellationPassesBusyFunctionAndUndoWaitsForDeafStep() {
+    var begun = new CompletableFuture<Boolean>();
+    var release = new CompletableFuture<String>();
+    start(
+        (_, flow) -> {
+          var deaf =
+              flow.async(
+                  "deaf",
+                  String.class,
+                  _ -> {
+                    begun.complete(true);
+                    assertThrows(InterruptedException.class, new CountDownLatch(1)::await);
+                    effect("interrupted");
+                    return effect(release.join());
+                  },
+                  undone("deaf").interruptible());
+          flow.run("busy", _ -> gate.pass());
+          return deaf.get();
+        });
+    gate.awaitArrival();
+    assertTrue(begun.join());
+    job().cancel();
+    awaitEffects("interrupted");
+    gate.open();
+    await(Phase.RUNNING, "deaf");
+    time.advance(Duration.ofMinutes(1));
+    await(Phase.RUNNING, "deaf");
+    release.complete("late effect");
+    awaitEffects("interrupted", "late effect", "undo deaf ?");
+  }
+
+  @Test
+  @Tag("WF-15")
+  void parallelStepThatKeepsEndingItsRunGetsPauses() {
+    start(
+        (_, flow) ->
+            flow.async(
+                    "fatal",
+                    String.class,
+                    _ -> {
+                      if (effects.size() < 4) {
+                        effect("kill");
+                        flow.system().actor(type.actors(), "1").kill();
+                        gate.pass();
+                      }
+                      return "survived";
+                    })
+                .get());
+    pass(await(Phase.WAITING, "4 runs without progress"));
+    assertEquals("survived", job().result(LONG));
   }
 }
