@@ -99,6 +99,7 @@
     <cron-utils.version>9.2.1</cron-utils.version>
     <netty.version>4.2.16.Final</netty.version>
     <scalecube.version>2.7.10</scalecube.version>
+    <shade.version>3.6.2</shade.version>
     <reactor.version>3.9.0</reactor.version>
     <micrometer.version>1.18.0</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -419,7 +420,7 @@
             <configuration>
               <legacyMode>true</legacyMode>
               <!-- what the modules do not export -->
-              <excludePackageNames>*.internal:*.internal.*:dev.talma.remote:dev.talma.codec.format:io.scalecube.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.talma.jdbc:dev.talma.remote:dev.talma.codec.format:io.scalecube.*</excludePackageNames>
               <additionalOptions>
                 <!-- The source path of the plugin has module-info.java files. This folder has no sources. -->
                 <additionalOption>-sourcepath</additionalOption>

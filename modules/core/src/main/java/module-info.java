@@ -15,6 +15,9 @@ module dev.talma {
   opens dev.talma.internal to
       dev.talma.codec; // for the messages of the runtime to other nodes
 
+  exports dev.talma.jdbc to
+      dev.talma.cluster,
+      dev.talma.store;
   exports dev.talma.remote to
       dev.talma.cluster;
 

@@ -18,6 +18,17 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.system }} cannot run or reach named actors"
+      - alert: NodeIsUnreachable
+        expr: talma_problems{kind="unreachable_node"} > 0
+        for: 2m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.system }} does not reach another node"
+      - alert: CommitsAreLost
+        expr: talma_problems{kind="lost_commits"} > 0
+        labels: {severity: page}
+        annotations:
+          summary: "The database of {{ $labels.system }} has lost confirmed work"
       - alert: StoreIsSlow
         expr: avg_over_time(talma_problems{kind="store_slow"}[5m]) > 0.5
         for: 2m

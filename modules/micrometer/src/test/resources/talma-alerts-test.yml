@@ -28,6 +28,32 @@ tests:
           - exp_labels: {kind: no_quorum, system: a, severity: page}
             exp_annotations: {summary: "a cannot run or reach named actors"}
       - {alertname: NodeHasNoQuorum, eval_time: 28m}
+  - name: "NodeIsUnreachable: a problem of some minutes"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="unreachable_node",system="a"}'
+        values: '0x3 1x5 0x20'
+    alert_rule_test:
+      - {alertname: NodeIsUnreachable, eval_time: 1m}
+      - alertname: NodeIsUnreachable
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {kind: unreachable_node, system: a, severity: ticket}
+            exp_annotations: {summary: "a does not reach another node"}
+      - {alertname: NodeIsUnreachable, eval_time: 28m}
+  - name: "CommitsAreLost: a problem of some minutes"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="lost_commits",system="a"}'
+        values: '0x3 1x5 0x20'
+    alert_rule_test:
+      - {alertname: CommitsAreLost, eval_time: 1m}
+      - alertname: CommitsAreLost
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {kind: lost_commits, system: a, severity: page}
+            exp_annotations: {summary: "The database of a has lost confirmed work"}
+      - {alertname: CommitsAreLost, eval_time: 28m}
   - name: "StoreIsSlow: slow most of the time"
     interval: 1m
     input_series:

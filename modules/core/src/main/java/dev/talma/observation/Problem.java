@@ -44,6 +44,24 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "The node has no quorum",
             "Repair the database of the cluster, or start the missing nodes, or repair the network.");
 
+    /// This node of a cluster does not reach a member, or a node that wants to join. The subject is
+    /// the name of that node.
+    public static final Kind UNREACHABLE_NODE =
+        new Kind(
+            "unreachable_node",
+            Severity.DEGRADED,
+            "A node cannot be reached",
+            "Repair the network between the nodes, or correct the advertised address.");
+
+    /// The database lacks commits that it has confirmed to this node. The problem lasts until the
+    /// node ends.
+    public static final Kind LOST_COMMITS =
+        new Kind(
+            "lost_commits",
+            Severity.DEGRADED,
+            "The database has lost commits",
+            "Check the work of that time, use synchronous replication, and restart the node.");
+
     /// Calls of the store take more than a second, or wait for locks.
     public static final Kind STORE_SLOW =
         new Kind(
@@ -118,6 +136,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
       return List.of(
           STORE_DOWN,
           NO_QUORUM,
+          UNREACHABLE_NODE,
+          LOST_COMMITS,
           STORE_SLOW,
           PARKED_WORK,
           OVERDUE_REMINDERS,

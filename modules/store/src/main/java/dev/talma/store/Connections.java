@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.PoolBypass;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// The transactions of a program may hold its whole pool while they wait for actors. So the store
 /// never gives back its last connection, and a call takes whichever comes first: a new connection,
 /// or that of another call. A pool reports a connection that it does not get back as a leak. So the
-/// store exchanges a borrowed connection twice a second, and takes the new one first.
+/// store exchanges a borrowed connection twice a second, and takes the new one first. If the store
+/// has lost all its connections, it also tries a [PoolBypass].
 ///
 /// *Threading*: any thread. No thread calls a connection while it holds the lock.
 final class Connections {
@@ -91,9 +93,14 @@ final class Connections {
       waiting.add(turn);
       connectIfNeeded();
     }
-    while (!isDoneWithin(turn, CONNECTING)) {
+    long begin = System.nanoTime();
+    while (!isDoneWithin(turn, PoolBypass.PATIENCE)) {
       synchronized (this) {
-        if (open.isEmpty()) { // otherwise, the call that has a connection ends in time
+        if (!open.isEmpty()) {
+          begin = System.nanoTime(); // the call that has a connection ends in time
+        } else if (System.nanoTime() - begin < CONNECTING.toNanos()) {
+          start("talma-store-connect", this::connectBesidePool);
+        } else {
           fail(
               new SQLTransientConnectionException(
                   "The data source has given no connection for " + CONNECTING.toSeconds() + " s",
@@ -165,8 +172,22 @@ final class Connections {
       failed(failure);
       return;
     }
+    add(held, true);
+  }
+
+  private void connectBesidePool() {
+    try {
+      database.connectBesidePool().ifPresent(session -> add(new Held(session), false));
+    } catch (SQLException | RuntimeException _) {
+      // The callers still wait for the pool, and get its failure.
+    }
+  }
+
+  private void add(Held held, boolean endsAttempt) {
     synchronized (this) {
-      connectsSince = null;
+      if (endsAttempt) {
+        connectsSince = null;
+      }
       open.add(held);
       if (held.session.isBorrowed() && !isExchanging) {
         start("talma-store-exchange", this::exchange);

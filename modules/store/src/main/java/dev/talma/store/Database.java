@@ -4,6 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Contains the code that is different for SQLite and PostgreSQL. They share most SQL statements.
@@ -29,6 +30,11 @@ interface Database extends AutoCloseable {
 
   /// {@return a new connection without an open transaction}
   Session connect() throws SQLException;
+
+  /// {@return a new connection beside the program's pool, if that is exhausted}
+  default Optional<Session> connectBesidePool() throws SQLException {
+    return Optional.empty();
+  }
 
   /// {@return the name of the database for error messages}
   String name();

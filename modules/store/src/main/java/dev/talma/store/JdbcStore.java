@@ -23,6 +23,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.jdbc.Replicated;
 import dev.talma.store.Session.Mode;
 import dev.talma.store.Sessions.Patience;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,7 +42,7 @@ import java.util.stream.Stream;
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
 /// a failure concerns.
-final class JdbcStore implements Store {
+final class JdbcStore implements Store, Replicated {
   /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
   private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
 
@@ -142,6 +144,13 @@ final class JdbcStore implements Store {
     return forActors(
         changes.stream().map(Change::actor),
         () -> ChangeGroups.commit(sessions, database, changes, remarks));
+  }
+
+  @Override
+  public void onLostCommits(Consumer<String> listener) {
+    if (database instanceof Postgres postgres) {
+      postgres.wal.listen(listener);
+    }
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.PoolBypass;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -28,7 +29,8 @@ final class Postgres implements Database {
   private static final int NO_POOL = 3;
 
   final SearchPath searchPath = new SearchPath();
-  private final DataSource source;
+  final WalWatch wal = new WalWatch();
+  private final PoolBypass source;
   private final AtomicInteger closedInARow = new AtomicInteger();
   private volatile String name = "PostgreSQL";
 
@@ -36,12 +38,25 @@ final class Postgres implements Database {
   private volatile @Nullable PostgresSettings settings;
 
   Postgres(DataSource source) {
-    this.source = source;
+    this.source = new PoolBypass(source);
   }
 
   @Override
   public Session connect() throws SQLException {
-    Connection connection = source.getConnection();
+    return session(source.borrow());
+  }
+
+  @Override
+  public Optional<Session> connectBesidePool() throws SQLException {
+    Optional<Connection> connection = source.open();
+    if (connection.isEmpty()) {
+      return Optional.empty();
+    }
+    closedInARow.set(0); // the data source is a pool, although this connection will be closed
+    return Optional.of(session(connection.get()));
+  }
+
+  private Session session(Connection connection) throws SQLException {
     try {
       DatabaseMetaData about = connection.getMetaData();
       if (!about.getDatabaseProductName().equals("PostgreSQL")

@@ -83,7 +83,7 @@ final class PostgresSession extends Session {
     String before = (isFirst ? opening : "") + (hasFewRows ? "" : PLAN_AGAIN);
     int skipped = (isFirst ? PostgresSettings.OPENING_STATEMENTS : 0) + (hasFewRows ? 0 : 1);
     hasFewRows = false;
-    PreparedStatement statement = prepared(before + sql + (isLast ? "; commit" : ""));
+    PreparedStatement statement = prepared(before + sql + (isLast ? "; " + closing() : ""));
     bind(statement, parameters);
     isInTransaction = true;
     boolean hasRows = statement.execute();
@@ -95,23 +95,45 @@ final class PostgresSession extends Session {
     if (hasRows) {
       readAll(statement.getResultSet(), reader);
     }
+    if (isLast) {
+      watch(statement, statement.getMoreResults());
+    }
     statement.clearParameters(); // so that large parameters do not stay in memory
     return changed;
   }
 
   @Override
   void commit() throws SQLException {
-    end("commit");
+    if (isInTransaction) {
+      PreparedStatement statement = prepared(closing());
+      boolean hasRows = statement.execute();
+      isInTransaction = false;
+      watch(statement, hasRows);
+    }
+  }
+
+  private boolean isWatched() {
+    return mode != Mode.READ && settings.lineage().isPresent();
+  }
+
+  private String closing() {
+    return isWatched() ? WalWatch.QUERY + "; commit" : "commit";
+  }
+
+  /// Passes on the result of [WalWatch#QUERY], if it is the present result of a statement.
+  private void watch(PreparedStatement statement, boolean hasRows) throws SQLException {
+    if (isWatched() && hasRows) {
+      long lineage = settings.lineage().orElseThrow();
+      readAll(
+          statement.getResultSet(),
+          row -> postgres.wal.committed(new WalWatch.Run(lineage, row.getLong(1)), row.getLong(2)));
+    }
   }
 
   @Override
   void rollBack() throws SQLException {
-    end("rollback");
-  }
-
-  private void end(String sql) throws SQLException {
     if (isInTransaction) {
-      prepared(sql).execute();
+      prepared("rollback").execute();
       isInTransaction = false;
     }
   }

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// What a transaction of the store sets, given the user's settings on the server.
 ///
@@ -13,7 +14,13 @@ import java.util.Optional;
 /// @param lock the user's `lock_timeout`; zero for none
 /// @param statement the user's `statement_timeout`; zero for none
 /// @param idle the user's `idle_in_transaction_session_timeout`; zero for none
-record PostgresSettings(boolean isBehindPooler, Duration lock, Duration statement, Duration idle) {
+/// @param lineage see [WalWatch#lineage]
+record PostgresSettings(
+    boolean isBehindPooler,
+    Duration lock,
+    Duration statement,
+    Duration idle,
+    OptionalLong lineage) {
   /// The number of statements in an [#opening].
   static final int OPENING_STATEMENTS = 2;
 
@@ -47,7 +54,8 @@ record PostgresSettings(boolean isBehindPooler, Duration lock, Duration statemen
           driver.filter(known -> known.backendPid() != process).isPresent(),
           Duration.ofMillis(row.getLong(2)),
           Duration.ofMillis(row.getLong(3)),
-          Duration.ofMillis(row.getLong(4)));
+          Duration.ofMillis(row.getLong(4)),
+          WalWatch.lineage(connection));
     }
   }
 

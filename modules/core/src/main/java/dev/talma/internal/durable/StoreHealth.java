@@ -2,11 +2,12 @@ package dev.talma.internal.durable;
 
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.jdbc.Replicated;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/// Reports the problems [Kind#STORE_DOWN] and [Kind#STORE_SLOW].
+/// Reports the problems [Kind#STORE_DOWN], [Kind#STORE_SLOW] and [Kind#LOST_COMMITS].
 ///
 /// A failed call is reported at once. A slow or silent store is found by regular looks. One slow
 /// call, such as the first connection, is no problem: two periods in a row must have one.
@@ -32,6 +33,9 @@ final class StoreHealth {
   StoreHealth(Store store, SystemHost host) {
     this.store = store;
     this.host = host;
+    if (store instanceof Replicated replicated) {
+      replicated.onLostCommits(detail -> host.problems().report(Kind.LOST_COMMITS, "", detail));
+    }
   }
 
   /// Called when an outage begins.
