@@ -132,7 +132,8 @@ public interface Cluster extends ActorSystem {
   /// joined the cluster, and there are [enough members][ClusterSettings#minMembers()]. Until a node
   /// is ready, messages to named actors wait or are refused. The result stays true while other
   /// nodes join and leave. The result becomes false when this node leaves, or when this node has
-  /// lost its [lease][Timing#lease()]. So this method is suitable for a readiness probe.
+  /// lost its [lease][Timing#lease()], or is on the losing side of a network partition. So this
+  /// method is suitable for a readiness probe.
   boolean isReady();
 
   /// Waits until this node [is ready][#isReady()].

@@ -8,10 +8,14 @@ import static dev.talma.engines.Tally.lock;
 import static dev.talma.engines.Tally.names;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.NodeLostException;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Lease;
@@ -24,8 +28,12 @@ import dev.talma.durable.StoreException;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -112,6 +120,52 @@ class EngineContractTest {
           IntStream.range(0, Tally.NAMES)
               .anyMatch(
                   i -> survivor.owner(IN_MEMORY, "n" + i).orElseThrow().id().equals(killed.id())));
+    }
+  }
+
+  /// The lease is longer than the test may take.
+  @Test
+  @Tag("C-57")
+  void askToKilledNodeFailsAndAskOnceIsRepeatedBeforeLeaseEnds() throws Exception {
+    CountDownLatch arrived = new CountDownLatch(2);
+    ActorType<Tally> stalling =
+        ActorType.of(
+                "stalling",
+                Tally.class,
+                () ->
+                    Actor.<Tally, Integer>stateful(
+                        () -> 0,
+                        (count, tally, ctx) -> {
+                          if (ctx.system().name().equals("node-3")) {
+                            arrived.countDown();
+                            new CountDownLatch(1).await();
+                          }
+                          ctx.reply(tally, new Tally.Count(count + 1, ctx.system().name()));
+                          return count + 1;
+                        }))
+            .withState(Integer.class)
+            .durable();
+    Timing slow = Timing.local().withLease(Duration.ofMinutes(4));
+    try (Nodes nodes =
+            nodes(s -> s.withFastFailover(true).withTiming(slow).withTypes(stalling)).start(3);
+        var callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      nodes.awaitVoters(engine == Nodes.Engine.SEEDS ? 3 : 0);
+      nodes.awaitEndOfMoves();
+      Cluster asker = nodes.get(1);
+      List<ActorRef<Tally>> actors =
+          IntStream.range(0, 1000)
+              .mapToObj(i -> "n" + i)
+              .filter(name -> asker.owner(stalling, name).orElseThrow().name().equals("node-3"))
+              .limit(2)
+              .map(name -> asker.actor(stalling, name))
+              .toList();
+      var plain = callers.submit(() -> actors.get(0).ask(new Tally(1), LONG));
+      var once = callers.submit(() -> actors.get(1).askOnce("id", new Tally(1), LONG));
+      arrived.await();
+      nodes.kill(nodes.get(2));
+      assertInstanceOf(
+          NodeLostException.class, assertThrows(ExecutionException.class, plain::get).getCause());
+      assertEquals(1, once.get().count());
     }
   }
 

@@ -39,13 +39,12 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Timeout(180)
 class PostgresEngineTest {
 
-  private static Nodes on(DataSource source, UnaryOperator<ClusterSettings> change)
-      throws Exception {
+  static Nodes on(DataSource source, UnaryOperator<ClusterSettings> change) throws Exception {
     return new Nodes(
         Nodes.Engine.POSTGRES, s -> change.apply(s.withPostgres(source).withTypes(IN_MEMORY)));
   }
 
-  private static void run(DataSource source, String sql) throws SQLException {
+  static void run(DataSource source, String sql) throws SQLException {
     try (Connection connection = source.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(sql);

@@ -24,7 +24,7 @@ import javax.tools.ToolProvider;
 
 /// The classes of the last release. They are compiled from the git history, against the present
 /// versions of the libraries, and kept in `target`.
-final class ReleasedCode {
+public final class ReleasedCode {
   /// The commit of the last release. `docs/releasing.md` says when to change it.
   static final String COMMIT = "95c412dd187ca8c570dafd753e0b8b8ebf8f8e7d";
 
@@ -42,7 +42,7 @@ final class ReleasedCode {
   /// checkout lacks the commit.
   ///
   /// @param work an empty folder for the sources
-  static String classPath(Path work) throws IOException {
+  public static String classPath(Path work) throws IOException {
     List<String> libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(ReleasedCode::isLibrary)
@@ -119,16 +119,14 @@ final class ReleasedCode {
   }
 
   /// The library ScaleCube has no jar on the class path: the build copies its classes into the
-  /// module of clusters. Talma's own classes in its packages begin with `Talma`.
+  /// module of clusters. Only its jar renames them. Talma's own classes in these packages begin
+  /// with `Talma`.
   private static void copyScaleCube(Path classes) throws IOException {
-    Path module = Path.of(locationOf(Cluster.class));
-    try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module)) {
-      Path root = jar == null ? module : jar.getPath("/");
-      try (Stream<Path> files = Files.walk(root.resolve("io/scalecube"))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          if (!file.getFileName().toString().startsWith("Talma")) {
-            Path _ = copy(file, classes.resolve(root.relativize(file).toString()));
-          }
+    Path root = Path.of(locationOf(Cluster.class)).resolveSibling("classes");
+    try (Stream<Path> files = Files.walk(root.resolve("io/scalecube"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        if (!file.getFileName().toString().startsWith("Talma")) {
+          Path _ = copy(file, classes.resolve(root.relativize(file)));
         }
       }
     }

@@ -15,8 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A PostgreSQL server with an empty database and the default settings, so each commit waits for
-/// the disk. The server runs the programs that are installed on this machine. It listens only on
-/// the loopback address, and its data are in the folder for temporary files.
+/// the disk. The server runs the programs that are installed on this machine. By default, it
+/// listens only on the loopback address, and its data are in the folder for temporary files.
 public final class PostgresServer implements AutoCloseable {
   /// The user of the PostgreSQL processes if this JVM runs as root, because PostgreSQL refuses to
   /// run as root.
@@ -27,11 +27,19 @@ public final class PostgresServer implements AutoCloseable {
   private final Path programs;
   private final Path data;
   private final int port;
+  private final String host;
 
-  private PostgresServer(Path programs) throws IOException {
-    this.programs = programs;
+  private PostgresServer(Path programs, String host) throws IOException {
+    this.host = host;
+    // A folder of the PATH may have links to only some of the programs.
+    this.programs = Objects.requireNonNull(programs.resolve("initdb").toRealPath().getParent());
     this.data = Files.createTempDirectory("talma-postgres");
     this.port = FreePort.find();
+    Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    if (IS_ROOT) {
+      var users = data.getFileSystem().getUserPrincipalLookupService();
+      Files.setOwner(data, users.lookupPrincipalByName(NOBODY));
+    }
   }
 
   /// {@return the folder with PostgreSQL's programs; empty if PostgreSQL is not installed} The
@@ -61,22 +69,69 @@ public final class PostgresServer implements AutoCloseable {
   ///
   /// @throws IOException if PostgreSQL is not installed, or does not start
   public static PostgresServer start() throws IOException {
+    return start("127.0.0.1");
+  }
+
+  /// {@return a new server that trusts its whole subnet} Use it only in a private network
+  /// namespace.
+  ///
+  /// @param host the address at which the server listens
+  /// @throws IOException if PostgreSQL is not installed, or does not start
+  public static PostgresServer start(String host) throws IOException {
     PostgresServer server =
         new PostgresServer(
-            programs().orElseThrow(() -> new IOException("PostgreSQL is not installed")));
-    Runtime.getRuntime().addShutdownHook(new Thread(server::close));
-    if (IS_ROOT) {
-      var users = server.data.getFileSystem().getUserPrincipalLookupService();
-      Files.setOwner(server.data, users.lookupPrincipalByName(NOBODY));
-    }
+            programs().orElseThrow(() -> new IOException("PostgreSQL is not installed")), host);
     server.run("initdb", "--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C");
+    Files.writeString(
+        server.data.resolve("pg_hba.conf"), "host all,replication all samenet trust\n");
     server.launch();
     return server;
   }
 
+  /// {@return a standby with the present data of this server}
+  ///
+  /// @param follows whether the standby gets the later commits, too
+  /// @throws IOException if the standby does not start
+  public PostgresServer standby(boolean follows) throws IOException {
+    PostgresServer standby = new PostgresServer(programs, host);
+    standby.run(
+        "pg_basebackup",
+        "-h",
+        host,
+        "-p",
+        "" + port,
+        "-U",
+        "postgres",
+        "-D",
+        ".",
+        "-RN",
+        "-c",
+        "fast");
+    if (!follows) {
+      Files.writeString(standby.data.resolve("postgresql.auto.conf"), "");
+    }
+    standby.launch();
+    return standby;
+  }
+
+  /// Makes this standby a primary.
+  ///
+  /// @throws IOException if this server is no standby
+  public void promote() throws IOException {
+    run("pg_ctl", "promote");
+  }
+
+  /// {@return a JDBC URL that leads to whichever of two servers is the primary}
+  ///
+  /// @param other the other server
+  public String urlWith(PostgresServer other) {
+    return "jdbc:postgresql://%s:%d,%s:%d/postgres?user=postgres&targetServerType=primary"
+        .formatted(host, port, other.host, other.port);
+  }
+
   private void launch() throws IOException {
     String options =
-        "-h 127.0.0.1 -p %d -c unix_socket_directories='' -c max_connections=400".formatted(port);
+        "-h %s -p %d -c unix_socket_directories='' -c max_connections=400".formatted(host, port);
     run("pg_ctl", "start", "--log=" + data.resolve("log"), "--options=" + options);
   }
 
@@ -100,7 +155,7 @@ public final class PostgresServer implements AutoCloseable {
 
   /// {@return the JDBC URL of the database} The URL stays the same after a restart.
   public String url() {
-    return "jdbc:postgresql://127.0.0.1:%d/postgres?user=postgres".formatted(port);
+    return "jdbc:postgresql://%s:%d/postgres?user=postgres".formatted(host, port);
   }
 
   /// Kills all processes of the server at once, so that they cannot clean up. Then starts the

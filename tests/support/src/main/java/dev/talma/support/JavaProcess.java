@@ -32,6 +32,15 @@ public final class JavaProcess {
   public static Process start(
       String classPath, Class<?> main, ProcessBuilder.Redirect errors, String... args)
       throws IOException {
+    return new ProcessBuilder(command(classPath, main, args)).redirectError(errors).start();
+  }
+
+  /// {@return the command that starts such a JVM}
+  ///
+  /// @param classPath the class path
+  /// @param main the class
+  /// @param args the arguments
+  public static List<String> command(String classPath, Class<?> main, String... args) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
@@ -44,6 +53,6 @@ public final class JavaProcess {
     }
     command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(List.of(args));
-    return new ProcessBuilder(command).redirectError(errors).start();
+    return command;
   }
 }

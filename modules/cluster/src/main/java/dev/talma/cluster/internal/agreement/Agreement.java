@@ -1,7 +1,9 @@
 package dev.talma.cluster.internal.agreement;
 
+import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// The part of a node that agrees with the other nodes on a [View]. There is one implementation for
@@ -33,6 +35,11 @@ public interface Agreement {
   /// also remove dead members.
   boolean reachesEngine(long now);
 
+  /// {@return the members of which this node does not know yet whether they use its engine}
+  default Set<NodeId> unconfirmed() {
+    return Set.of();
+  }
+
   /// Carries out the decisions of an agreement.
   interface Port {
     /// Sends a message to another node. The message may be lost.
@@ -49,6 +56,17 @@ public interface Agreement {
     ///
     /// @param why the reason, and what to do
     void refused(String why);
+
+    /// Called, perhaps repeatedly, when a peer belongs to a cluster of the same name with another
+    /// engine or database.
+    void metStranger(NodeId peer);
+
+    /// Ends the session with a stranger.
+    void disconnect(NodeId peer);
+
+    /// Returns whether a connection to the advertised address of a peer has led to this peer. If
+    /// not, this call may begin an attempt.
+    boolean hasReached(NodeId peer, Address address);
 
     /// Called when this node creates a cluster, although it cannot exclude that the former cluster
     /// still runs.

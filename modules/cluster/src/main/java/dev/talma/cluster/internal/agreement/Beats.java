@@ -7,7 +7,7 @@ import java.util.Map;
 /// Remembers when the beat of each row has last changed. No engine has a clock, so each node
 /// measures the silence of the others by its own clock.
 final class Beats {
-  private record Seen(long beat, long at) {}
+  private record Seen(long beat, long at, boolean hasChanged) {}
 
   private final Map<NodeId, Seen> seen = new HashMap<>();
 
@@ -34,7 +34,7 @@ final class Beats {
   private void saw(NodeId node, long beat, long now) {
     Seen last = seen.get(node);
     if (last == null || last.beat != beat) {
-      seen.put(node, new Seen(beat, now));
+      seen.put(node, new Seen(beat, now, last != null));
     }
   }
 
@@ -47,6 +47,12 @@ final class Beats {
   /// {@return how long a node could have renewed, but has not}
   long silence(NodeId node, long now) {
     return Math.min(age(node, now), now - countsFrom);
+  }
+
+  /// Returns whether this node has seen the beat of a node change.
+  boolean hasChanged(NodeId node) {
+    Seen last = seen.get(node);
+    return last != null && last.hasChanged;
   }
 
   void forgiveUntil(long time) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 /// A message between the [Agreement]s of two nodes. A message may be lost.
 public sealed interface Message {
 
-  /// Asks a node whether it has a running cluster. Only nodes with seeds send this message.
+  /// Asks a node whether it has a running cluster.
   ///
   /// @param time when the sender has sent this message, by its own clock
   /// @param standing how the sender could take part in creating a cluster
@@ -51,7 +51,8 @@ public sealed interface Message {
   /// @param to the node that has asked
   record Return(NodeId to, Renewed answer) implements Message {}
 
-  /// Tells a member that the engine has stored a new view.
+  /// Tells a member that the engine has stored a new view. A node with a database takes this only
+  /// as a reason to read it.
   record Decided(View view) implements Message {}
 
   /// Tells the planner that the sender has stored a new report.

@@ -24,12 +24,14 @@ final class Plan {
   /// @param quiet the members that have not renewed lately; they get no named lease
   /// @param lost the members to remove
   /// @param suspected the members that must not run durable actors
+  /// @param isPartitioned whether some living members do not reach each other
   /// @param voters the voters of the engine
   record Facts(
       Map<NodeId, Report> reports,
       Set<NodeId> quiet,
       Set<NodeId> lost,
       Set<NodeId> suspected,
+      boolean isPartitioned,
       List<NodeId> voters) {}
 
   private Plan(View now, Facts facts) {
@@ -51,7 +53,8 @@ final class Plan {
       return Optional.empty();
     }
     Map<String, Grant> leases = plan.leases(queue, wallClock);
-    Map<String, Allocation> types = new Shards(now, plan.members, facts.reports()).next();
+    Map<String, Allocation> types =
+        new Shards(now, plan.members, facts.reports(), facts.isPartitioned()).next();
     boolean isRight =
         plan.members.equals(now.members())
             && facts.voters().equals(now.voters())

@@ -38,6 +38,9 @@ public final class Planner {
   /// When the last outage of the database ended; empty if there was none.
   private OptionalLong outageEnd = OptionalLong.empty();
 
+  /// Whether a member may still be on its way back after that outage.
+  private Predicate<AgreedMember> isAwaited = _ -> false;
+
   /// The last question that needed no next view. The answer costs about a millisecond while actors
   /// move.
   private @Nullable Question settled;
@@ -79,10 +82,33 @@ public final class Planner {
     beats.forgiveUntil(time);
   }
 
-  /// Called after an outage of a database. A member that no other member suspects gets more time
-  /// for its first renewal.
-  void awaitReturn(long now) {
+  /// Called after an outage of a database. Some members get more time for their first renewal.
+  ///
+  /// @param awaited whether a member still seems to live
+  void awaitReturn(Predicate<AgreedMember> awaited, long now) {
     outageEnd = OptionalLong.of(now);
+    isAwaited = awaited;
+  }
+
+  /// Returns whether a member suspects a node.
+  boolean isReported(NodeId node) {
+    return suspects.isReported(node);
+  }
+
+  /// Returns whether this planner has seen a node renew.
+  boolean hasRenewed(NodeId node) {
+    return beats.hasChanged(node);
+  }
+
+  /// Returns whether no renewal in the last table can have given a node a lease at a time, or
+  /// later.
+  boolean hadNoLease(NodeId node, long time) {
+    return beats.age(node, time) >= leaseOf(node);
+  }
+
+  private long leaseOf(NodeId node) {
+    Row row = table.rows().get(node);
+    return row == null ? lease : Math.max(lease, row.report().offer().lease().toNanos());
   }
 
   /// {@return how long ago the last renewal of a node was first seen}
@@ -108,14 +134,12 @@ public final class Planner {
   }
 
   private boolean isSilent(AgreedMember member, long now) {
-    Row row = table.rows().get(member.id());
-    long longer = row == null ? lease : Math.max(lease, row.report().offer().lease().toNanos());
     long sinceOutage = now - outageEnd.orElse(now - RETURN);
     boolean mayReturn =
         sinceOutage < RETURN
             && beats.age(member.id(), now) >= sinceOutage
-            && !suspects.isReported(member.id());
-    return beats.silence(member.id(), now) >= longer && !mayReturn;
+            && isAwaited.test(member);
+    return beats.silence(member.id(), now) >= leaseOf(member.id()) && !mayReturn;
   }
 
   /// {@return the commands that the last table needs; empty if it is right}
@@ -130,9 +154,16 @@ public final class Planner {
     List<Command> commands = new ArrayList<>();
     Set<NodeId> members = new HashSet<>();
     // A move to a new member would stop its actors, and then wait for the removal of a dead member.
-    boolean admits = true;
+    // In a partition, it would wait for the other side.
+    boolean admits = !suspects.isPartitioned();
     Plan.Facts facts =
-        new Plan.Facts(new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), voters);
+        new Plan.Facts(
+            new HashMap<>(),
+            new HashSet<>(),
+            new HashSet<>(),
+            new HashSet<>(),
+            suspects.isPartitioned(),
+            voters);
     for (AgreedMember member : view.members()) {
       NodeId id = member.id();
       Row row = table.rows().get(id);

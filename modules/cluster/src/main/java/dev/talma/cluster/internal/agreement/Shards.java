@@ -19,12 +19,15 @@ import org.jspecify.annotations.Nullable;
 /// the actors to another node. If the former owner is lost, the new owner goes on without the
 /// actors that it has not got.
 ///
-/// For a fenced type, a suspected member counts as lost. The store refuses its later changes.
+/// For a fenced type, a suspected member counts as lost. The store refuses its later changes. In a
+/// [Partition], fenced types change their owners without a handoff, because a handoff waits for all
+/// members.
 final class Shards {
   private final View now;
   private final List<AgreedMember> members;
   private final Map<NodeId, Report> reports;
   private final long number;
+  private final boolean isPartitioned;
   private final Owners before;
   private final Owners after;
 
@@ -35,7 +38,8 @@ final class Shards {
   private record Change(Allocation from, String role, List<NodeId> hosts, Set<NodeId> present) {}
 
   /// @param members the members of the next view
-  Shards(View now, List<AgreedMember> members, Map<NodeId, Report> reports) {
+  Shards(View now, List<AgreedMember> members, Map<NodeId, Report> reports, boolean isPartitioned) {
+    this.isPartitioned = isPartitioned;
     this.now = now;
     this.members = members;
     this.reports = reports;
@@ -78,7 +82,9 @@ final class Shards {
             && able.stream().anyMatch(member -> member.suspected() == 0);
     Predicate<AgreedMember> isPresent = member -> !avoidsSuspects || member.suspected() == 0;
     List<NodeId> hosts = able.stream().filter(isPresent).map(AgreedMember::id).toList();
-    if (former == null || (former.moves().isEmpty() && former.hosts().equals(hosts))) {
+    if (former == null
+        || (isPartitioned && avoidsSuspects)
+        || (former.moves().isEmpty() && former.hosts().equals(hosts))) {
       return new Allocation(role, hosts, Map.of());
     }
     Set<NodeId> present =

@@ -55,4 +55,20 @@ public record Standing(
   public boolean isFresh() {
     return known.isEmpty() && attempts.isEmpty();
   }
+
+  /// {@return the standing with which a node that has a database asks whether a peer has a lease}
+  /// It is that of a client without an address, because the nodes of all releases answer a client.
+  static Standing inquiry(NodeId self, View view) {
+    return new Standing(
+        new Voter(self, Optional.empty()),
+        State.CLIENT,
+        Optional.of(Known.of(view)),
+        false,
+        List.of(),
+        List.of());
+  }
+
+  boolean isInquiry() {
+    return state == State.CLIENT && self.address().isEmpty();
+  }
 }

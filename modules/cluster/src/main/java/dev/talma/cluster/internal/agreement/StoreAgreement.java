@@ -6,10 +6,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Agrees on views through a [ViewStore], which every node calls by itself. So no majority is
@@ -17,19 +20,27 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - Each call renews the lease of this node, and reads the whole table.
 /// - The first member that is at work plans. If it does not, the others do, each a period later.
-/// - A node joins when a member has a session with it. If all members are lost, it admits itself.
+/// - A node joins when a member has reached it at its address. If all members are lost, it admits
+///   itself.
 /// - Messages only save time: a node tells the planner of a new report, and the planner tells the
-///   members of a new view.
+///   members of a new view. A node follows only the views that it has read itself, because the
+///   sender may be one of the [Strangers].
 /// - A client has no store. A member passes on its renewals.
 public final class StoreAgreement implements Agreement {
   /// The greatest number of periods that a member waits for the members before it.
   private static final int LAST_RANK = 4;
+
+  /// For so many leases after its start, a node that is the only member counts as a newcomer.
+  private static final int NEWCOMER_LEASES = 3;
 
   private final NodeId self;
   private final Rules rules;
   private final Calls store;
   private final Port port;
   private final Follower own;
+  private final Strangers strangers;
+  private final long started;
+  private final long startedOnWallClock;
 
   /// The nodes that have a session with this node, and may join.
   private final Set<NodeId> welcome = new HashSet<>();
@@ -73,6 +84,9 @@ public final class StoreAgreement implements Agreement {
     this.port = port;
     this.own = new Follower(self, report, rules, port, now);
     this.nextCall = now;
+    this.strangers = new Strangers(self, rules, port, now);
+    this.started = now;
+    this.startedOnWallClock = port.wallClock();
   }
 
   @Override
@@ -84,6 +98,7 @@ public final class StoreAgreement implements Agreement {
 
   @Override
   public void connected(NodeId peer, boolean mayJoin, long now) {
+    strangers.connected(peer);
     if (mayJoin && welcome.add(peer) && own.view().filter(v -> !v.contains(peer)).isPresent()) {
       callSoon(now);
     }
@@ -92,12 +107,25 @@ public final class StoreAgreement implements Agreement {
   @Override
   public void disconnected(NodeId peer, long now) {
     welcome.remove(peer);
+    strangers.disconnected(peer);
     nextCall = now; // the peer may have left, or may have removed this node
   }
 
   @Override
   public boolean reachesEngine(long now) {
     return own.sinceStored(now) < rules.lease().toNanos() / 2;
+  }
+
+  @Override
+  public Set<NodeId> unconfirmed() {
+    Planner present = planner;
+    return present == null || own.isMember()
+        ? Set.of()
+        : own.view().stream()
+            .flatMap(view -> view.members().stream())
+            .map(AgreedMember::id)
+            .filter(id -> !present.hasRenewed(id))
+            .collect(Collectors.toSet());
   }
 
   @Override
@@ -179,7 +207,12 @@ public final class StoreAgreement implements Agreement {
     }
     Planner present = see(table, now);
     if (done.planned.contains(new Command.Replace(view))) {
-      own.announce(view);
+      // A node that was no member may have a copy, and nodes of the last release would follow it.
+      if (own.isMember()) {
+        own.announce(view);
+      }
+    } else if (done.known.filter(known -> known.number() < view.number()).isPresent()) {
+      wrongSince = OptionalLong.empty(); // another member plans
     }
     if (own.follow(view, now) && done.renewal.report().isMember() && !own.isMember()) {
       isUrgent = true; // to join again
@@ -187,6 +220,7 @@ public final class StoreAgreement implements Agreement {
     own.stored(done.asked, table.grants(done.renewal));
     done.ofClients.forEach(
         each -> port.send(each.renewal().node(), Message.Renewed.of(each, table)));
+    strangers.saw(table, present, done.asked, now);
     plan(present, table, done.renewal.report(), now);
     if (isUrgent || !planned.isEmpty()) {
       call(now);
@@ -195,8 +229,8 @@ public final class StoreAgreement implements Agreement {
 
   private boolean hasGoneBack(Optional<View> known, View stored, long now) {
     if (known.isEmpty()
-        || (known.get().origin().equals(stored.origin())
-            && known.get().number() <= stored.number())) {
+        || (known.get().origin().equals(stored.origin()) && known.get().number() < stored.number())
+        || known.get().equals(stored)) {
       return false;
     }
     end(
@@ -222,19 +256,27 @@ public final class StoreAgreement implements Agreement {
   }
 
   private Planner see(Table table, long now) {
-    if (planner == null) {
-      planner = new Planner(rules, table, now);
-    } else {
-      if (hasFailed || !reachesEngine(now)) {
-        planner.forgiveUntil(now); // the other members need time to renew, too
-        if (own.isMember()) {
-          planner.awaitReturn(now);
-        }
-      }
-      planner.saw(table, now);
+    // A starting node cannot know whether an outage has just ended.
+    boolean wasAway = planner == null || hasFailed || !reachesEngine(now);
+    Planner present = planner == null ? new Planner(rules, table, now) : planner;
+    if (wasAway) {
+      present.forgiveUntil(now); // the other members need time to renew, too
+      Predicate<AgreedMember> lives =
+          own.isMember() ? member -> !present.isReported(member.id()) : this::answers;
+      present.awaitReturn(lives.and(member -> !strangers.contains(member.id())), now);
     }
+    present.saw(table, now);
+    planner = present;
     hasFailed = false;
-    return planner;
+    return present;
+  }
+
+  /// Returns whether a member answers this node. The table cannot tell that to a node that is no
+  /// member, because all reports in it may be old.
+  private boolean answers(AgreedMember member) {
+    return !member.isClient()
+        && strangers.isConnected(member.id())
+        && !own.report().suspects().containsKey(member.id());
   }
 
   // --- planning
@@ -255,7 +297,7 @@ public final class StoreAgreement implements Agreement {
         rank < 0
             ? List.of()
             : present.plan(
-                id -> admits && (id.equals(self) || welcome.contains(id)),
+                id -> admits && (id.equals(self) || mayJoin(id, table)),
                 table.view().voters(),
                 now,
                 port.wallClock());
@@ -269,13 +311,20 @@ public final class StoreAgreement implements Agreement {
     }
   }
 
+  private boolean mayJoin(NodeId node, Table table) {
+    Offer offer = Objects.requireNonNull(table.rows().get(node)).report().offer();
+    return welcome.contains(node) && (offer.isClient() || port.hasReached(node, offer.address()));
+  }
+
   // --- messages
 
   @Override
   public void received(NodeId from, Message message, long now) {
     switch (message) {
       case Message.Changed() -> callSoon(now);
-      case Message.Decided(View view) when isOwn(view.origin()) -> decided(view, now);
+      case Message.Decided(View view) when isOwn(view.origin()) -> decided(from, view, now);
+      case Message.Alive alive when isOwn(alive.origin()) ->
+          strangers.hasLease(from, alive.time(), now);
       case Message.Hello hello -> greeted(from, hello, now);
       case Message.Renew renew when isOwn(renew.origin()) && isOfClient(from, renew) -> {
         ofClients.put(from, renew);
@@ -293,21 +342,24 @@ public final class StoreAgreement implements Agreement {
     return renew.renewal().node().equals(from) && renew.renewal().report().offer().isClient();
   }
 
-  private void decided(View view, long now) {
-    if (own.follow(view, now)) {
-      wrongSince = OptionalLong.empty();
-      if (own.isMember() && !own.hasLease(now)) {
-        callSoon(now);
-      }
+  private void decided(NodeId from, View view, long now) {
+    strangers.claimsRow(from, now);
+    if (view.number() > own.view().orElseThrow().number()) {
+      callSoon(now);
     }
   }
 
   private void greeted(NodeId from, Message.Hello hello, long now) {
     Standing standing = hello.standing();
+    if (standing.isInquiry()) {
+      strangers.claimsRow(from, now);
+    }
     if (standing.state() == Standing.State.CLIENT) {
       own.greeted(from, hello, now);
     } else if (standing.state() != Standing.State.SETTLED || standing.known().isEmpty()) {
       port.send(from, new Message.OtherEngine());
+    } else if (!isNewcomer(standing.known().orElseThrow().origin(), now)) {
+      port.metStranger(from);
     } else {
       end(
           """
@@ -318,5 +370,13 @@ public final class StoreAgreement implements Agreement {
               .formatted(from),
           now);
     }
+  }
+
+  /// Returns whether this node has just been started beside a running cluster. The first node with
+  /// a database admits itself before any peer can tell it of that cluster.
+  private boolean isNewcomer(Origin running, long now) {
+    return running.founded() <= startedOnWallClock
+        && now - started < NEWCOMER_LEASES * rules.lease().toNanos()
+        && (!own.isMember() || own.view().orElseThrow().members().size() == 1);
   }
 }

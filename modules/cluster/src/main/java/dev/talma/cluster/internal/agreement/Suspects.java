@@ -15,6 +15,7 @@ import java.util.Set;
 ///   overloaded node reports many members as silent, so one report counts only in a cluster of two.
 /// - *No store.* The suspect has not reached the store for three leases, although another member
 ///   does. The wait lets all members notice an outage of the whole store.
+/// - *Cut off.* The suspect is on the losing side of a [Partition].
 ///
 /// The first two reasons count only with [Rules#fastFailover()]. A suspicion lasts until the
 /// suspect follows the view that contains it. So the suspect ends its former actors before it gets
@@ -25,6 +26,7 @@ final class Suspects {
 
   private final Rules rules;
   private final Beats beats;
+  private final Partition partition;
 
   /// For each member with a refused connection: its beat when the first report was seen.
   private final Map<NodeId, Long> refusedAtBeat = new HashMap<>();
@@ -38,6 +40,7 @@ final class Suspects {
   Suspects(Rules rules, Beats beats) {
     this.rules = rules;
     this.beats = beats;
+    this.partition = new Partition(rules);
   }
 
   void saw(Table table, long now) {
@@ -68,6 +71,13 @@ final class Suspects {
     }
     aloneSince.keySet().retainAll(withoutStore);
     withoutStore.forEach(id -> aloneSince.putIfAbsent(id, now));
+    if (table.view().voters().isEmpty()) { // with voters, their quorum decides
+      partition.saw(table, id -> beats.silence(id, now) <= rules.lease().toNanos() / 2, now);
+    }
+  }
+
+  boolean isPartitioned() {
+    return partition.exists();
   }
 
   private static long beat(Table table, NodeId id) {
@@ -102,6 +112,7 @@ final class Suspects {
     List<AgreedMember> members = table.view().members();
     return members.stream()
         .filter(other -> !other.isClient() && !hasMissedBeat(other.id(), now))
+        .filter(other -> !partition.hasLost(other.id()))
         .filter(
             other -> other.suspected() == 0 || members.indexOf(other) < members.indexOf(suspect))
         .map(other -> table.rows().get(other.id()))
@@ -120,7 +131,8 @@ final class Suspects {
       return true;
     }
     long alone = now - aloneSince.getOrDefault(member.id(), now);
-    return alone >= STORE_LEASES * rules.lease().toNanos()
+    return partition.hasLost(member.id())
+        || alone >= STORE_LEASES * rules.lease().toNanos()
         || (rules.fastFailover() && seemsDead(table, member.id(), now));
   }
 }

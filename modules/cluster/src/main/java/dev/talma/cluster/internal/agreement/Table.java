@@ -48,4 +48,13 @@ public record Table(View view, Map<NodeId, Row> rows) {
         && row.beat() >= renewal.beat()
         && view.find(renewal.node()).filter(member -> member.since() > row.revoked()).isPresent();
   }
+
+  /// Returns whether a member without a vote has left, and is not revoked yet.
+  public boolean awaitsRevocation(NodeId node) {
+    Row row = rows.get(node);
+    return row != null
+        && row.report().phase() == Report.Phase.HAS_LEFT
+        && !view.voters().contains(node)
+        && view.find(node).filter(member -> member.since() > row.revoked()).isPresent();
+  }
 }

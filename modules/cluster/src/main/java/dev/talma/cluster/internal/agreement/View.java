@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The numbered list of members that all nodes follow. The engine stores only one view with each
@@ -88,6 +89,18 @@ public record View(
     return origin.equals(other.origin)
         && members.equals(other.members)
         && types.equals(other.types);
+  }
+
+  /// {@return whether a leaving node votes, and can still hand its vote to a member that stays} On
+  /// slow links, the handover itself can interrupt the lease. So a connection with a quorum
+  /// suffices.
+  ///
+  /// @param isConnected whether the leaving node has a session with another node
+  public boolean awaitsVoteOf(NodeId leaving, Predicate<NodeId> isConnected, boolean hasLease) {
+    return voters.contains(leaving)
+        && members.stream().anyMatch(each -> each.serves() && !each.id().equals(leaving))
+        && (hasLease
+            || 2 * voters.stream().filter(isConnected.or(leaving::equals)).count() > voters.size());
   }
 
   /// {@return the moves of all types; a move occurs once for each of its shards}

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.coordination;
 
+import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Agreement;
@@ -18,11 +19,14 @@ import dev.talma.cluster.internal.transport.Session;
 import dev.talma.codec.format.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -50,10 +54,13 @@ public final class AgreedViews {
   /// The number of ticks in each period.
   private static final long TICKS = 8;
 
+  private static final int LOGGED_STRANGERS = 1000;
+
   private final NodeId self;
   private final Engine engine;
   private final Supplier<Founders> founders;
   private final Listener listener;
+  private final @Nullable AddressChecks addresses;
   private final ScheduledExecutorService thread;
   private final @Nullable StoreCaller caller;
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
@@ -64,6 +71,8 @@ public final class AgreedViews {
   /// Until when this node waits for its first vote; empty if it does not wait.
   private volatile OptionalLong voteDue = OptionalLong.empty();
 
+  private final Set<NodeId> loggedStrangers = new HashSet<>();
+  private volatile Set<NodeId> unconfirmed = Set.of();
   private boolean hasJoined;
   private volatile Optional<View> view = Optional.empty();
 
@@ -82,7 +91,14 @@ public final class AgreedViews {
   }
 
   /// @param founders the nodes that can create a cluster
-  public AgreedViews(NodeId self, Engine engine, Supplier<Founders> founders, Listener listener) {
+  /// @param addresses null if nodes join without a check of their addresses
+  public AgreedViews(
+      NodeId self,
+      Engine engine,
+      Supplier<Founders> founders,
+      @Nullable AddressChecks addresses,
+      Listener listener) {
+    this.addresses = addresses;
     this.self = self;
     this.engine = engine;
     this.founders = founders;
@@ -150,6 +166,7 @@ public final class AgreedViews {
     if (agreement != null) {
       agreement.tick(System.nanoTime());
       reachesEngine = agreement.reachesEngine(System.nanoTime());
+      unconfirmed = agreement.unconfirmed();
     }
   }
 
@@ -180,6 +197,11 @@ public final class AgreedViews {
     return reachesEngine;
   }
 
+  /// See [Agreement#unconfirmed].
+  public boolean isConfirmed(NodeId member) {
+    return !unconfirmed.contains(member);
+  }
+
   // --- the other nodes
 
   /// Called when a session has opened.
@@ -197,6 +219,9 @@ public final class AgreedViews {
           known -> {
             if (!peers.containsKey(session.peer())) {
               known.disconnected(session.peer(), System.nanoTime());
+              if (addresses != null) {
+                addresses.forget(session.peer());
+              }
             }
           });
     }
@@ -234,6 +259,7 @@ public final class AgreedViews {
     @Override
     public void follow(View next) {
       Optional<View> former = view;
+      unconfirmed = Objects.requireNonNull(agreement).unconfirmed();
       view = Optional.of(next);
       if (next.voters().contains(self)) {
         voteDue = OptionalLong.empty();
@@ -254,6 +280,38 @@ public final class AgreedViews {
     @Override
     public void refused(String why) {
       listener.refused(why);
+    }
+
+    @Override
+    public void metStranger(NodeId peer) {
+      if (loggedStrangers.size() >= LOGGED_STRANGERS) {
+        loggedStrangers.clear();
+      }
+      if (loggedStrangers.add(peer)) {
+        Peer known = peers.get(peer);
+        LOG.warn(
+            "{} belongs to another cluster of the same name. One of the two clusters runs on a copy of"
+                + " the other's database, or has another engine. This node, {}, stays apart from it",
+            known == null ? peer : peer + " at " + known.session.address(),
+            self);
+      }
+    }
+
+    @Override
+    public void disconnect(NodeId peer) {
+      Peer known = peers.get(peer);
+      if (known != null) {
+        known.session.close("the two nodes use different copies of the database");
+      }
+    }
+
+    @Override
+    public boolean hasReached(NodeId peer, Address address) {
+      return addresses == null
+          || addresses.hasReached(
+              peer,
+              address,
+              () -> agree(known -> known.received(peer, new Message.Changed(), System.nanoTime())));
     }
 
     @Override
@@ -303,9 +361,8 @@ public final class AgreedViews {
 
   /// Returns whether this node votes, and a member that stays could take over the vote.
   public boolean hasVoteToHandOver() {
-    return view.filter(known -> known.voters().contains(self)).stream()
-        .flatMap(known -> known.members().stream())
-        .anyMatch(member -> member.serves() && !member.id().equals(self));
+    return view.filter(known -> known.awaitsVoteOf(self, peers::containsKey, isValid()))
+        .isPresent();
   }
 
   /// Ends the threads, after the tasks that wait now. Later calls have no effect.

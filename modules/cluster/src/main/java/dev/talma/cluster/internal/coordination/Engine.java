@@ -7,10 +7,12 @@ import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.Rules;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.ViewStore;
+import dev.talma.cluster.internal.postgres.LostCommits;
 import dev.talma.cluster.internal.postgres.PostgresViews;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +31,13 @@ public record Engine(Rules rules, Optional<ViewStore> store) {
   /// {@return the engine that some settings choose}
   ///
   /// @param memory the engine of a development cluster; null for other clusters
+  /// @param onLoss gets a sentence when the database has lost commits
   /// @throws IllegalArgumentException if a client could never find a cluster
-  public static Engine of(ClusterSettings settings, NodeId self, @Nullable MemoryViews memory) {
+  public static Engine of(
+      ClusterSettings settings,
+      NodeId self,
+      @Nullable MemoryViews memory,
+      Consumer<String> onLoss) {
     Timing timing = settings.timing();
     Rules rules =
         new Rules(
@@ -41,7 +48,7 @@ public record Engine(Rules rules, Optional<ViewStore> store) {
     Optional<ViewStore> store =
         settings
             .postgres()
-            .<ViewStore>map(source -> postgres(source, settings, self))
+            .<ViewStore>map(source -> postgres(source, settings, self, onLoss))
             .or(() -> Optional.ofNullable(memory));
     if (settings.isClient() && store.isEmpty() && settings.seeds().isEmpty()) {
       throw new IllegalArgumentException(
@@ -51,7 +58,8 @@ public record Engine(Rules rules, Optional<ViewStore> store) {
     return new Engine(rules, store);
   }
 
-  private static ViewStore postgres(DataSource source, ClusterSettings settings, NodeId self) {
+  private static ViewStore postgres(
+      DataSource source, ClusterSettings settings, NodeId self, Consumer<String> onLoss) {
     View empty =
         View.founding(new Origin(System.currentTimeMillis(), self), List.of(), Rules.SHARDS);
     long timeout =
@@ -59,7 +67,12 @@ public record Engine(Rules rules, Optional<ViewStore> store) {
             settings.timing().lease().toNanos() / 2,
             SHORTEST_TIMEOUT.toNanos(),
             LONGEST_TIMEOUT.toNanos());
-    return new PostgresViews(source, settings.clusterName(), empty, Duration.ofNanos(timeout));
+    return new PostgresViews(
+        source,
+        settings.clusterName(),
+        empty,
+        Duration.ofNanos(timeout),
+        new LostCommits(self, onLoss));
   }
 
   /// {@return what a node has to reach to renew its lease, in words}

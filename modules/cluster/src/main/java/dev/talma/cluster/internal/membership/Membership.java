@@ -327,7 +327,7 @@ public final class Membership implements SessionListener, AutoCloseable {
       case MemberFrame.Values(Published values) -> published.learn(peer, values);
       case MemberFrame.ValuesWanted() -> sendValues(peer);
       case MemberFrame.Rumour rumour -> {
-        if (!rumour.origin().equals(self) && isKnown(rumour.origin())) {
+        if (members.contains(peer) && !rumour.origin().equals(self) && isKnown(rumour.origin())) {
           published.learn(rumour.origin(), rumour.published());
           swim().received(peer, rumour);
         }

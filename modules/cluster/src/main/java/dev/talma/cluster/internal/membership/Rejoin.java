@@ -231,7 +231,7 @@ final class Rejoin {
       var _ =
           network
               .get()
-              .connect(endpoint.address())
+              .connectAs(endpoint.address(), entry.address.host())
               .whenComplete(
                   (session, failure) ->
                       loop.execute(() -> tried(entry, endpoint, session, failure)));

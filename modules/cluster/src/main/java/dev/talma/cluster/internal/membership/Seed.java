@@ -15,8 +15,8 @@ import java.util.function.Predicate;
 record Seed(int nodes, List<Endpoint> endpoints) {
   /// A place at which one node may be.
   ///
-  /// @param address the address to connect to. For a host that is one node, this is its name: TLS
-  ///   may have to check the name, and the network tries all its IP addresses
+  /// @param address the address to connect to. For a host that is one node, this is its name, and
+  ///   the network tries all its IP addresses
   /// @param key equal for two seeds that have the same IP address and port
   /// @param isOwn whether this node is at this place
   record Endpoint(Address address, Address key, boolean isOwn) {}

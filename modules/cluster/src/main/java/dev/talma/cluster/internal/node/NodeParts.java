@@ -9,6 +9,7 @@ import dev.talma.cluster.internal.agreement.Offer;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.Report;
 import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.coordination.AddressChecks;
 import dev.talma.cluster.internal.coordination.AgreedViews;
 import dev.talma.cluster.internal.coordination.Engine;
 import dev.talma.cluster.internal.coordination.JoinCheck;
@@ -39,6 +40,7 @@ import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.codec.format.Schema;
 import dev.talma.durable.Store;
+import dev.talma.observation.Problem;
 import dev.talma.remote.Gateway;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,9 +49,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -93,6 +97,7 @@ final class NodeParts {
   final Sessions sessions;
   final Engine engine;
   final ViewChanges viewChanges;
+  final Reachability reachability;
   private final ClusterSettings settings;
   private final NodeId id;
   private final Runnable end;
@@ -104,6 +109,7 @@ final class NodeParts {
   private final boolean isDevelopment;
   private final Versions versions;
   private final JoinCheck joinCheck;
+  private final AddressChecks addressChecks = new AddressChecks(this::identify);
   private @Nullable NettyNetwork network;
 
   /// Runs the checks that are repeated every second. This thread may run code of the program.
@@ -124,7 +130,12 @@ final class NodeParts {
     this.versions = versions;
     this.end = end;
     this.id = id;
-    this.engine = Engine.of(settings, id, memory);
+    this.engine =
+        Engine.of(
+            settings,
+            id,
+            memory,
+            detail -> gateway.local().problems().report(Problem.Kind.LOST_COMMITS, "", detail));
     this.isDevelopment = memory != null;
     this.gateway = gateway;
     if (settings.isClient()) {
@@ -156,12 +167,19 @@ final class NodeParts {
     this.membership =
         new Membership(id, seeds.stream().map(Address::parse).toList(), settings.timing(), members);
     this.viewChanges = new ViewChanges(id, this);
-    this.views = new AgreedViews(id, engine, membership::founders, viewChanges);
-    membership.onSuspicions(all -> views.say(report -> report.withSuspects(all)));
+    this.views =
+        new AgreedViews(
+            id, engine, membership::founders, isDevelopment ? null : addressChecks, viewChanges);
+    this.reachability = new Reachability(id, this, correlations);
+    membership.onSuspicions(
+        all -> {
+          views.say(report -> report.withSuspects(all));
+          reachability.suspects(all.keySet());
+        });
     this.joinCheck =
         new JoinCheck(
             id,
-            member -> refusal(member).isPresent(),
+            member -> views.isConfirmed(member.id()) && refusal(member).isPresent(),
             settings.timing().lease(),
             System.nanoTime());
     this.leases =
@@ -227,6 +245,10 @@ final class NodeParts {
       throw new IllegalStateException(id + " does not listen yet");
     }
     return network.address();
+  }
+
+  private CompletableFuture<NodeId> identify(Address at) {
+    return Objects.requireNonNull(network).identify(at);
   }
 
   long controlFrames() {
@@ -316,6 +338,7 @@ final class NodeParts {
     boolean storeFails = gateway.storeFails();
     views.say(report -> report.withStoreFails(storeFails));
     correlations.sweep(outgoing::reaches);
+    reachability.report(addressChecks.failures());
   }
 
   boolean hasSession(NodeId node) {
@@ -380,7 +403,10 @@ final class NodeParts {
   /// Returns whether this node can deliver messages to named actors. The result stays true while
   /// other nodes join and leave.
   boolean isReady() {
-    return isOpen() && mover.routing().isReady() && !views.awaitsVote();
+    return isOpen()
+        && mover.routing().isReady()
+        && !views.awaitsVote()
+        && reachability.cutOffFrom().isEmpty();
   }
 
   /// Returns whether there are enough members, this node has a link with each of them, and it has
@@ -437,9 +463,9 @@ final class NodeParts {
           "This node leaves, although the task of a leader has not ended. Another node may run the"
               + " task at the same time");
     }
-    // The others may need this vote for their quorum. Without a lease, no handover can happen.
+    // The others may need this vote for their quorum.
     await(
-        () -> !views.hasVoteToHandOver() || !mover.routing().isValid(),
+        () -> !views.hasVoteToHandOver(),
         settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
   }
 

@@ -1,9 +1,11 @@
 package dev.talma.cluster.internal.node;
 
+import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.observation.Problem.Kind;
 import dev.talma.observation.Problems;
 import java.time.Duration;
+import java.util.List;
 
 /// Reports the problem [Kind#NO_QUORUM] while named actors cannot run. A starting node first gets
 /// some time to join.
@@ -22,20 +24,38 @@ final class QuorumCheck {
   void run() {
     Problems problems = parts.gateway.local().problems();
     Routing routing = parts.mover.routing();
-    if (routing.isReady()) {
+    List<AgreedMember> winners = parts.reachability.cutOffFrom();
+    if (routing.isReady() && winners.isEmpty()) {
       wasReady = true;
       problems.clear(Kind.NO_QUORUM, "");
     } else if (parts.isOpen()
         && !parts.viewChanges.isAllClosing()
         && (wasReady || System.nanoTime() - joinedBy > 0)) {
       problems.report(
-          Kind.NO_QUORUM, "", "This node cannot run or reach named actors. " + why(routing));
+          Kind.NO_QUORUM,
+          "",
+          "This node cannot run or reach named actors. " + why(routing, winners));
     }
   }
 
-  private String why(Routing routing) {
+  private static List<String> shown(List<AgreedMember> members) {
+    return members.stream().map(each -> each.id() + " at " + each.address()).toList();
+  }
+
+  private String why(Routing routing, List<AgreedMember> winners) {
+    if (routing.isReady()) {
+      return "It is cut off from the members that serve the durable actors, " + shown(winners);
+    }
     if (routing.owners().isEmpty()) {
-      return "It is no member of a cluster yet";
+      return "It is no member of a cluster yet"
+          + parts
+              .views
+              .view()
+              .map(
+                  view ->
+                      ". It has to reach the members %s, and they have to reach it at %s"
+                          .formatted(shown(view.members()), parts.address()))
+              .orElse("");
     }
     return routing.isValid()
         ? routing.refusal().orElse("")

@@ -249,6 +249,14 @@ final class Sessions implements SessionListener {
     }
   }
 
+  /// Runs a task after the frames that have arrived from a node, if there is a link with it.
+  void afterFrames(NodeId peer, Runnable task) {
+    Contact contact = contacts.get(peer);
+    if (contact != null) {
+      contact.reader.add(task);
+    }
+  }
+
   /// Called when a node is lost for good. If the node comes back, it gets a new link.
   ///
   /// @param why the reason, for the lost node

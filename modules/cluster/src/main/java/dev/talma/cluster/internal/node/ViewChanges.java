@@ -66,6 +66,7 @@ final class ViewChanges implements AgreedViews.Listener {
     if (view.contains(id)) {
       Routing routing = parts.mover.routing();
       parts.mover.follow(view);
+      parts.reachability.followed(parts.mover.routing());
       if (before.isEmpty() || !view.hasSamePlaces(former)) {
         parts.members.follow(view);
         logMissingMembers(routing);
@@ -87,7 +88,7 @@ final class ViewChanges implements AgreedViews.Listener {
               + " afterwards",
           parts.gateway.storeFails()
               ? "only this node cannot reach the store"
-              : "it seemed to be dead");
+              : "it seemed to be dead, or older members do not reach it");
     }
   }
 

@@ -72,6 +72,7 @@ public final class PostgresViews implements ViewStore {
   private final ReservedConnection connection;
   private final String cluster;
   private final View empty;
+  private final LostCommits losses;
   private boolean hasTables;
 
   /// The last view that was read. The database sends a view only if it has another number.
@@ -79,7 +80,9 @@ public final class PostgresViews implements ViewStore {
 
   /// @param empty the view of a cluster that has no row yet
   /// @param timeout how long a statement may take
-  public PostgresViews(DataSource source, String cluster, View empty, Duration timeout) {
+  public PostgresViews(
+      DataSource source, String cluster, View empty, Duration timeout, LostCommits losses) {
+    this.losses = losses;
     this.connection = new ReservedConnection(source, timeout);
     this.cluster = text(cluster);
     this.empty = empty;
@@ -93,12 +96,28 @@ public final class PostgresViews implements ViewStore {
         createTables(statement);
       }
       for (Command command : commands) {
-        statement.executeUpdate(sql(command));
+        if (command instanceof Command.Renew renewal) {
+          renew(statement, renewal);
+        } else {
+          statement.executeUpdate(sql(command));
+        }
       }
       return read(statement);
     } catch (SQLException e) {
       connection.discard();
       throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  /// The subquery of `returning` sees the row as it was before the statement.
+  private void renew(Statement statement, Command.Renew renewal) throws SQLException {
+    String before =
+        " returning (select o.beat from talma_node o where (o.cluster, o.name, o.incarnation)"
+            + " = (n.cluster, n.name, n.incarnation))";
+    try (ResultSet row = statement.executeQuery(sql(renewal) + before)) {
+      if (row.next() && losses.renewed(renewal.node(), row.getLong(1), renewal.beat())) {
+        last = empty; // another view may have the number of the last one now
+      }
     }
   }
 

@@ -1,8 +1,10 @@
 package dev.talma.cluster.internal.postgres;
 
+import dev.talma.jdbc.PoolBypass;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -17,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A pool reports a connection that it does not get back as a leak. So this class exchanges a
 /// borrowed connection at each call: it asks for the next one in the background, and gives the
-/// present one back only when it has the next one.
+/// present one back only when it has the next one. Without any connection, it also tries a
+/// [PoolBypass].
 ///
 /// *Threading*: one thread at a time.
 final class ReservedConnection {
@@ -26,7 +29,7 @@ final class ReservedConnection {
 
   private static final long EXCHANGE = Duration.ofMillis(400).toNanos();
 
-  private final DataSource source;
+  private final PoolBypass source;
   private final Duration timeout;
 
   /// Platform threads, because a virtual thread might not run while actors compute.
@@ -47,7 +50,7 @@ final class ReservedConnection {
 
   /// @param timeout how long the database may take to answer
   ReservedConnection(DataSource source, Duration timeout) {
-    this.source = source;
+    this.source = new PoolBypass(source);
     this.timeout = timeout;
     this.askedAt = System.nanoTime();
   }
@@ -74,7 +77,7 @@ final class ReservedConnection {
     }
     CompletableFuture<Held> attempt = next == null ? ask() : next;
     try {
-      Held got = attempt.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      Held got = firstOfBothWays(attempt);
       next = null;
       return got;
     } catch (ExecutionException e) {
@@ -88,12 +91,46 @@ final class ReservedConnection {
     }
   }
 
+  private Held firstOfBothWays(CompletableFuture<Held> attempt)
+      throws ExecutionException, InterruptedException, TimeoutException {
+    long end = System.nanoTime() + timeout.toNanos();
+    while (true) {
+      try {
+        return attempt.get(PoolBypass.PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException late) {
+        if (System.nanoTime() - end >= 0) {
+          throw late;
+        }
+        openers.execute(() -> bypass(attempt));
+      }
+    }
+  }
+
+  private void bypass(CompletableFuture<Held> attempt) {
+    try {
+      Optional<Connection> connection = source.open();
+      if (connection.isPresent()) {
+        complete(attempt, connection.get());
+      }
+    } catch (SQLException | RuntimeException _) {
+      // The attempt still waits for the pool, and gets its failure.
+    }
+  }
+
+  private void complete(CompletableFuture<Held> attempt, Connection connection)
+      throws SQLException {
+    Held opened = prepare(connection);
+    if (!attempt.complete(opened)) {
+      giveBack(opened);
+    }
+  }
+
   private CompletableFuture<Held> ask() {
     CompletableFuture<Held> attempt = new CompletableFuture<>();
     openers.execute(
         () -> {
           try {
-            attempt.complete(open());
+            complete(attempt, source.borrow());
           } catch (SQLException | RuntimeException e) {
             attempt.completeExceptionally(e);
           }
@@ -103,8 +140,7 @@ final class ReservedConnection {
     return attempt;
   }
 
-  private Held open() throws SQLException {
-    Connection connection = source.getConnection();
+  private Held prepare(Connection connection) throws SQLException {
     try {
       Held opened =
           new Held(connection, connection.getAutoCommit(), connection.getNetworkTimeout());

@@ -151,7 +151,7 @@ final class Leader {
               raft.getReport().thenCompose(report -> promote(seat, report.getResult(), index));
           case Voters.Step.Remove(Seat seat) ->
               raft.changeMembership(seat, MembershipChangeMode.REMOVE_MEMBER, index);
-          case Voters.Step.HandOver(Seat seat) -> raft.transferLeadership(seat);
+          case Voters.Step.HandOver(Seat seat) -> replica.handOver(seat);
         };
     isChanging = true;
     var _ =

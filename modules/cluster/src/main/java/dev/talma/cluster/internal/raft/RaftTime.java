@@ -68,6 +68,13 @@ final class RaftTime extends Clock implements RaftNodeExecutor {
     tasks.add(new Task(elapsed + (long) (unit.toNanos(delay) * factor / speed), orders++, task));
   }
 
+  /// Gives the next election the longest timeout. At a handover, only slow links can delay its
+  /// votes.
+  void expectNoRival() {
+    growth = MOST_GROWTH;
+    lastElection = millis();
+  }
+
   /// {@return the factor for the timeout of an election} MicroRaft varies it by only 2 %. That is
   /// less than a tick, so two candidates could split the votes again and again. The timeout also
   /// grows while elections fail, because messages may be slow.

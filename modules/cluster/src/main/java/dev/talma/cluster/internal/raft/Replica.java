@@ -14,9 +14,12 @@ import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.TriggerLeaderElectionRequest;
+import io.microraft.model.message.VoteRequest;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
 import java.util.Collection;
@@ -39,11 +42,10 @@ final class Replica {
           .setLeaderHeartbeatPeriodSecs(1)
           .setLeaderHeartbeatTimeoutSecs(RaftTime.LEASE_SECONDS / 3)
           .setLeaderElectionTimeoutMillis(RaftTime.ELECTION_MILLIS)
-          // A new voter searches the log backwards, one entry in each round trip. So it stays
-          // short.
+          // A new voter gets the log since the last snapshot, so it stays short.
           .setCommitCountToTakeSnapshot(100)
           .setMaxPendingLogEntryCount(1000)
-          .setAppendEntriesRequestBatchSize(50)
+          .setAppendEntriesRequestBatchSize(Pipelining.BATCH)
           .setTransferSnapshotsFromFollowersEnabled(false)
           .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE / 1000)
           .build();
@@ -54,9 +56,12 @@ final class Replica {
   private final RaftTime time;
   private final RaftNode raft;
   private final Planner planner;
+  private final Pipelining pipelining = new Pipelining();
+  private final long modesty;
 
-  /// Until this time, this node does not ask for votes. So the founder wins the first election.
-  private final long modestUntil;
+  /// Until this time, this node does not ask for votes. So the founder wins the first election, and
+  /// the chosen voter wins that of a handover.
+  private long modestUntil;
 
   private Table table;
   private long now;
@@ -75,8 +80,8 @@ final class Replica {
     this.origin = origin;
     this.network = network;
     this.now = now;
-    this.modestUntil =
-        origin.founder().equals(seat.node()) ? now : now + rules.lease().toNanos() / 3;
+    this.modesty = rules.lease().toNanos() / 3;
+    this.modestUntil = origin.founder().equals(seat.node()) ? now : now + modesty;
     this.time = new RaftTime(rules.lease(), random, now);
     List<NodeId> voters = first.stream().map(Seat::node).toList();
     this.table = new Table(View.founding(origin, voters, rules.shards()), Map.of());
@@ -138,6 +143,21 @@ final class Replica {
     time.run(present);
   }
 
+  /// See [Pipelining#flush]. Called at each tick.
+  void flush() {
+    if (!isOver()) {
+      pipelining.flush((RaftNodeImpl) raft);
+    }
+  }
+
+  /// Makes another voter the leader.
+  CompletableFuture<?> handOver(Seat to) {
+    modestUntil = now + 2 * modesty;
+    CompletableFuture<?> done = raft.transferLeadership(to);
+    time.submit(() -> pipelining.handOver((RaftNodeImpl) raft, to));
+    return done;
+  }
+
   /// Replicates a command. The result is the table after the command.
   CompletableFuture<Table> write(Command command) {
     return raft.<Table>replicate(command).thenApply(Ordered::getResult);
@@ -156,13 +176,22 @@ final class Replica {
         && leader().isEmpty()) {
       ((RaftNodeImpl) raft).toFollower(answer.getTerm());
     }
-    raft.handle(message);
+    if (message instanceof TriggerLeaderElectionRequest) {
+      time.expectNoRival();
+    } else if (message instanceof VoteRequest request && !request.isSticky()) {
+      modestUntil = now + 2 * modesty;
+    }
+    raft.handle(
+        message instanceof InstallSnapshotResponse wish
+            ? pipelining.current((RaftNodeImpl) raft, wish)
+            : message);
   }
 
   private final class ToOthers implements Transport {
     @Override
     public void send(RaftEndpoint endpoint, RaftMessage message) {
       Seat to = (Seat) endpoint;
+      pipelining.sends(to, message);
       boolean isEarly = message instanceof PreVoteRequest && now - modestUntil < 0;
       if (!isEarly && !to.node().equals(seat.node())) {
         byte[] bytes = RaftFormat.bytes(new RaftFormat.Packet(to, message));

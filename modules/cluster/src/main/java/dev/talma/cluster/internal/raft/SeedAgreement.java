@@ -155,6 +155,9 @@ public final class SeedAgreement implements Agreement {
     }
     hasNews = true;
     work(now);
+    if (replica != null) {
+      replica.flush();
+    }
   }
 
   // --- looking for a cluster
@@ -337,6 +340,9 @@ public final class SeedAgreement implements Agreement {
 
   private void store(NodeId from, Message.Renew request) {
     Replica present = Objects.requireNonNull(replica);
+    if (present.table().awaitsRevocation(request.renewal().node())) {
+      return; // on slow links, a further beat would overtake each revocation
+    }
     renewals.add(from, request).ifPresent(first -> write(present, renewals, first));
   }
 
@@ -479,6 +485,9 @@ public final class SeedAgreement implements Agreement {
 
   @Override
   public void received(NodeId from, Message message, long now) {
+    if (isUnfounded(from, message, now)) {
+      return;
+    }
     switch (message) {
       case Message.Hello hello -> {
         search.heard(from, hello.standing(), now);
@@ -500,6 +509,7 @@ public final class SeedAgreement implements Agreement {
         }
       }
       case Message.Raft raft -> raft(raft, now);
+      case Message.OtherEngine() when own.isMember() -> port.metStranger(from);
       case Message.OtherEngine() ->
           port.refused(
               """
@@ -510,5 +520,23 @@ public final class SeedAgreement implements Agreement {
       case Message.Changed() -> {}
     }
     work(now);
+  }
+
+  /// Returns whether a node that is no member speaks for the engine or for another node, although
+  /// the engine answers. Without a lease, this node listens to it, because all members that it
+  /// knows may have been replaced.
+  private boolean isUnfounded(NodeId from, Message message, long now) {
+    boolean speaksForOthers =
+        switch (message) {
+          case Message.Decided _, Message.Renewed _, Message.Return _ -> true;
+          case Message.Alive alive -> isOwn(alive.origin());
+          case Message.Renew passedOn -> !passedOn.renewal().node().equals(from);
+          default -> false;
+        };
+    return speaksForOthers
+        && own.hasLease(now)
+        && reachesEngine(now)
+        && !own.view().orElseThrow().contains(from)
+        && !servers().contains(from);
   }
 }

@@ -164,11 +164,19 @@ public final class Correlations {
   /// Called when a node is lost. Fails the asks that only the lost node could answer.
   public void lost(NodeId node, String why) {
     losses.put(node, new Loss(next.get(), why));
+    lost(node, _ -> true, why);
+  }
+
+  /// Called when a node has lost some of its actors. Fails the asks to them that only this node
+  /// could answer.
+  ///
+  /// @param targets selects the references that were asked
+  public void lost(NodeId node, Predicate<Object> targets, String why) {
     for (long correlation : waiting.keySet()) {
       change(
           correlation,
           asked ->
-              asked.custody.counts().getOrDefault(node, 0) != 0
+              asked.custody.counts().getOrDefault(node, 0) != 0 && targets.test(asked.target)
                   ? asked.with(asked.custody.without(node), why)
                   : asked);
     }

@@ -36,7 +36,12 @@ final class Connector {
   /// @param to the address of the node
   /// @param relay the address of the node that forwards the connection; empty for a direct
   ///   connection
-  record Way(Address to, Optional<Address> relay) {
+  /// @param host the name that the certificate at the [first][#first()] address must have
+  record Way(Address to, Optional<Address> relay, String host) {
+    Way(Address to, Optional<Address> relay) {
+      this(to, relay, relay.orElse(to).host());
+    }
+
     /// {@return the address to which this node connects}
     Address first() {
       return relay.orElse(to);
@@ -140,7 +145,12 @@ final class Connector {
                     var handshake = new Handshake(scope, channel, Optional.of(way), outcome);
                     scope
                         .tls()
-                        .ifPresent(tls -> channel.pipeline().addLast(tls.client(way.first())));
+                        .ifPresent(
+                            tls ->
+                                channel
+                                    .pipeline()
+                                    .addLast(
+                                        tls.client(new Address(way.host(), way.first().port()))));
                     channel.pipeline().addLast(handshake.reader());
                   }
                 })

@@ -206,6 +206,17 @@ public final class NettyNetwork implements Network {
     return connect(new Connector.Way(to, Optional.of(relay)), true);
   }
 
+  @Override
+  public CompletableFuture<Session> connectAs(Address to, String host) {
+    return connect(new Connector.Way(to, Optional.empty(), host), true);
+  }
+
+  /// {@return the node that answers a new connection to an address} A present session with that
+  /// node stays.
+  public CompletableFuture<NodeId> identify(Address at) {
+    return connector.connect(new Connector.Way(at, Optional.empty())).thenApply(Session::peer);
+  }
+
   /// @param mayBeRelayed whether a relayed session suffices if there is one
   private CompletableFuture<Session> connect(Connector.Way way, boolean mayBeRelayed) {
     if (closed.get()) {

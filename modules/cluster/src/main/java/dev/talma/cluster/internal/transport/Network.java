@@ -37,6 +37,14 @@ public interface Network extends AutoCloseable {
   ///   addresses are tried
   CompletableFuture<Session> connect(Address address);
 
+  /// As [#connect(Address)], for one of the IP addresses of a host name. {@return the session}
+  ///
+  /// @param address the IP address and the port
+  /// @param host the name against which TLS checks the certificate
+  default CompletableFuture<Session> connectAs(Address address, String host) {
+    return connect(address);
+  }
+
   /// {@return a direct session with the node at an address; opens one if there is none} The direct
   /// session replaces a relayed session. If no direct session can be opened, a relayed session
   /// stays.

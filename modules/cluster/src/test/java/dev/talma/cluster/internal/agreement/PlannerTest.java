@@ -331,7 +331,7 @@ class PlannerTest {
   void memberThatAnswersProbesMayReturnLateAfterOutageOfDatabase() {
     now += 10 * LEASE;
     planner.forgiveUntil(now);
-    planner.awaitReturn(now);
+    planner.awaitReturn(member -> !planner.isReported(member.id()), now);
     living.remove(B);
     living.remove(C);
     say(A, report -> report.withSuspects(Map.of(C, Suspicion.SILENT)));

@@ -208,13 +208,21 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   private void goOnLeaving() {
     boolean isLate = world.now > phaseEnds;
     if (phase == Report.Phase.LEAVES
-        && (isLate || (actors.hasLeft() && links.values().stream().allMatch(Queue::isEmpty)))) {
+        && (isLate
+            || (actors.hasLeft()
+                && !hasVoteToHandOver()
+                && links.values().stream().allMatch(Queue::isEmpty)))) {
       actors.crash();
       enter(Report.Phase.HAS_LEFT, 2000);
     } else if (phase == Report.Phase.HAS_LEFT && (isLate || view == null || !view.contains(id))) {
       world.log(id + " has left" + (isLate ? ", late" : ""));
       crash();
     }
+  }
+
+  private boolean hasVoteToHandOver() {
+    View known = view;
+    return known != null && known.awaitsVoteOf(id, peers::contains, isValid());
   }
 
   // --- the lock
@@ -264,7 +272,7 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
     SimulatedNode target = world.find(to).orElse(null);
     if (target != null && world.random.nextInt(100) >= world.loss) {
       target.later(
-          world.someDelay(),
+          world.delayBetween(place, target.place),
           () -> {
             if (world.isOpen(place, target.place)) {
               world.logDetail(() -> id + " -> " + to + " " + message);
@@ -329,6 +337,21 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
   @Override
   public void refused(String why) {
     throw new IllegalStateException(id + " is refused: " + why);
+  }
+
+  @Override
+  public void metStranger(NodeId peer) {
+    world.log(id + " finds no row of " + peer);
+  }
+
+  @Override
+  public void disconnect(NodeId peer) {
+    throw new IllegalStateException(id + " takes " + peer + " for a node of another database");
+  }
+
+  @Override
+  public boolean hasReached(NodeId peer, Address address) {
+    return peers.contains(peer);
   }
 
   @Override

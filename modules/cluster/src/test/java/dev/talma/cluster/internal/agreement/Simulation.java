@@ -38,6 +38,11 @@ final class Simulation {
   private int runs;
 
   Simulation(Kind kind, long seed, int count) {
+    this(kind, seed, count, 0);
+  }
+
+  /// @param seedNodes how many nodes are seeds; 0 for a random number
+  Simulation(Kind kind, long seed, int count, int seedNodes) {
     world = new World(seed);
     Random random = world.random;
     rules =
@@ -46,14 +51,17 @@ final class Simulation {
     invariants = new Invariants(world, ledger);
     store = new SimulatedStore(world::at, random);
     database = kind == Kind.DATABASE ? new SimulatedDatabase(world, rules.shards()) : null;
-    seeds = Math.min(count, List.of(1, 2, 3, 3, 3, 5).get(random.nextInt(6)));
+    seeds =
+        seedNodes > 0
+            ? seedNodes
+            : Math.min(count, List.of(1, 2, 3, 3, 3, 5).get(random.nextInt(6)));
     for (int i = 0; i < count; i++) {
       int place = i;
       world.at(random.nextInt(2000), () -> start(place));
     }
   }
 
-  private void start(int place) {
+  void start(int place) {
     SimulatedNode former = world.nodes.get(place);
     runs++;
     String name =
@@ -119,7 +127,7 @@ final class Simulation {
         200);
   }
 
-  private void advanceUntil(BooleanSupplier condition, int seconds) {
+  void advanceUntil(BooleanSupplier condition, int seconds) {
     for (int i = 0; i < 10 * seconds && !condition.getAsBoolean(); i++) {
       world.advance(100);
     }
@@ -136,7 +144,7 @@ final class Simulation {
     require(invariants.locks() > locks, () -> "No node gets the lock any more");
   }
 
-  private boolean allAgree() {
+  boolean allAgree() {
     View first = world.nodes.isEmpty() ? null : world.nodes.values().iterator().next().view;
     return first != null
         && first.members().size() == world.nodes.size()
@@ -210,7 +218,7 @@ final class Simulation {
     }
   }
 
-  private void cut(List<Integer> side) {
+  void cut(List<Integer> side) {
     world.log("the network is cut around the places " + side);
     for (int one : world.nodes.keySet()) {
       for (int other : world.nodes.keySet()) {
@@ -250,7 +258,7 @@ final class Simulation {
     return !isLost.getAsBoolean();
   }
 
-  private void settle() {
+  void settle() {
     ledger.quiet = true;
     usesLock = false;
     world.advance(20_000);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Versions;
 import java.util.ArrayDeque;
@@ -45,6 +46,17 @@ class StoreAgreementTest {
     @Override
     public void refused(String why) {
       fail(why);
+    }
+
+    @Override
+    public void metStranger(NodeId peer) {}
+
+    @Override
+    public void disconnect(NodeId peer) {}
+
+    @Override
+    public boolean hasReached(NodeId peer, Address address) {
+      return true;
     }
 
     @Override

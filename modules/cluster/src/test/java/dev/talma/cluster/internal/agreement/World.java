@@ -1,6 +1,7 @@
 package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,15 @@ final class World {
   /// The greatest delay of a message, in milliseconds.
   int delay = 2;
 
+  /// What each message takes besides its random delay, in milliseconds.
+  int latency;
+
   long now;
   private final StringBuilder trace = new StringBuilder();
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(
           (a, b) -> a.at == b.at ? Long.compare(a.order, b.order) : Long.compare(a.at, b.at));
+  private final Map<List<Integer>, Long> lastArrivals = new HashMap<>();
   private long orders;
 
   private record Event(long at, long order, Runnable action) {}
@@ -66,7 +71,17 @@ final class World {
   }
 
   int someDelay() {
-    return 1 + random.nextInt(delay);
+    return latency + 1 + random.nextInt(delay);
+  }
+
+  /// {@return the delay of a message} With a latency, messages keep their order, as on a slow TCP
+  /// connection.
+  int delayBetween(int from, int to) {
+    int millis = someDelay();
+    return latency == 0
+        ? millis
+        : (int)
+            (lastArrivals.merge(List.of(from, to), now / MILLI + millis, Math::max) - now / MILLI);
   }
 
   boolean isOpen(int from, int to) {

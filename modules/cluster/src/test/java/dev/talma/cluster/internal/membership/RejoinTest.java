@@ -86,6 +86,14 @@ class RejoinTest {
   }
 
   @Test
+  void eachAddressOfNameIsTriedUnderThatName() {
+    dns.put("service", List.of("127.0.0.2", "127.0.0.3"));
+    start(Address.parseAll("service:9999"));
+    await("both are tried", () -> network.hosts.size() == 2);
+    assertEquals(Map.of("127.0.0.2", "service", "127.0.0.3", "service"), network.hosts);
+  }
+
+  @Test
   void changedEntryIsFollowed() {
     start(Address.parseAll("late:9999 late:8888"));
     await("tried", () -> network.tries(new Address("late", 9999)) > 0);
@@ -139,6 +147,7 @@ class RejoinTest {
 
   /// A network that reaches every port except one. Each port is one node.
   private static final class Fake implements Network {
+    final Map<String, String> hosts = new ConcurrentHashMap<>();
     final Map<Address, FakeSession> sessions = new ConcurrentHashMap<>();
     final Map<Address, Integer> tries = new ConcurrentHashMap<>();
     final AtomicInteger questions = new AtomicInteger();
@@ -166,6 +175,12 @@ class RejoinTest {
     @Override
     public CompletableFuture<Session> connectDirectly(Address to) {
       return connect(to);
+    }
+
+    @Override
+    public CompletableFuture<Session> connectAs(Address address, String host) {
+      hosts.put(address.host(), host);
+      return connect(address);
     }
 
     @Override

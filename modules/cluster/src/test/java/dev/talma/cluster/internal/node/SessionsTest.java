@@ -71,6 +71,7 @@ class SessionsTest {
           OneNode.peer(),
           new Engine(Views.RULES, Optional.empty()),
           () -> new Founders(0, false, Set.of()),
+          null,
           new AgreedViews.Listener() {
             @Override
             public void follow(Optional<View> former, View next) {}

@@ -220,6 +220,14 @@ final class TlsTest {
   }
 
   @Test
+  void addressOfNameIsVerifiedAgainstThatName() throws Exception {
+    Network strict = nodes.start("s", with(b.verifyingHostNames())).network();
+    Address ip = nodes.start("m", with(elsewhere)).network().address();
+    assertThrows(ExecutionException.class, () -> strict.connectAs(ip, "other.example.com").get());
+    assertEquals("m", strict.connectAs(ip, "node.example.com").get().peer().name());
+  }
+
+  @Test
   void expiredCertificateIsRefusedByFileAndByPeer() throws Exception {
     var authority = DevelopmentAuthority.in(folder.resolve("ours"));
     var old = Certificates.Node.parse("old");
