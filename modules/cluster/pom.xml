@@ -104,6 +104,62 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Javadoc needs ScaleCube's classes under the names in the sources, which the jar lacks. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>docs</id>
+            <configuration>
+              <sourcepath>${project.build.sourceDirectory};${project.build.outputDirectory}</sourcepath>
+              <excludePackageNames>*.internal.*:io.scalecube.*</excludePackageNames>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- In the jar, ScaleCube's classes have other names than in a program's own ScaleCube. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <version>${shade.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>dev.talma:talma-cluster</include>
+                </includes>
+              </artifactSet>
+              <relocations>
+                <relocation>
+                  <pattern>io.scalecube</pattern>
+                  <shadedPattern>dev.talmashaded.scalecube</shadedPattern>
+                </relocation>
+              </relocations>
+              <!-- The descriptor in the jar lists the former packages; the compiler's lists none. -->
+              <filters>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>module-info.class</resource>
+                  <file>${project.build.outputDirectory}/module-info.class</file>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -70,6 +70,8 @@ class NamespacesTest {
     }
   }
 
+  /// Runs one scenario.
+  ///
   /// @param args nothing for the faults; the class path of the last release for the deploy
   public static void main(String[] args) throws Exception {
     Namespace.createHub();
