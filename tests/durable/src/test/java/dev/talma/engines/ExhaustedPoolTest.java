@@ -131,4 +131,20 @@ class ExhaustedPoolTest {
       assertEquals(Optional.empty(), bypass.open());
     }
   }
+
+  @Test
+  @Tag("C-63")
+  void leaseGetsRidOfReadOnlyConnectionsOfThePool() throws Exception {
+    PGSimpleDataSource database = TestPostgres.newDatabase("select 1");
+    try (var pool = new HikariDataSource()) {
+      pool.setDataSource(database);
+      try (Nodes nodes = on(pool, s -> s).start(1)) {
+        database.setOptions("-c default_transaction_read_only=on"); // as a demoted primary
+        endConnections(database);
+        Await.until("the lease has lapsed", LONG, () -> !nodes.get(0).isReady());
+        database.setOptions("");
+        Await.until("the node is ready again", LONG, nodes.get(0)::isReady);
+      }
+    }
+  }
 }

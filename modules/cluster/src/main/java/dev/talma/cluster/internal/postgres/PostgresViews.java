@@ -104,7 +104,7 @@ public final class PostgresViews implements ViewStore {
       }
       return read(statement);
     } catch (SQLException e) {
-      connection.discard();
+      connection.discardAfter(e);
       throw new IOException(e.getMessage(), e);
     }
   }

@@ -27,6 +27,7 @@ final class ReservedConnection {
   /// After so many timeouts without an answer of the data source, another attempt begins.
   private static final int CONNECT_TIMEOUTS = 3;
 
+  private static final String READ_ONLY = "25006";
   private static final long EXCHANGE = Duration.ofMillis(400).toNanos();
 
   private final PoolBypass source;
@@ -159,6 +160,21 @@ final class ReservedConnection {
       giveBack(held);
       held = null;
     }
+  }
+
+  /// As [#discard()], after a failure. After a switchover, the pool would keep lending a connection
+  /// to the former primary, so a read-only connection is ended.
+  void discardAfter(Exception failure) {
+    if (held != null
+        && failure instanceof SQLException refused
+        && READ_ONLY.equals(refused.getSQLState())) {
+      try {
+        held.connection.abort(Runnable::run);
+      } catch (SQLException _) {
+        // The connection is broken already.
+      }
+    }
+    discard();
   }
 
   private static void giveBack(Held used) {
