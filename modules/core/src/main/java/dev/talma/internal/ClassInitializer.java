@@ -100,6 +100,7 @@ final class ClassInitializer implements Runnable {
       internal.support.StackReserve
       internal.support.SystemTime
       internal.support.Texts
+      jdbc.PoolBypass
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
       observation.DeadLetter$Reason

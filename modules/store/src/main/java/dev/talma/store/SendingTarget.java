@@ -65,7 +65,9 @@ record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
         }
         ctx.reply(skip, skip.from() == position);
       }
-      case ProjectionCommand.Hurry _, ProjectionCommand.ShowFailure _ ->
+      case ProjectionCommand.Hurry _,
+          ProjectionCommand.ShowFailure _,
+          ProjectionCommand.SkipEvent _ ->
           throw new IllegalArgumentException(command + " is for the driver of the projection");
     }
     return next;

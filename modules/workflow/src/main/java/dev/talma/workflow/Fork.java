@@ -109,6 +109,14 @@ final class Fork {
           "it has passed its point of no return \"%s\". Fork it from a later step"
               .formatted(PlainText.of(journal.get(pivot).call().name())));
     }
+    for (int i = Math.max(place, pivot + 1); hasUntiedUndo && i < ending(); i++) {
+      Encoded outcome = outcomes.getOrDefault(i, Encoded.NOTHING);
+      if (outcome.isFailure() && !isRefusal.test(outcome) && !isUndone(i)) {
+        return Optional.of(
+            "the %s may have had an effect, which a flow.undo may have taken back. So neither its key nor a new one is safe. Check that, and start a new workflow. StepOptions.undo avoids this"
+                .formatted(journal.get(i).call()));
+      }
+    }
     return IntStream.range(0, place)
         .filter(this::isUndone)
         .mapToObj(

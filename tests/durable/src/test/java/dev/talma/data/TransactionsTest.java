@@ -72,11 +72,13 @@ class TransactionsTest extends Shop {
   @Tag("DA-4")
   void commitAfterTheEndOfTheSystemReachesTheNextOne() throws SQLException {
     change("other", "open");
+    ActorSystem first = system();
     try (Connection connection = begin()) {
       send(connection, "a", "late");
       crash();
       connection.commit();
     }
+    Await.until("the store that has waited for the lock is closed", PATIENCE, first::isTerminated);
     ActorSystem next = system();
     Await.untilPasses(
         PATIENCE, () -> assertEquals(List.of("a", "other"), next.names(type(), "", 9)));

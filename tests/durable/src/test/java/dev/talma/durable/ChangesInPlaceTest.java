@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Request;
@@ -277,5 +278,21 @@ class ChangesInPlaceTest {
     int commits = store.commits();
     assertEquals(List.of("tea"), add("ada").items);
     assertEquals(commits, store.commits());
+  }
+
+  @Test
+  @Tag("DU-1")
+  void sharedInitialStateThatHasChangedReachesNoOtherActor() {
+    Cart shared = Cart.empty();
+    var careless =
+        ActorType.of(
+                "careless", Use.class, () -> Actor.<Use, Cart>stateful(() -> shared, this::handle))
+            .withState(Cart.class)
+            .durable();
+    var tea = new Use(0, List.of("tea"));
+    assertEquals(List.of("tea"), system.actor(careless, "ada").ask(tea).items);
+    String why =
+        assertThrows(AskException.class, () -> system.actor(careless, "bob").ask(tea)).getMessage();
+    assertTrue(why.contains("Make a new state for each actor"), why);
   }
 }

@@ -275,4 +275,16 @@ class MendingTest extends Office {
     job().skipUndo("earlier run");
     await(Phase.FAILED, "sold out");
   }
+
+  @Test
+  @Tag("WF-27")
+  void restartIsRefusedIfUntiedUndoMayHaveTakenBackUnknownStep() {
+    start(
+        (_, flow) -> {
+          flow.undo("recall", _ -> effect("recall"));
+          return flow.step("ship", String.class, ONCE, this::ship);
+        });
+    await(Phase.FAILED, "down");
+    assertRefused("neither its key nor a new one is safe", job()::restart);
+  }
 }

@@ -188,7 +188,7 @@ public final class Durability {
 
   /// Called when a behaviour has made its initial state.
   public void beginsWith(Object state) {
-    parts().state.beginsWith(state);
+    parts().state.beginsWith(state, commits.system.initialStates);
     commits.system.unsaved.saves(commits.type);
   }
 

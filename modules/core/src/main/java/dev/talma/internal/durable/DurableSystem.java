@@ -40,6 +40,7 @@ public final class DurableSystem {
   final DurableLog log;
   final StoreWriter writer;
   final UnsavedTypes unsaved;
+  final InitialStates initialStates = new InitialStates();
   final Channels.Budget budget;
   private final Store store;
   private final boolean hasFormat2;

@@ -123,12 +123,20 @@ final class StoredState {
   }
 
   /// Called when a behaviour has made its initial state, and has not yet read the stored state.
-  void beginsWith(Object value) {
+  void beginsWith(Object value, InitialStates ofAllActors) {
     initial = value;
     sampled = state == null ? value : state;
     if (state == null) {
       replace(value);
       initial = copy();
+      if (snapshot != null) {
+        try {
+          ofAllActors.check(id, snapshot);
+        } catch (IllegalStateException shared) {
+          replace(null); // or a restart would go on with it
+          throw shared;
+        }
+      }
       isMissing = !type.hasConstantInitialState();
     }
   }
