@@ -64,8 +64,8 @@ public final class Attempt {
     if (!runs.getAsBoolean()) {
       throw new IllegalStateException(
           "This attempt of the %s of the workflow %s is over, and stores nothing more"
-              .formatted(step.call(), workflow));
+              .formatted(step.toCall(), workflow));
     }
-    Done _ = workflow.ask(new Command.StoreValue(key, value), "a value of the " + step.call());
+    Done _ = workflow.ask(new Command.StoreValue(key, value), "a value of the " + step.toCall());
   }
 }

@@ -58,7 +58,7 @@ final class Branch {
 
   Branch(int number, Stored stored) {
     this.number = number;
-    this.label = label(number, stored.pending.call().name());
+    this.label = label(number, stored.pending.toCall().name());
     this.pending = stored.pending;
     this.next = stored.next;
     this.pause = stored.pause;
@@ -84,7 +84,7 @@ final class Branch {
   }
 
   WorkflowStatus status() {
-    return pause.orElseGet(() -> WorkflowStatus.of(Phase.RUNNING, "the " + pending.call()));
+    return pause.orElseGet(() -> WorkflowStatus.of(Phase.RUNNING, "the " + pending.toCall()));
   }
 
   boolean isQueued() {

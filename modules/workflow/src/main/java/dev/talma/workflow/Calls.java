@@ -99,7 +99,7 @@ final class Calls {
     }
     link.requireLive();
     if (inside.isPresent()) {
-      Call outer = inside.get().call();
+      Call outer = inside.get().toCall();
       String advice =
           outer.kind() == Kind.UNDO
               ? "An undo can only call ask and transaction, without an undo or a limit of their own"

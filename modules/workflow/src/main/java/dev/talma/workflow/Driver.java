@@ -95,7 +95,7 @@ final class Driver {
     state.notebook.append(entry);
     Optional.ofNullable(child).ifPresent(present -> present.arrived(entry));
     if (state.phase() == Phase.WAITING
-        && progress().pending().filter(it -> it.call().kind() == Call.Kind.JOIN).isPresent()) {
+        && progress().pending().filter(it -> it.toCall().kind() == Call.Kind.JOIN).isPresent()) {
       resume();
     }
   }
@@ -407,7 +407,7 @@ final class Driver {
       var parent = new Recipient.Parent(state.self.id(), pending.key());
       waiting.awaited().ifPresent(other -> other.actor().send(new Command.Watch(parent)));
       if (waiting.needsHelp()) {
-        state.count("stuck", pending.call().kind() == Call.Kind.UNDO ? "undo" : "step");
+        state.count("stuck", pending.toCall().kind() == Call.Kind.UNDO ? "undo" : "step");
       }
     }
     state.save(progress().withPending(Optional.of(pending)));
@@ -421,8 +421,8 @@ final class Driver {
       child = null;
     }
     boolean isLong =
-        pending.call().kind() != Call.Kind.RECEIVE
-            && pending.call().kind() != Call.Kind.JOIN
+        pending.toCall().kind() != Call.Kind.RECEIVE
+            && pending.toCall().kind() != Call.Kind.JOIN
             && pending.until().filter(ctx.now().plus(SHORT_WAIT)::isBefore).isPresent();
     if (present.hasArrivals() || !present.knows(state.cancel())) {
       resume();

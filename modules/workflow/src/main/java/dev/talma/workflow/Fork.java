@@ -178,7 +178,7 @@ final class Fork {
     Map<String, String> effects = new HashMap<>(earlier.effects());
     pending
         .filter(it -> it.failure().isPresent())
-        .ifPresent(it -> effects.put(it.key(), "the " + it.call()));
+        .ifPresent(it -> effects.put(it.key(), "the " + it.toCall()));
     Map<String, String> keys = new HashMap<>(before.keys());
     Map<Call, Integer> occurrences = new HashMap<>();
     for (int i = 0; i < journal.size(); i++) {

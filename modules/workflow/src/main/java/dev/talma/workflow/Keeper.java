@@ -214,7 +214,7 @@ final class Keeper {
     driver.arrive(Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message()));
     Call receive = new Call(Call.Kind.RECEIVE, deliver.messageClass());
     if (state.phase() == Phase.WAITING
-        && progress().pending().map(Pending::call).equals(Optional.of(receive))) {
+        && progress().pending().map(Pending::toCall).equals(Optional.of(receive))) {
       driver.resume();
     }
     return ACCEPTED;
@@ -238,10 +238,11 @@ final class Keeper {
     Optional<String> awaited =
         progress()
             .pending()
-            .filter(it -> it.call().kind() == Call.Kind.AWAIT)
+            .filter(it -> it.toCall().kind() == Call.Kind.AWAIT)
             .filter(
-                it -> ended.key().equals(it.key()) || started.equals(Optional.of(it.call().name())))
-            .map(it -> it.call().name());
+                it ->
+                    ended.key().equals(it.key()) || started.equals(Optional.of(it.toCall().name())))
+            .map(it -> it.toCall().name());
     Optional<String> other = awaited.or(() -> started);
     if (other.isPresent()) {
       End end = ended.end();
@@ -318,6 +319,6 @@ final class Keeper {
 
   private boolean isStuckAt(Call call) {
     return state.phase() == Phase.STUCK
-        && progress().pending().map(Pending::call).equals(Optional.of(call));
+        && progress().pending().map(Pending::toCall).equals(Optional.of(call));
   }
 }

@@ -143,7 +143,7 @@ final class Link {
       throw fault(
           new IllegalArgumentException(
               "The %s has the limit \"%s\" of its own workflow, and could wait for ever. Give it another limit"
-                  .formatted(step.call(), limit.name())));
+                  .formatted(step.toCall(), limit.name())));
     }
     if (permit.isEmpty() && OuterTransaction.isActive()) {
       outside = _ -> acquire(limit, step, timeout);
@@ -153,7 +153,7 @@ final class Link {
       permit =
           Optional.of(
               request(
-                  limit, step.key(), Optional.of(Calls.bounded(timeout)), "the " + step.call()));
+                  limit, step.key(), Optional.of(Calls.bounded(timeout)), "the " + step.toCall()));
       runs.attempts.add(permit.get());
     }
   }

@@ -112,7 +112,7 @@ final class Mending {
     }
     Fork plan = plan();
     Optional<Integer> place =
-        plan.placeOf(request.step(), state.progress().pending().map(Pending::call));
+        plan.placeOf(request.step(), state.progress().pending().map(Pending::toCall));
     Optional<String> refusal =
         obstacle(plan)
             .or(

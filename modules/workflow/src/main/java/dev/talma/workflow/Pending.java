@@ -16,7 +16,7 @@ import java.util.Optional;
 /// @param refusals for an undo, how often an actor has refused each of its asks
 /// @param since when the call has begun; empty if `95c412dd` has stored it
 record Pending(
-    Call call,
+    StoredCall call,
     String key,
     Optional<Instant> until,
     int attempts,
@@ -24,8 +24,41 @@ record Pending(
     Map<String, Integer> refusals,
     Optional<Instant> since) {
 
+  /// A [Call] with only the kinds of `95c412dd`. A node of that release refuses a store whose
+  /// states may have a further constant.
+  ///
+  /// @param isJoin whether the kind stands for [Call.Kind#JOIN]
+  record StoredCall(StoredKind kind, String name, boolean isJoin) {
+    static StoredCall of(Call call) {
+      boolean isJoin = call.kind() == Call.Kind.JOIN;
+      return new StoredCall(
+          isJoin ? StoredKind.AWAIT : StoredKind.valueOf(call.kind().name()), call.name(), isJoin);
+    }
+  }
+
+  enum StoredKind {
+    INPUT,
+    MESSAGE,
+    ENDED,
+    STEP,
+    ASK,
+    START,
+    SLEEP,
+    RECEIVE,
+    AWAIT,
+    CHANGED,
+    ADD_UNDO,
+    THROW,
+    UNDO
+  }
+
+  Call toCall() {
+    return new Call(call.isJoin ? Call.Kind.JOIN : Call.Kind.valueOf(call.kind.name()), call.name);
+  }
+
   static Pending of(Call call, String key, Instant now, Optional<Instant> until) {
-    return new Pending(call, key, until, 0, Optional.empty(), Map.of(), Optional.of(now));
+    return new Pending(
+        StoredCall.of(call), key, until, 0, Optional.empty(), Map.of(), Optional.of(now));
   }
 
   Pending failed(Failure why, int failedAttempts, Optional<Instant> next) {
@@ -56,15 +89,15 @@ record Pending(
     if (needsHelp) {
       String detail =
           "the "
-              + call
+              + toCall()
               + (waitsForHelp() ? " waits for help: " : " keeps failing: ")
               + failure.orElseThrow();
       return new WorkflowStatus(WorkflowStatus.Phase.STUCK, detail, until);
     }
     String detail =
         failure
-            .map(why -> "the next attempt of the " + call + ", after " + why)
-            .orElseGet(() -> "the " + call);
+            .map(why -> "the next attempt of the " + toCall() + ", after " + why)
+            .orElseGet(() -> "the " + toCall());
     return new WorkflowStatus(WorkflowStatus.Phase.WAITING, detail, until);
   }
 }

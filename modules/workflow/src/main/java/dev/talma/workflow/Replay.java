@@ -65,7 +65,9 @@ final class Replay {
   }
 
   private Optional<Call> expected() {
-    return next < stored.size() ? Optional.of(stored.get(next).call()) : pending.map(Pending::call);
+    return next < stored.size()
+        ? Optional.of(stored.get(next).call())
+        : pending.map(Pending::toCall);
   }
 
   /// Whether an earlier run has made this call at this place.

@@ -98,7 +98,7 @@ final class Undos {
   /// Whether the caller is the code of an undo, and may make a call with these options.
   boolean allowsInside(StepOptions<?> options) {
     return calls.isOwnThread()
-        && calls.inside.filter(outer -> outer.call().kind() == Kind.UNDO).isPresent()
+        && calls.inside.filter(outer -> outer.toCall().kind() == Kind.UNDO).isPresent()
         && options.tiedUndo().isEmpty()
         && options.limit.isEmpty();
   }

@@ -198,7 +198,7 @@ public final class WorkflowHandle<I, R> {
   /// if there is none}
   public Optional<StepFailedException> cause() {
     return ask(new Command.ShowCause(), "its status")
-        .map(it -> new StepFailedException(it.call(), it.failure().orElseThrow()));
+        .map(it -> new StepFailedException(it.toCall(), it.failure().orElseThrow()));
   }
 
   /// {@return the last stored [progress][Workflow#progress], also after the end; empty if there is

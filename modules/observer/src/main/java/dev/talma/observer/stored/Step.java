@@ -55,7 +55,8 @@ public record Step(
   /// {@return the call that waits at a path of a workflow's state, if there is one}
   public static Optional<Step> pending(long number, Map<String, String> state, String path) {
     String failure = exception(state, path + "/failure");
-    String kind = words(state.getOrDefault(path + "/call/kind", ""));
+    boolean isJoin = Boolean.parseBoolean(state.get(path + "/call/isJoin"));
+    String kind = words(isJoin ? "JOIN" : state.getOrDefault(path + "/call/kind", ""));
     boolean isStuck =
         !state.containsKey(path + "/until")
             || (kind.equals("undo") && StoreAdmin.STUCK.equals(state.get("/status/phase")));
