@@ -53,7 +53,8 @@ final class OptionsTest {
             "durable-postgres",
             "durable-work-sqlite",
             "durable-work-postgres",
-            "durable-events"),
+            "durable-events",
+            "durable-in-place"),
         rows("durable"));
   }
 

@@ -18,6 +18,9 @@ import java.util.stream.IntStream;
 public final class InPlaceProbe {
   private static final int TIMES = 5_000;
 
+  /// Keeps the compiler from dropping the measured code.
+  private static final AtomicReference<Object> LAST = new AtomicReference<>();
+
   record Item(String name, long cents) {}
 
   record Cart(List<Item> items) {}
@@ -49,10 +52,10 @@ public final class InPlaceProbe {
   }
 
   private static double micros(Supplier<?> code) {
-    var last = new AtomicReference<Object>();
+
     long begin = System.nanoTime();
     for (int i = 0; i < TIMES; i++) {
-      last.set(code.get());
+      LAST.set(code.get());
     }
     return (System.nanoTime() - begin) / 1e3 / TIMES;
   }

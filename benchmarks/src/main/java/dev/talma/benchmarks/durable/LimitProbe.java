@@ -54,9 +54,9 @@ public final class LimitProbe {
 
   /// Runs the measurement.
   ///
-  /// @param args none, or two sizes of a backlog
+  /// @param args two sizes of a backlog, or none; a number of rounds after them is ignored
   public static void main(String... args) throws Exception {
-    if (args.length == 0) {
+    if (args.length < 2) {
       rates();
     } else {
       double small = backlog("small", Integer.parseInt(args[0]));

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Runs single faults in the [Simulation], and checks who goes on.
 @Tag("long")
 class BadDaysSimulationTest {
-  private static final long SEEDS = Long.getLong("talma.seeds", 6);
+  private static final long SEEDS = Math.ceilDiv(Long.getLong("talma.seeds", 100), 10);
 
   private static Simulation settled(Simulation.Kind kind, long seed, int nodes, int seeds) {
     Simulation simulation = new Simulation(kind, seed, nodes, seeds);
