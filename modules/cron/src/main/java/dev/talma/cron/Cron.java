@@ -13,6 +13,7 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// A cron expression in a time zone, for [dev.talma.Context#remindOn].
 ///
@@ -28,6 +29,8 @@ import java.util.Optional;
 ///
 /// *Threading*: immutable.
 public final class Cron implements Schedule {
+
+  private static final String JOB = "job";
 
   private final String expression;
   private final ZoneId zone;
@@ -125,11 +128,19 @@ public final class Cron implements Schedule {
             code.run(ctx.dueTime().orElseGet(ctx::now), ctx);
           }
         };
-    return ActorType.of(name, Done.class, () -> actor)
+    Function<String, Actor<Done>> onlyOne =
+        actorName -> {
+          if (!actorName.equals(JOB)) { // a second actor would run the job a second time
+            throw new IllegalArgumentException(
+                "The only actor of the job " + name + " has the name " + JOB);
+          }
+          return actor;
+        };
+    return ActorType.of(name, Done.class, onlyOne)
         .withState(Done.class)
         .durable()
         .withConstantInitialState()
-        .withAlwaysRunning("job");
+        .withAlwaysRunning(JOB);
   }
 
   /// {@return the word `cron`, the zone and the expression}

@@ -1,6 +1,7 @@
 package dev.talma.verification.pages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -224,7 +225,8 @@ class DataPagesTest {
             test ->
                 test.withVirtualTimeAt(Instant.parse("2026-10-24T12:00:00Z"))
                     .withSystem(s -> s.withStore(new MemoryStore()).withTypes(type)))) {
-      system.actor(type, "sales");
+      assertThrows(IllegalArgumentException.class, () -> system.actor(type, "second"));
+      system.actor(type, "job");
       system.advance(Duration.ofDays(2));
       assertEquals(
           List.of(Instant.parse("2026-10-25T00:30:00Z"), Instant.parse("2026-10-26T01:30:00Z")),
