@@ -187,7 +187,7 @@
       </build>
     </profile>
 
-    <!-- mvn deploy publishes to Maven Central. docs/releasing.md has the steps. -->
+    <!-- mvn deploy publishes to Maven Central. docs/contributors/releasing.md has the steps. -->
     <profile>
       <id>release</id>
       <build>

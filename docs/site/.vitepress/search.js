@@ -25,7 +25,7 @@ export const search = {
         /** Shows guides before promises, and promises before the history of the project. */
         boostDocument(id) {
           if (/\/(adr|benchmarks|CHANGELOG|CONTRIBUTING)/.test(id)) return 0.2
-          if (/semantics|coming-from|performance|architecture/.test(id)) return 0.4
+          if (/promises|coming-from|performance|contributors/.test(id)) return 0.4
           return 1
         },
       },

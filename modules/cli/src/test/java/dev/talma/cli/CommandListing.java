@@ -17,7 +17,7 @@ final class CommandListing {
 
   private CommandListing() {}
 
-  /// Prints the listing. `docs/releasing.md` has the command.
+  /// Prints the listing. `docs/contributors/releasing.md` has the command.
   public static void main(String[] args) {
     lines().forEach(System.out::println);
   }

@@ -41,7 +41,8 @@ class AlertRulesTest {
   void eachAlertHasCasesAndIsInTheManual() throws IOException {
     Set<String> alerts = names(RULES, "- alert: (\\w+)");
     assertEquals(alerts, names(CASES, "- alertname: (\\w+)"));
-    assertEquals(alerts, names(Path.of("../../docs/metrics.md"), "(?m)^\\| `([A-Z]\\w+)` \\|"));
+    assertEquals(
+        alerts, names(Path.of("../../docs/reference/metrics.md"), "(?m)^\\| `([A-Z]\\w+)` \\|"));
   }
 
   private static Set<String> names(Path file, String pattern) throws IOException {

@@ -34,7 +34,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Compares the page `docs/metrics.md` with the metrics of a node that has a store.
+/// Compares the page `docs/reference/metrics.md` with the metrics of a node that has a store.
 class MetricsPageTest {
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `(talma\\.[a-z.]+)` \\| (\\w+) \\| [^|]* \\| ([^|]*)\\|");
@@ -64,7 +64,7 @@ class MetricsPageTest {
 
   @Test
   void pageListsAllMetrics() throws IOException {
-    String page = Files.readString(Path.of("../../docs/metrics.md"));
+    String page = Files.readString(Path.of("../../docs/reference/metrics.md"));
     var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     try (var cluster =
         DevelopmentCluster.start(

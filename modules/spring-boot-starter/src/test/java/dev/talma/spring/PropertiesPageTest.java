@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Compares the table of properties in `docs/spring/properties.md` with the properties.
+/// Compares the table of properties in `docs/reference/properties.md` with the properties.
 class PropertiesPageTest {
   private static final String METADATA = "/META-INF/spring-configuration-metadata.json";
 
   @Test
   void pageNamesEachPropertyAndItsDefault() throws IOException {
-    String page = Files.readString(Path.of("../../docs/spring/properties.md"));
+    String page = Files.readString(Path.of("../../docs/reference/properties.md"));
     List<String> rows = new ArrayList<>();
     try (InputStream metadata = TalmaProperties.class.getResourceAsStream(METADATA)) {
       for (JsonNode property : new JsonMapper().readTree(metadata).get("properties")) {

@@ -25,7 +25,7 @@ import javax.tools.ToolProvider;
 /// The classes of the last release. They are compiled from the git history, against the present
 /// versions of the libraries, and kept in `target`.
 public final class ReleasedCode {
-  /// The commit of the last release. `docs/releasing.md` says when to change it.
+  /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
   static final String COMMIT = "95c412dd187ca8c570dafd753e0b8b8ebf8f8e7d";
 
   private static final List<String> MODULES =

@@ -36,7 +36,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// Writes the data of the [ReleasedDatabase] tests into a new folder: `sqlite.db` and
 /// `postgres.sql`, and beside each the attempts of its workflows. The data are those of a process
 /// that was killed while it had work to do, at the first instant of a new [VirtualTime].
-/// `docs/releasing.md` has the command.
+/// `docs/contributors/releasing.md` has the command.
 final class ReleasedDataWriter {
   private ReleasedDataWriter() {}
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Compares the API of each published module with its listings in
 /// `src/test/resources/released-api`, which has a folder for each release. No listing ever changes:
-/// `docs/releasing.md` has the command that adds a folder.
+/// `docs/contributors/releasing.md` has the command that adds a folder.
 class ReleasedApiTest {
   private static final Path LISTINGS = Path.of("src/test/resources/released-api");
   private static final Path PUBLISHED = Path.of("../../modules");
@@ -87,7 +87,7 @@ class ReleasedApiTest {
     assertEquals(
         withApi,
         new TreeSet<>(listings().stream().map(ReleasedApiTest::moduleOf).toList()),
-        "Each module with an API needs a listing. docs/releasing.md has the command");
+        "Each module with an API needs a listing. docs/contributors/releasing.md has the command");
   }
 
   @ParameterizedTest

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/// Compares `docs/troubleshooting.md` and the pages in `docs/troubleshooting` with the code. The
+/// Compares `docs/reference/troubleshooting.md` and the pages in its folder with the code. The
 /// pages have an entry for each public exception, and for each warning and error in the log.
 ///
 /// The headings of entries, and the lines of their `text` blocks, quote messages. `…` stands for
 /// the variable parts. One entry can quote several messages, and need not quote the whole text.
 class TroubleshootingTest {
-  private static final String PAGE = "docs/troubleshooting";
+  private static final String PAGE = "docs/reference/troubleshooting";
   private static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*\"";
   private static final Pattern JOINT = Pattern.compile("(?<=[^\\\\])\"\\s*\\+\\s*\"");
   private static final Pattern QUOTES = Pattern.compile("(?m)^### (.+)|(?s)```text\\n(.*?)```");

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The recipe in `docs/recipes.md` that limits how often an actor calls another system.
+/// The recipe in `docs/manual/recipes.md` that limits how often an actor calls another system.
 @ExtendWith(TalmaExtension.class)
 class RateLimitTest {
   record Call(String number) {}

@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/actors.md`.
+/// The code of `docs/manual/actors.md`.
 @ExtendWith(TalmaExtension.class)
 class ActorsPageTest {
   sealed interface Account {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
-/// The code of the pages in `docs/data`.
+/// The code of the pages in `docs/manual/data`.
 class DataPagesTest {
   sealed interface Order {
     record Place(long total) implements Order {}

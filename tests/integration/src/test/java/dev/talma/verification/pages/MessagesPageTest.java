@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/messages.md`.
+/// The code of `docs/manual/messages.md`.
 @ExtendWith(TalmaExtension.class)
 class MessagesPageTest {
   sealed interface Library {

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/recipes.md`.
+/// The code of `docs/manual/recipes.md`.
 @ExtendWith(TalmaExtension.class)
 class RecipesPageTest {
   interface Server {

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/coming-from-threads.md`.
+/// The code of `docs/reference/coming-from/threads.md`.
 @ExtendWith(TalmaExtension.class)
 class ThreadsPageTest {
   static final class LockedStock {
