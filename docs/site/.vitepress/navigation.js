@@ -1,138 +1,134 @@
 import { PAGES } from './repository.js'
 
-const TOPICS = {
-  'Get started': {
-    'What is Talma?': 'README.md',
-    'Your own program': 'docs/manual/tutorial.md',
-    'The model': 'docs/manual/model.md',
-    'Which call does what': 'docs/manual/calls.md',
-    Examples: 'docs/reference/examples.md',
-    Recipes: 'docs/manual/recipes.md',
-  },
-  Actors: {
-    'Make an actor': 'docs/manual/actors.md',
-    'Send, ask and reply': 'docs/manual/messages.md',
-    'Start, stop and wait': 'docs/manual/life-cycle.md',
-    Supervision: 'docs/manual/supervision.md',
-    'Receive, stash, link, monitor': 'docs/manual/primitives.md',
-    'Back-pressure': 'docs/manual/back-pressure.md',
-    'Live streams': 'docs/reference/streams.md',
-    Testing: 'docs/manual/testing.md',
-  },
-  'State and clusters': {
+const PARTS = {
+  Manual: {
+    Tutorial: 'docs/manual/tutorial.md',
+    Actors: 'docs/manual/actors.md',
+    'Start, stop and supervise': 'docs/manual/supervision.md',
     'Durable actors': 'docs/manual/durable.md',
-    'Retries and parked work': 'docs/reference/durable.md',
-    'Changing classes': 'docs/reference/classes.md',
-    'Running durable actors': 'docs/reference/stores.md',
-    'Promises of durable actors': 'docs/reference/promises/durable.md',
     Workflows: 'docs/manual/workflows.md',
-    'Parallel steps and limits': 'docs/manual/workflows/parallel.md',
-    'Mending and progress': 'docs/manual/workflows/mending.md',
-    'Promises of workflows': 'docs/reference/promises/workflows.md',
-    'List and find actors': 'docs/manual/data/find.md',
-    'Send in a transaction': 'docs/manual/data/transactions.md',
-    'Events and projections': 'docs/manual/data/events.md',
-    Topics: 'docs/manual/data/topics.md',
-    'Cron reminders': 'docs/manual/data/calendar.md',
-    'Promises about data': 'docs/reference/promises/data.md',
+    Testing: 'docs/manual/testing.md',
     'The cluster': 'docs/manual/cluster.md',
-    'Engines and failover': 'docs/reference/cluster/engines.md',
-    'Messages between nodes': 'docs/reference/cluster/messages.md',
-    'Locks and leaders': 'docs/reference/cluster/locks.md',
-    'Testing a cluster': 'docs/reference/cluster/testing.md',
-    'Operating a cluster': 'docs/reference/cluster/operation.md',
-    'Addresses and keys': 'docs/reference/cluster/addresses.md',
-    'Failure detection and gossip': 'docs/reference/cluster/failure-detection.md',
-  },
-  'In production': {
-    Checklist: 'docs/manual/production.md',
+    'Spring Boot': {
+      'A first service': 'docs/manual/spring-boot.md',
+      'Beans, web and tests': 'docs/manual/spring/actors.md',
+      'Run a service': 'docs/manual/spring/operation.md',
+      'A sample service': 'docs/manual/sample.md',
+    },
+    'Queries, transactions, events': 'docs/manual/data.md',
+    'Streams and topics': 'docs/manual/streams.md',
+    'OTP behaviours': 'docs/manual/otp.md',
+    Recipes: 'docs/manual/recipes.md',
+    'Go to production': 'docs/manual/production.md',
+    'Watch and mend': 'docs/manual/operations.md',
     Upgrading: 'docs/manual/upgrading.md',
-    Problems: 'docs/reference/problems.md',
-    'A live web page': 'docs/reference/observer.md',
-    'The command line': 'docs/reference/cli.md',
-    Metrics: 'docs/reference/metrics.md',
-    Tracing: 'docs/reference/tracing.md',
     Performance: 'docs/manual/performance.md',
-    'Many actors': 'docs/manual/performance/many-actors.md',
-    'New JVMs': 'docs/manual/performance/start.md',
   },
-  'Spring Boot': {
-    'A first service': 'docs/manual/spring-boot.md',
-    'Beans, web and tests': 'docs/manual/spring/actors.md',
-    'Run a service': 'docs/manual/spring/operation.md',
-    Properties: 'docs/reference/properties.md',
-    'A sample service': 'docs/manual/sample.md',
-  },
-  Troubleshooting: {
-    Overview: 'docs/reference/troubleshooting.md',
-    'Asks and messages': 'docs/reference/troubleshooting/messages.md',
-    Actors: 'docs/reference/troubleshooting/actors.md',
-    'Durable actors': 'docs/reference/troubleshooting/durable.md',
-    Workflows: 'docs/reference/troubleshooting/workflows.md',
-    'The cluster': 'docs/reference/troubleshooting/cluster.md',
-    'OTP behaviours': 'docs/reference/troubleshooting/otp.md',
-  },
-  'OTP behaviours': {
-    GenServer: 'docs/reference/otp/gen-server.md',
-    GenStateMachine: 'docs/reference/otp/gen-state-machine.md',
-    Supervisor: 'docs/reference/otp/supervisor.md',
-    DynamicSupervisor: 'docs/reference/otp/dynamic-supervisor.md',
-    Registry: 'docs/reference/otp/registry.md',
-    Task: 'docs/reference/otp/task.md',
-    Agent: 'docs/reference/otp/agent.md',
-  },
-  'Coming from …': {
-    'Akka, Pekko': 'docs/reference/coming-from/akka.md',
-    'Akka Cluster, Persistence': 'docs/reference/coming-from/akka-cluster.md',
-    'Erlang, Elixir': 'docs/reference/coming-from/elixir.md',
-    Orleans: 'docs/reference/coming-from/orleans.md',
-    'Temporal and DBOS': 'docs/reference/coming-from/temporal.md',
-    'Plain virtual threads': 'docs/reference/coming-from/threads.md',
-    'Casty, fauxtp': 'docs/reference/coming-from/casty.md',
-  },
-  Semantics: {
-    Overview: 'docs/reference/promises.md',
-    Messages: 'docs/reference/promises/messages.md',
-    Asks: 'docs/reference/promises/asks.md',
-    'Deadlines and forwarding': 'docs/reference/promises/deadlines.md',
-    Mailboxes: 'docs/reference/promises/mailboxes.md',
-    'The life of an actor': 'docs/reference/promises/life-cycle.md',
-    'Stop, kill and close': 'docs/reference/promises/stopping.md',
-    'Names and passivation': 'docs/reference/promises/names.md',
-    'Links and monitors': 'docs/reference/promises/links.md',
-    Supervision: 'docs/reference/promises/supervision.md',
-    'Events and logs': 'docs/reference/promises/events.md',
-    'System messages': 'docs/reference/promises/system-messages.md',
-    'Threads and wrong calls': 'docs/reference/promises/threads.md',
-    'The cluster': 'docs/reference/promises/cluster.md',
-    Servers: 'docs/reference/promises/servers.md',
-    'State machines': 'docs/reference/promises/machines.md',
-    Supervisors: 'docs/reference/promises/supervisors.md',
-    'Registries, tasks, agents': 'docs/reference/promises/registries.md',
+  Reference: {
+    Overview: 'docs/reference/README.md',
+    Artifacts: 'docs/reference/artifacts.md',
+    Examples: 'docs/reference/examples.md',
+    Glossary: 'docs/reference/glossary.md',
+    'Stored data': {
+      'Durable actors': 'docs/reference/durable.md',
+      Workflows: 'docs/reference/workflows.md',
+      'Indexes, transactions, projections': 'docs/reference/data.md',
+      Classes: 'docs/reference/classes.md',
+      'Stores and tables': 'docs/reference/stores.md',
+    },
+    Cluster: {
+      'Settings and calls': 'docs/reference/cluster/settings.md',
+      Engines: 'docs/reference/cluster/engines.md',
+      Messages: 'docs/reference/cluster/messages.md',
+      'Addresses and TLS': 'docs/reference/cluster/addresses.md',
+      'Failure detection': 'docs/reference/cluster/failure-detection.md',
+    },
+    'Streams and topics': 'docs/reference/streams.md',
+    OTP: 'docs/reference/otp.md',
+    'Spring properties': 'docs/reference/properties.md',
+    Operations: {
+      Problems: 'docs/reference/problems.md',
+      Observer: 'docs/reference/observer.md',
+      'Command line': 'docs/reference/cli.md',
+      Metrics: 'docs/reference/metrics.md',
+      Tracing: 'docs/reference/tracing.md',
+    },
+    Troubleshooting: {
+      Overview: 'docs/reference/troubleshooting.md',
+      'Asks and messages': 'docs/reference/troubleshooting/messages.md',
+      Actors: 'docs/reference/troubleshooting/actors.md',
+      'Durable actors': 'docs/reference/troubleshooting/durable.md',
+      Workflows: 'docs/reference/troubleshooting/workflows.md',
+      'The cluster': 'docs/reference/troubleshooting/cluster.md',
+      'OTP behaviours': 'docs/reference/troubleshooting/otp.md',
+    },
+    Promises: {
+      Overview: 'docs/reference/promises.md',
+      Messages: 'docs/reference/promises/messages.md',
+      Asks: 'docs/reference/promises/asks.md',
+      'Deadlines and forwarding': 'docs/reference/promises/deadlines.md',
+      Mailboxes: 'docs/reference/promises/mailboxes.md',
+      'The life of an actor': 'docs/reference/promises/life-cycle.md',
+      'Stop, kill and close': 'docs/reference/promises/stopping.md',
+      'Names and passivation': 'docs/reference/promises/names.md',
+      'Links and monitors': 'docs/reference/promises/links.md',
+      Supervision: 'docs/reference/promises/supervision.md',
+      'Events and logs': 'docs/reference/promises/events.md',
+      'System messages': 'docs/reference/promises/system-messages.md',
+      'Threads and wrong calls': 'docs/reference/promises/threads.md',
+      'Durable actors': 'docs/reference/promises/durable.md',
+      Workflows: 'docs/reference/promises/workflows.md',
+      Data: 'docs/reference/promises/data.md',
+      'The cluster': 'docs/reference/promises/cluster.md',
+      Servers: 'docs/reference/promises/servers.md',
+      'State machines': 'docs/reference/promises/machines.md',
+      Supervisors: 'docs/reference/promises/supervisors.md',
+      'Registries, tasks, agents': 'docs/reference/promises/registries.md',
+    },
+    'Coming from …': {
+      'Akka, Pekko': 'docs/reference/coming-from/akka.md',
+      'Akka Cluster, Persistence': 'docs/reference/coming-from/akka-cluster.md',
+      'Erlang, Elixir': 'docs/reference/coming-from/elixir.md',
+      Orleans: 'docs/reference/coming-from/orleans.md',
+      'Temporal and DBOS': 'docs/reference/coming-from/temporal.md',
+      'Plain virtual threads': 'docs/reference/coming-from/threads.md',
+      'Casty, fauxtp': 'docs/reference/coming-from/casty.md',
+    },
   },
   Contributors: {
     Architecture: 'docs/contributors/architecture.md',
     'Inside the cluster': 'docs/contributors/cluster.md',
     Decisions: 'docs/adr/README.md',
     Contributing: 'CONTRIBUTING.md',
+    Benchmarks: 'benchmarks/README.md',
+    'Further results': 'benchmarks/results.md',
     Releasing: 'docs/contributors/releasing.md',
     Security: 'SECURITY.md',
     Changes: 'CHANGELOG.md',
   },
 }
 
-/** The pages by topic. A page that does not exist is left out. */
-export const sidebar = Object.entries(TOPICS).map(([text, pages], position) => ({
-  text,
-  collapsed: position > 3,
-  items: Object.entries(pages)
-    .filter(([, file]) => PAGES[file])
-    .map(([title, file]) => ({ text: title, link: `/${PAGES[file]}` })),
-}))
+/** @typedef {{ [title: string]: string | Group }} Group */
+
+/**
+ * Returns the entries of a group: pages, and groups of pages. Only the manual is unfolded.
+ * @param {Group} group
+ * @returns {import('vitepress').DefaultTheme.SidebarItem[]}
+ */
+function entries(group) {
+  return Object.entries(group).map(([text, entry]) => {
+    if (typeof entry !== 'string') return { text, collapsed: text !== 'Manual', items: entries(entry) }
+    if (!PAGES[entry]) throw new Error(`The navigation names ${entry}, which does not exist`)
+    return { text, link: `/${PAGES[entry]}` }
+  })
+}
+
+export const sidebar = entries(PARTS)
 
 export const nav = [
-  { text: 'Get started', link: '/manual/tutorial' },
-  { text: 'Examples', link: '/reference/examples' },
+  { text: 'Manual', link: '/manual/tutorial' },
+  { text: 'Reference', link: '/reference/' },
+  { text: 'Contributors', link: '/contributors/architecture' },
   { text: 'Javadoc', link: '/api/index.html', target: '_self' },
 ]
 

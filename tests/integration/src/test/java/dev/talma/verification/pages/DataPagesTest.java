@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 
-/// The code of the pages in `docs/manual/data`.
+/// The code of `docs/manual/data.md`, and of topics and cron jobs.
 class DataPagesTest {
   sealed interface Order {
     record Place(long total) implements Order {}

@@ -18,7 +18,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/manual/life-cycle.md` and `docs/manual/supervision.md`.
+/// The code of `docs/manual/supervision.md`.
 @ExtendWith(TalmaExtension.class)
 class LifePagesTest {
   record Line(String text) implements Request<Line, Integer> {}

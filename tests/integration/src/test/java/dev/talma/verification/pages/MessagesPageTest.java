@@ -25,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/manual/messages.md`.
+/// The code of sends and asks in `docs/manual/actors.md`.
 @ExtendWith(TalmaExtension.class)
 class MessagesPageTest {
   sealed interface Library {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The code of `docs/manual/primitives.md` and `docs/manual/back-pressure.md`.
+/// The code of the manual for stashes, monitors, links and back-pressure.
 @ExtendWith(TalmaExtension.class)
 class PrimitivesPageTest {
   sealed interface Ferry {

@@ -1,0 +1,69 @@
+package dev.talma.verification;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Holds the figures of the README equal to those of the page about performance.
+class ReadmeFiguresTest {
+  private final List<List<List<String>>> measured = tables("docs/manual/performance.md");
+
+  @Test
+  void readmeHasTheFiguresOfThePerformancePage() {
+    String pair = "ping-pong, 1 pair";
+    String heap = "heap per idle actor";
+    String changes = "PostgreSQL: changes";
+    String flows = "200 callers";
+    String ask = "ask, one after the other, median";
+    var expected =
+        List.of(
+            List.of(figure(pair, "Talma events"), "Pekko: " + figure(pair, "Pekko")),
+            List.of(figure(pair, "Talma loop"), "Pekko: " + figure(pair, "Pekko")),
+            List.of(figure(heap, "Talma events"), "Pekko: " + figure(heap, "Pekko")),
+            List.of(figure(heap, "Talma loop"), "Pekko: " + figure(heap, "Pekko")),
+            List.of(figure(ask, "Talma"), "Pekko: " + figure(ask, "Pekko")),
+            List.of(
+                figure(changes, "Talma"),
+                "Pekko: %s, as events %s"
+                    .formatted(figure(changes, "Pekko, states"), figure(changes, "Pekko, events"))),
+            List.of(figure(flows, "Talma"), "DBOS: " + figure(flows, "DBOS, 10 connections")));
+
+    assertEquals(
+        expected,
+        tables("README.md").stream()
+            .filter(table -> table.getFirst().contains("Talma"))
+            .flatMap(table -> table.stream().skip(2))
+            .map(row -> row.subList(1, row.size()))
+            .toList());
+  }
+
+  /// {@return the only figure in a row and a column, with the unit from the row's second cell}
+  private String figure(String name, String column) {
+    List<String> found = new ArrayList<>();
+    for (var table : measured) {
+      int index = table.getFirst().indexOf(column);
+      for (var row : table) {
+        if (index >= 0 && row.getFirst().equals(name)) {
+          found.add((row.get(index) + " " + row.get(1)).replace(" 1/s", "/s"));
+        }
+      }
+    }
+    assertEquals(1, found.size(), () -> "figures of " + name + " for " + column + ": " + found);
+    return found.getFirst();
+  }
+
+  /// {@return the cells of each row of each table of a page}
+  private static List<List<List<String>>> tables(String page) {
+    return Stream.of(DocumentationTest.read(Modules.ROOT.resolve(page)).split("(\r?\n){2}"))
+        .filter(block -> block.startsWith("|"))
+        .map(table -> table.lines().map(ReadmeFiguresTest::cells).toList())
+        .toList();
+  }
+
+  private static List<String> cells(String row) {
+    return Stream.of(row.replace("**", "").substring(1).split("\\|")).map(String::strip).toList();
+  }
+}
