@@ -33,10 +33,6 @@ final class Sqlite implements Database {
   private final SQLiteConfig config = new SQLiteConfig();
   private final boolean isForTool;
 
-  Sqlite(Path file, boolean shared) {
-    this(file, shared, true);
-  }
-
   /// @param flushes whether a commit waits for the disk
   Sqlite(Path file, boolean shared, boolean flushes) {
     this.file = file.toAbsolutePath().normalize();
@@ -44,9 +40,6 @@ final class Sqlite implements Database {
     config.setSynchronous(flushes ? SynchronousMode.FULL : SynchronousMode.NORMAL);
     config.setBusyTimeout((int) BUSY.toMillis());
     config.setCacheSize(-64 * 1024); // 64 MiB
-    // 12,000 pages are 48 MB. Each remembered id changes about two pages, and a checkpoint copies a
-    // page only once, however many commits have changed it.
-    config.setWalAutocheckpoint(12_000);
     config.setJournalSizeLimit(64 * 1024 * 1024);
     // A statement with many rows keeps a copy of each page that it changes, by default in a file.
     config.setTempStore(TempStore.MEMORY);
@@ -92,6 +85,10 @@ final class Sqlite implements Database {
       // On macOS, a commit waits for the disk only with the setting `fullfsync`. Other systems
       // ignore the setting.
       statement.execute("pragma fullfsync = on");
+      // 12,000 pages are 48 MB. Each remembered id changes about two pages, and a checkpoint copies
+      // a page only once, however many commits have changed it. Older drivers have no setter for
+      // it.
+      statement.execute("pragma wal_autocheckpoint = 12000");
       // After a failed commit, the log can have changes that are not on disk. SQLite nevertheless
       // reads these changes. So copy the log to the database file first: this copy waits for the
       // disk.

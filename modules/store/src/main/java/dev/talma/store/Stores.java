@@ -41,7 +41,7 @@ public final class Stores {
   /// @throws dev.talma.durable.StoreException if the file cannot be opened, or if another system
   ///   uses the file
   public static Store sqlite(Path file) {
-    return open(new Sqlite(file, false));
+    return open(file, false, true);
   }
 
   /// Opens a store in a file of SQLite, for the nodes of a cluster that all run on one machine. Use
@@ -53,7 +53,7 @@ public final class Stores {
   /// @return the store
   /// @throws dev.talma.durable.StoreException if the file cannot be opened
   public static Store sharedSqlite(Path file) {
-    return open(new Sqlite(file, true));
+    return open(file, true, true);
   }
 
   /// As [#sharedSqlite(Path)], but a commit does not wait for the disk. Confirmed changes survive
@@ -63,11 +63,21 @@ public final class Stores {
   /// @return the store
   /// @throws dev.talma.durable.StoreException if the file cannot be opened
   public static Store sharedSqliteWithoutFlush(Path file) {
-    return open(new Sqlite(file, true, false));
+    return open(file, true, false);
   }
 
-  private static Store open(Sqlite database) {
-    JdbcStore store = new JdbcStore(database);
+  /// A program on PostgreSQL may leave out the driver.
+  private static void requireSqlite(Path file) {
+    try {
+      Class<?> _ = Class.forName("org.sqlite.SQLiteConfig");
+    } catch (ClassNotFoundException _) {
+      throw new StoreException("The store %s needs the dependency org.xerial:sqlite-jdbc. Remove its exclusion, or use PostgreSQL".formatted(file));
+    }
+  }
+
+  private static Store open(Path file, boolean shared, boolean flushes) {
+    requireSqlite(file);
+    JdbcStore store = new JdbcStore(new Sqlite(file, shared, flushes));
     try {
       store.open();
       return store;
@@ -101,6 +111,7 @@ public final class Stores {
   /// @return the store as an operator sees it; close it afterwards
   /// @throws StoreException if the file cannot be read, or has no tables of this version of Talma
   public static StoreAdmin admin(Path file) {
+    requireSqlite(file);
     if (!Files.isRegularFile(file)) {
       throw new StoreException("There is no file " + file);
     }

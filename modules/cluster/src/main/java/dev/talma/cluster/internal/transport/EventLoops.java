@@ -1,8 +1,7 @@
 package dev.talma.cluster.internal.transport;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -15,13 +14,12 @@ final class EventLoops {
 
   private EventLoops() {}
 
+  @SuppressWarnings("deprecation") // Spring Boot 3.5 chooses Netty 4.1, which has only this group
   static synchronized EventLoopGroup take() {
     EventLoopGroup current = group;
     if (current == null) {
       int threads = Math.clamp(Runtime.getRuntime().availableProcessors(), 1, 8);
-      current =
-          new MultiThreadIoEventLoopGroup(
-              threads, new DefaultThreadFactory("talma-net", true), NioIoHandler.newFactory());
+      current = new NioEventLoopGroup(threads, new DefaultThreadFactory("talma-net", true));
       group = current;
     }
     users++;
