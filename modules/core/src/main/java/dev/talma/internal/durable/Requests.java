@@ -1,5 +1,6 @@
 package dev.talma.internal.durable;
 
+import dev.talma.durable.ReusedIdException;
 import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredReply;
@@ -143,7 +144,7 @@ final class Requests {
         "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id"
             .formatted(commits.actor, again.id(), why, again.request.getClass().getName())
             .transform(PlainText::of);
-    return new AskFailure.Failed(new IllegalArgumentException(text, cause));
+    return new AskFailure.Failed(cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
   }
 
   // --- the present step
