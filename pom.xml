@@ -111,6 +111,7 @@
     <preact.version>10.26.4</preact.version> <!-- 10.28.0 loses rows when a list grows -->
     <uplot.version>1.6.30</uplot.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <mariadb.version>3.5.11</mariadb.version>
     <dbos.version>1.1.0-m6</dbos.version>
     <checker-qual.version>3.55.1</checker-qual.version>
     <hikari.version>7.1.0</hikari.version>

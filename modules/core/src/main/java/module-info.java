@@ -17,7 +17,8 @@ module dev.talma {
 
   exports dev.talma.jdbc to
       dev.talma.cluster,
-      dev.talma.store;
+      dev.talma.store,
+      dev.talma.workflow;
   exports dev.talma.remote to
       dev.talma.cluster;
 

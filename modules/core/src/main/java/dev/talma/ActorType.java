@@ -236,6 +236,20 @@ public final class ActorType<M> {
     return with(copy -> copy.companion = Optional.of(factory));
   }
 
+  /// {@return the code of [#withStartCheck]; empty by default}
+  public Optional<Runnable> startCheck() {
+    return options.startCheck;
+  }
+
+  /// {@return a copy of this type with code that can refuse the start of a system} The code runs
+  /// before the first actor, if the settings name the type. This method is for libraries.
+  ///
+  /// @param check throws an exception if these actors can never work
+  public ActorType<M> withStartCheck(Runnable check) {
+    Objects.requireNonNull(check, "check");
+    return with(copy -> copy.startCheck = Optional.of(check));
+  }
+
   private void requireDurable(String what, String call) {
     if (!options.durable) {
       throw new IllegalStateException(
@@ -399,6 +413,7 @@ public final class ActorType<M> {
     private boolean durable;
     private boolean hasJournal;
     private Optional<Function<ActorSystem, Companion>> companion = Optional.empty();
+    private Optional<Runnable> startCheck = Optional.empty();
     private List<Index<?>> indexes = List.of();
     private Optional<Class<?>> events = Optional.empty();
     private Optional<Duration> eventRetention = Optional.empty();
@@ -418,6 +433,7 @@ public final class ActorType<M> {
       durable = from.durable;
       hasJournal = from.hasJournal;
       companion = from.companion;
+      startCheck = from.startCheck;
       indexes = from.indexes;
       events = from.events;
       eventRetention = from.eventRetention;

@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Store;
 import dev.talma.internal.Companions;
 import dev.talma.internal.support.Texts;
@@ -151,6 +152,20 @@ public final class SystemSettings {
     return with(copy -> copy.store = Optional.of(Objects.requireNonNull(value, "store")));
   }
 
+  /// {@return the value of [#withTransactionManager]; empty for plain JDBC}
+  public Optional<OwnTransaction.Manager> transactionManager() {
+    return values.transactionManager;
+  }
+
+  /// {@return these settings with a framework that runs the transactions of projections and of
+  /// `flow.transaction`} The starter for Spring Boot sets this value.
+  ///
+  /// @param value begins and ends the transactions
+  public SystemSettings withTransactionManager(OwnTransaction.Manager value) {
+    Objects.requireNonNull(value, "transactionManager");
+    return with(copy -> copy.transactionManager = Optional.of(value));
+  }
+
   /// {@return these settings with another [#requestRetention()]} If a request with an id is
   /// repeated after the retention time, the actor handles it again: see [ActorRef#askOnce(String,
   /// Request)]. If a stored message between actors is older than the retention time, it is not sent
@@ -200,6 +215,7 @@ public final class SystemSettings {
     private boolean logContext;
     private List<ActorType<?>> types = List.of();
     private Optional<Store> store = Optional.empty();
+    private Optional<OwnTransaction.Manager> transactionManager = Optional.empty();
     private Duration requestRetention = Duration.ofDays(30);
     private Optional<Metrics> metrics = Optional.empty();
     private Optional<Tracing> tracing = Optional.empty();
@@ -214,6 +230,7 @@ public final class SystemSettings {
       logContext = from.logContext;
       types = from.types;
       store = from.store;
+      transactionManager = from.transactionManager;
       requestRetention = from.requestRetention;
       metrics = from.metrics;
       tracing = from.tracing;

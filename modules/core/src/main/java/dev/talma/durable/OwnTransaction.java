@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import dev.talma.jdbc.RecordTable;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -26,9 +27,29 @@ public final class OwnTransaction {
     T run(Connection connection) throws Exception;
   }
 
+  /// Begins and ends transactions. A framework implements this interface, so that its repositories
+  /// take part in them.
+  public interface Manager {
+    /// Uses only JDBC.
+    Manager JDBC = OwnTransaction::withJdbc;
+
+    /// Runs code in a new transaction, on the calling thread, and commits it.
+    ///
+    /// @param source gives the connection
+    /// @param work the code
+    /// @param <T> the type of the result
+    /// @return the result of the code
+    /// @throws Exception of the code or the database, after the rollback
+    <T> T run(DataSource source, Work<T> work) throws Exception;
+
+    /// Writes the changes that the framework keeps in memory for the present transaction, and
+    /// empties its caches. A projection calls this method after each call of its code.
+    default void flush() {}
+  }
+
   private OwnTransaction() {}
 
-  /// Runs code in a new transaction, and commits it. PostgreSQL ends the transaction if no
+  /// Runs code in a new transaction, and commits it. PostgreSQL and MariaDB end the transaction if no
   /// statement comes for a minute, so that a frozen process cannot keep its locks.
   ///
   /// @param source gives the connection
@@ -37,12 +58,31 @@ public final class OwnTransaction {
   /// @return the result of the code
   /// @throws Exception of the code or the database
   public static <T> T run(DataSource source, Work<T> work) throws Exception {
+    return run(Manager.JDBC, source, work);
+  }
+
+  /// As [#run(DataSource, Work)], in the transaction of a framework.
+  ///
+  /// @param manager begins and ends the transaction
+  /// @param source gives the connection
+  /// @param work the code
+  /// @param <T> the type of the result
+  /// @return the result of the code
+  /// @throws Exception of the code or the database
+  public static <T> T run(Manager manager, DataSource source, Work<T> work) throws Exception {
+    return manager.run(source, connection -> {
+      try (AutoCloseable _ = limitPauses(connection)) {
+        return work.run(guarded(connection));
+      }
+    });
+  }
+
+  private static <T> T withJdbc(DataSource source, Work<T> work) throws Exception {
     try (Connection connection = source.getConnection()) {
       boolean hadAutoCommit = connection.getAutoCommit();
       connection.setAutoCommit(false);
       try {
-        limitPauses(connection);
-        T result = work.run(guarded(connection));
+T result = work.run(connection);
         connection.commit();
         connection.setAutoCommit(hadAutoCommit);
         return result;
@@ -69,27 +109,20 @@ public final class OwnTransaction {
   /// @throws Exception of the code or the database
   public static <T> T runWithTable(DataSource source, String create, Work<T> work)
       throws Exception {
-    try {
-      return run(source, work);
-    } catch (SQLException missing) {
-      try {
-        boolean _ = run(source, connection -> execute(connection, create));
-      } catch (SQLException refused) { // another process may have created the table meanwhile
-        missing.addSuppressed(refused);
-      }
-      try {
-        return run(source, work);
-      } catch (SQLException again) {
-        again.addSuppressed(missing);
-        throw again;
-      }
-    }
+    return RecordTable.createIfMissing(Manager.JDBC, source, connection -> execute(connection, create), work);
   }
 
-  private static void limitPauses(Connection connection) throws SQLException {
-    if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+  /// {@return gives the session its own limit back}
+  private static AutoCloseable limitPauses(Connection connection) throws SQLException {
+    String product = connection.getMetaData().getDatabaseProductName();
+    if (product.equals("MariaDB")) {
+      boolean _ = execute(connection, "set @talma_idle = @@idle_transaction_timeout, idle_transaction_timeout = 60");
+      return () -> execute(connection, "set idle_transaction_timeout = @talma_idle");
+    }
+    if (product.equals("PostgreSQL")) {
       boolean _ = execute(connection, "set local idle_in_transaction_session_timeout = '60s'");
     }
+    return () -> {};
   }
 
   private static boolean execute(Connection connection, String sql) throws SQLException {

@@ -53,6 +53,9 @@ final class TypedActors {
   /// Called when the system is complete. After this call, the system starts the actors that have to
   /// run even if they get no messages.
   void begin() {
+    if (!runsNone) {
+      system.settings().types().forEach(type -> type.startCheck().ifPresent(Runnable::run));
+    }
     system.settings().types().forEach(this::learn); // all types before the first actor
     begun = true;
     types.values().forEach(this::startThoseWithWork);

@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import java.util.UUID;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
@@ -64,6 +65,7 @@ public final class MemoryStore implements Store {
   private final MemoryEvents events = new MemoryEvents(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
   final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
+  final String positionSuffix;
   private long epoch;
   private int commits;
   private int waiting;
@@ -81,7 +83,19 @@ public final class MemoryStore implements Store {
   }
 
   /// Creates an empty store.
-  public MemoryStore() {}
+  public MemoryStore() {
+    this("");
+  }
+
+  private MemoryStore(String positionSuffix) {
+    this.positionSuffix = positionSuffix;
+  }
+
+  /// {@return an empty store whose SQL projections have their own rows in `talma_projection`} So
+  /// they begin at the first event, although other tests have used their database.
+  public static MemoryStore withOwnPositions() {
+    return new MemoryStore(" test " + UUID.randomUUID());
+  }
 
   /// Makes the store slow: from now on, its calls wait until [#release()].
   public void hold() {

@@ -17,6 +17,9 @@ interface ProjectionTarget {
     boolean isKilled();
   }
 
+  /// Refuses the start of a system in which this target can never work.
+  default void checkAtStart() {}
+
   Bookmark bookmark(ActorSystem system) throws Exception;
 
   /// Applies a [page][EventFeed#page] of events, or its first events if the time is over.

@@ -113,8 +113,13 @@ final class Flow implements Workflow {
           link.requireLive(); // the next attempt would find the result of this one
           return value;
         };
-    Step<T> once = key -> SqlSteps.once(source, key, codecs.of(result), unlessCutOff);
-    if (undos.allowsInside(options)) {
+    boolean isInUndo = undos.allowsInside(options); // no commit of the function follows an undo
+    var own = system().settings().transactionManager().orElse(OwnTransaction.Manager.JDBC);
+    Step<T> once = key -> {
+      var manager = isInUndo ? own : OuterTransaction.joining(source).orElse(own);
+      return SqlSteps.once(manager, source, key, codecs.of(result), unlessCutOff);
+    };
+    if (isInUndo) {
       return undos.inside(new Call(Kind.STEP, Calls.checked(name)), once);
     }
     Call call = calls.named(Kind.STEP, name);
@@ -123,7 +128,7 @@ final class Flow implements Workflow {
     Undo<T> ifCommitted =
         (undoKey, stored) -> {
           Optional<T> committed =
-              stored.isPresent() ? stored : SqlSteps.find(source, key, codecs.of(result));
+              stored.isPresent() ? stored : SqlSteps.find(own, source, key, codecs.of(result));
           if (committed.isPresent()) {
             undo.run(undoKey, committed);
           }

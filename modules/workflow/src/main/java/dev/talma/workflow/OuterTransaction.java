@@ -1,9 +1,14 @@
 package dev.talma.workflow;
 
+import dev.talma.durable.OwnTransaction;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import javax.sql.DataSource;
 
 /// A transaction of Spring around the function, such as that of `@Transactional` on its class. A
 /// step must not be stored before its SQL is committed.
@@ -61,6 +66,32 @@ final class OuterTransaction {
   /// Runs code in a new transaction, and commits it.
   static <T> T inOwn(Callable<T> code) throws Exception {
     return SPRING.orElseThrow().inNew(code);
+  }
+
+  /// {@return runs SQL in the active transaction; empty unless it can write to this data source} A
+  /// second connection for each step would let a few workflows exhaust the pool.
+  static Optional<OwnTransaction.Manager> joining(DataSource source) {
+    return SPRING
+        .filter(SpringTransactions::isActive)
+        .flatMap(spring -> spring.connectionTo(source))
+        .map(Joined::new);
+  }
+
+  private record Joined(Connection connection) implements OwnTransaction.Manager {
+    @Override
+    public <T> T run(DataSource source, OwnTransaction.Work<T> work) throws Exception {
+      Savepoint begin = connection.setSavepoint();
+      try {
+        return work.run(connection);
+      } catch (Exception | Error failure) {
+        try {
+          connection.rollback(begin);
+        } catch (SQLException broken) {
+          failure.addSuppressed(broken);
+        }
+        throw failure;
+      }
+    }
   }
 
   /// Throws a [Commit]. {@return nothing; it lets the caller write `throw`}

@@ -11,8 +11,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /// The calls of Spring that [OuterTransaction] needs. They use reflection, because this module does
@@ -60,6 +62,32 @@ final class SpringTransactions {
                     .invoke(attribute, thrown));
     Object status = requireNonNull(get(info, "getTransactionStatus"));
     return Boolean.FALSE.equals(rollsBack) && Boolean.TRUE.equals(get(status, "isNewTransaction"));
+  }
+
+  /// {@return the connection of the declared transaction; empty unless it can write to this source}
+  Optional<Connection> connectionTo(DataSource source) {
+    Object isReadOnly =
+        reflect(() -> synchronizations.getMethod("isCurrentTransactionReadOnly").invoke(null));
+    return declared()
+        .filter(_ -> Objects.equals(isReadOnly, false))
+        .map(info -> get(info, "getTransactionManager"))
+        .filter(manager -> manages(manager, source))
+        .map(
+            _ ->
+                reflect(
+                    () ->
+                        synchronizations
+                            .getMethod("getResource", Object.class)
+                            .invoke(null, source)))
+        .map(holder -> (Connection) get(holder, "getConnection"));
+  }
+
+  private static boolean manages(Object manager, DataSource source) {
+    try {
+      return manager.getClass().getMethod("getDataSource").invoke(manager) == source;
+    } catch (ReflectiveOperationException _) {
+      return false; // the manager of a message broker, or of JTA
+    }
   }
 
   private Optional<Object> declared() {

@@ -2,6 +2,7 @@ package dev.talma.workflow;
 
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueCodec;
+import dev.talma.jdbc.RecordTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,19 +13,24 @@ import javax.sql.DataSource;
 /// Runs the SQL of a step once. The transaction of that SQL also stores the key and the result of
 /// the step, in the table `talma_step` of the same database.
 final class SqlSteps {
-  private static final String CREATE =
-      "create table if not exists talma_step (id varchar(36) primary key, done timestamp not null, result text)";
-
   private SqlSteps() {}
 
   /// {@return the result of the code, or that of an earlier attempt}
-  static <T> T once(DataSource source, String key, ValueCodec<T> codec, OwnTransaction.Work<T> code)
+  ///
+  /// @param manager runs the transaction of the code
+  static <T> T once(
+      OwnTransaction.Manager manager,
+      DataSource source,
+      String key,
+      ValueCodec<T> codec,
+      OwnTransaction.Work<T> code)
       throws Exception {
-    Optional<T> earlier = find(source, key, codec);
+    Optional<T> earlier = find(manager, source, key, codec);
     if (earlier.isPresent()) {
       return earlier.get();
     }
     return OwnTransaction.run(
+        manager,
         source,
         connection -> {
           // First, so that an attempt that runs at the same time waits here, and then fails.
@@ -41,8 +47,11 @@ final class SqlSteps {
   }
 
   /// {@return the result of a committed attempt; empty if there is none}
-  static <T> Optional<T> find(DataSource source, String key, ValueCodec<T> codec) throws Exception {
-    return OwnTransaction.runWithTable(source, CREATE, connection -> resultOf(connection, key))
+  static <T> Optional<T> find(
+      OwnTransaction.Manager manager, DataSource source, String key, ValueCodec<T> codec)
+      throws Exception {
+    return RecordTable.STEP
+        .read(manager, source, connection -> resultOf(connection, key))
         .map(codec::read);
   }
 
@@ -51,7 +60,16 @@ final class SqlSteps {
         connection.prepareStatement("select result from talma_step where id = ?")) {
       select.setString(1, key);
       try (ResultSet row = select.executeQuery()) {
-        return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+        if (!row.next()) {
+          return Optional.empty();
+        }
+        String result = row.getString(1);
+        if (result == null) {
+          throw new IllegalStateException(
+              "An earlier attempt has committed a part of its SQL, as MariaDB does before it changes a table. Undo that part, and delete the row %s of talma_step"
+                  .formatted(key));
+        }
+        return Optional.of(result);
       }
     }
   }
@@ -62,7 +80,11 @@ final class SqlSteps {
       for (int i = 0; i < parameters.length; i++) {
         statement.setString(i + 1, parameters[i]);
       }
-      statement.executeUpdate();
+      if (statement.executeUpdate() != 1) {
+        throw new SQLException(
+            "The transaction of the step was rolled back, as after a deadlock. Do not catch errors of SQL in its code",
+            "40000");
+      }
     }
   }
 }

@@ -122,12 +122,12 @@ public interface Workflow {
 
   /// Runs a step whose SQL takes effect once. Its transaction also stores the step's key and
   /// result, in the table `talma_step` of the same database. A repeated attempt finds this row, and
-  /// returns the result.
+  /// returns the result. With the starter for Spring Boot, `JdbcClient` and JPA take part in the transaction.
   ///
   /// @param name names the step in the journal
   /// @param type the class of the result
   /// @param retry the attempts
-  /// @param source leads to any database with transactions
+  /// @param source leads to PostgreSQL, SQLite, MariaDB, or another database with transactions
   /// @param code runs the SQL; it must not commit
   /// @param <T> the type of the result
   /// @return the result

@@ -1,0 +1,116 @@
+package dev.talma.jdbc;
+
+import java.sql.Connection;
+import javax.sql.DataSource;
+import dev.talma.durable.OwnTransaction;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Statement;
+import dev.talma.durable.OwnTransaction.Manager;
+import dev.talma.durable.OwnTransaction.Work;
+
+/// A table of Talma in the program's database. It records which SQL of the program has taken effect.
+public enum RecordTable {
+  /// The positions of projections.
+  PROJECTION("talma_projection", "name varchar(600) primary key, applied bigint not null"),
+
+  /// The results of `flow.transaction`.
+  STEP("talma_step", "id varchar(36) primary key, done timestamp not null, result text");
+
+  private final String table;
+  private final String columns;
+
+  RecordTable(String table, String columns) {
+    this.table = table;
+    this.columns = columns;
+  }
+
+  /// {@return the result of code that reads this table} Creates the table if it is missing.
+  ///
+  /// @param manager runs the transactions
+  /// @param source gives the connections
+  /// @param work the code, which may run twice
+  /// @param <T> the type of the result
+  /// @throws Exception of the code or the database; also if the table has no transactions
+  public <T> T read(Manager manager, DataSource source, Work<T> work) throws Exception {
+    return createIfMissing(manager, source, this::create, connection -> {
+      requireTransactions(connection);
+      return work.run(connection);
+    });
+  }
+
+  /// {@return as [OwnTransaction#runWithTable]}
+  ///
+  /// @param manager runs the transactions
+  /// @param source gives the connections
+  /// @param create creates the table if it does not exist
+  /// @param work the code, which may run twice
+  /// @param <T> the type of the result
+  /// @throws Exception of the code or the database
+  public static <T> T createIfMissing(Manager manager, DataSource source, Work<Boolean> create, Work<T> work) throws Exception {
+    try {
+      return OwnTransaction.run(manager, source, work);
+    } catch (SQLException missing) {
+      try {
+        boolean _ = OwnTransaction.run(manager, source, create);
+      } catch (SQLException refused) { // another process may have created the table meanwhile
+        missing.addSuppressed(refused);
+      }
+      try {
+        return OwnTransaction.run(manager, source, work);
+      } catch (SQLException again) {
+        again.addSuppressed(missing);
+        throw again;
+      }
+    }
+  }
+
+  /// {@return the statement that creates this table} In MariaDB, a `text` ends at 64 kB, and a
+  /// `timestamp` in 2038. Its defaults can also lack transactions, Unicode, and the case of names.
+  ///
+  /// @param connection leads to the database
+  /// @throws SQLException if the connection is broken
+  public String definition(Connection connection) throws SQLException {
+    String sql = "create table if not exists %s (%s)".formatted(table, columns);
+    return hasEngines(connection)
+        ? sql.replace(" text", " longtext").replace(" timestamp", " datetime")
+            + " engine=InnoDB row_format=dynamic collate=utf8mb4_bin"
+        : sql;
+  }
+
+  private boolean create(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      return statement.execute(definition(connection));
+    }
+  }
+
+  /// The driver of MySQL gives that name to a MariaDB, too.
+  private static boolean hasEngines(Connection connection) throws SQLException {
+    String product = connection.getMetaData().getDatabaseProductName();
+    return product.equals("MariaDB") || product.equals("MySQL");
+  }
+
+  private void requireTransactions(Connection connection) throws SQLException {
+    if (!connection.getMetaData().supportsTransactions()) {
+      throw new SQLFeatureNotSupportedException(
+          "The database of the table %s has no transactions, so SQL could take effect twice. Use another database".formatted(table));
+    }
+    if (!hasEngines(connection)) {
+      return;
+    }
+    try (PreparedStatement select = connection.prepareStatement("""
+        select engine from information_schema.tables join information_schema.engines using (engine)
+        where table_schema = database() and table_name = ? and transactions <> 'YES'
+        """)) {
+      select.setString(1, table);
+      try (ResultSet row = select.executeQuery()) {
+        if (row.next()) {
+          throw new SQLFeatureNotSupportedException(
+              "The table %s has the engine %s, without transactions, so SQL could take effect twice. Run: alter table %s engine=InnoDB".formatted(table, row.getString(1), table));
+        }
+      }
+    }
+  }
+}
