@@ -117,27 +117,31 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   /// the message is not delivered.
   abstract boolean offer(Envelope envelope);
 
-  /// Delivers a message from the actor that runs on the current thread. If that actor is durable,
-  /// the message is delivered only after the changes of the actor are stored. Otherwise, this
-  /// method waits until the actor may send, see [NodeLease].
-  final void deliverFrom(@Nullable ActorCell<?> self, Envelope envelope) {
-    if (self != null && self.isDurable) {
-      Outputs.say(self, this, new Outputs.Sent(this, envelope));
+  /// Sends a message through the [EffectGate] of the actor that runs on the current thread.
+  ///
+  /// @param sender the sender as this actor sees it
+  final void sendFrom(
+      @Nullable ActorCell<?> self, @Nullable ActorRef<?> sender, Object message, boolean isSystem) {
+    if (self == null || self.gate == null) {
+      deliver(Envelope.sent(system, message, sender, self, isSystem));
     } else {
-      NodeLease.await(self);
-      deliver(envelope);
+      self.gate.send(self, sender, this, message, isSystem);
+    }
+  }
+
+  /// As [#sendFrom], for a request whose sender does not block.
+  final void requestFrom(@Nullable ActorCell<?> self, AskEnvelope request) {
+    if (self == null || self.gate == null) {
+      deliver(request);
+    } else {
+      self.gate.request(self, this, request, false);
     }
   }
 
   @Override
   public final void send(M message) {
     ActorCell<?> self = Runner.currentCell();
-    if (self != null && self.isDurable) {
-      StoredSend.send(self, self, this, message(message), false);
-      return;
-    }
-    NodeLease.await(self);
-    deliver(Envelope.sent(system, message(message), self, self, false));
+    sendFrom(self, self, message(message), false);
   }
 
   @Override
@@ -148,12 +152,9 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   @Override
   public final boolean trySend(M message) {
     ActorCell<?> self = Runner.currentCell();
-    if (self != null && self.isDurable) {
-      send(message);
-      return true;
-    }
-    Envelope envelope = Envelope.sent(system, message(message), self, self, false);
-    return NodeLease.isValid(self) && offer(envelope);
+    return self == null || self.gate == null
+        ? offer(Envelope.sent(system, message(message), self, self, false))
+        : self.gate.trySend(self, this, message(message));
   }
 
   private <T> T message(T message) {
@@ -201,16 +202,14 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   public final void stop(ExitReason reason) {
     Objects.requireNonNull(reason, "reason");
     ActorCell<?> self = Runner.currentCell();
-    if (self == null || !self.isDurable) {
+    if (self == null || self.gate == null) {
       stopAtOnce(reason);
-    } else if (self == this) { // whatever becomes of its messages to itself
-      self.durability().say(new Outputs.Stop(this, reason));
     } else {
-      Outputs.say(self, this, new Outputs.Stop(this, reason));
+      self.gate.stop(self, this, reason);
     }
   }
 
-  /// Sends the stop signal, even if the calling actor is durable.
+  /// Sends the stop signal, without the gate of the calling actor.
   abstract void stopAtOnce(ExitReason reason);
 
   // --- links and monitors
@@ -303,8 +302,8 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
     AbstractActorRef<?> actor = awaited();
     actor.requireOutside();
     StackReserve.require(2);
-    if (Runner.currentCell() instanceof ActorRuntime<?> self && self.isDurable) {
-      self.endStep(); // a stop signal from this actor is sent only after the step
+    if (Runner.currentCell() instanceof ActorRuntime<?> self) {
+      self.endStep(); // a stop signal from this actor may wait for the end of its step
     }
     CountDownLatch ended = new CountDownLatch(1);
     Consumer<ExitReason> callback = _ -> ended.countDown();

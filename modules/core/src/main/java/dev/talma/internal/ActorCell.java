@@ -6,11 +6,11 @@ import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.durable.Durability;
 import dev.talma.internal.mailbox.BoundedInbox;
 import dev.talma.internal.mailbox.Inbox;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Steps;
 import dev.talma.observation.ActorSnapshot;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -54,16 +54,11 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   /// stack. The dispatcher's monitor then puts the actor into a queue.
   volatile boolean isStranded;
 
-  /// Whether the type of the actor is durable. For a durable actor, [#durability()] manages the
-  /// state. The messages and replies of a durable actor are sent only after its state is stored.
-  boolean isDurable;
-
   /// Whether this is a named actor.
   final boolean isNamed;
 
-  /// The lease that this actor needs to send something. Null if the actor may send without a lease:
-  /// only the named actors of a cluster and their children need one.
-  @Nullable NodeLease lease;
+  /// Null if the effects of this actor leave at once. The field is set before the actor starts.
+  @Nullable EffectGate gate;
 
   /// The stage of the actor, and whether another thread has told it to stop, move or die. After the
   /// start of the actor, only [#change(UnaryOperator)] writes this field.
@@ -82,7 +77,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     this.inbox =
         system.instruments == null ? made : system.instruments.counted(made, givenName, blueprint);
     this.isNamed = givenName != null && givenName.indexOf(':') >= 0; // other names escape a colon
-    this.lease = owner == null ? null : owner.lease;
+    this.gate = owner == null ? null : owner.lease();
   }
 
   private Inbox<Envelope> bounded(Blueprint.Bound bound) {
@@ -93,11 +88,11 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   /// also leads to the next actor of the name, on any node.
   @Override
   final ActorRef<?> publicRef() {
-    NodeLease needed = lease;
+    LeaseGate needed = lease();
     if (needed == null) {
       return isNamed ? system.typedActors().referTo(this) : this;
     }
-    return isNamed ? needed.self : this;
+    return isNamed ? needed.name : this;
   }
 
   @Override
@@ -173,7 +168,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
       case RUNNING ->
           now.order() != null
               ? ActorSnapshot.State.STOPPING
-              : inbox.isAsleep() && !(isDurable && durability().isBusy())
+              : inbox.isAsleep() && !steps().isBusy()
                   ? ActorSnapshot.State.IDLE
                   : ActorSnapshot.State.RUNNING;
     };
@@ -319,9 +314,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     }
     deliver(nudge);
     endDelay(before);
-    if (isDurable) {
-      durability().signal();
-    }
+    steps().killed();
     interrupt();
     return true;
   }
@@ -405,10 +398,12 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     return there;
   }
 
-  /// {@return the object that manages the state and the outputs of this durable actor} Call this
-  /// only if the actor is durable.
-  final Durability durability() {
-    return Objects.requireNonNull(resources().durability);
+  final Steps steps() {
+    return gate == null ? Steps.NONE : gate.steps();
+  }
+
+  private @Nullable LeaseGate lease() {
+    return gate == null ? null : gate.lease();
   }
 
   final @Nullable ActorResources resourcesIfAny() {

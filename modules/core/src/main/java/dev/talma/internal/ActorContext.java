@@ -17,11 +17,11 @@ import dev.talma.TalmaException;
 import dev.talma.TaskResult;
 import dev.talma.durable.Journal;
 import dev.talma.internal.durable.Durability;
-import dev.talma.internal.durable.Work;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.Work;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.Held;
 import dev.talma.spi.Metrics;
@@ -200,8 +200,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public void save(Object state) {
     cell.requireSelf("Context.save");
     Objects.requireNonNull(state, "The state is null. To delete a stored state, call deleteState");
-    if (cell.isDurable) {
-      cell.durability().save(state);
+    Durability durable = DurableGate.of(cell);
+    if (durable != null) {
+      durable.save(state);
     } else {
       cell.resources().saved = state;
     }
@@ -212,8 +213,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
     cell.requireSelf("Context.saved");
     Objects.requireNonNull(type, "type");
     ActorResources has = cell.resourcesIfAny();
+    Durability durable = DurableGate.of(cell);
     Object state =
-        has == null ? null : cell.isDurable ? cell.durability().state().orElse(null) : has.received;
+        durable != null ? durable.state().orElse(null) : has == null ? null : has.received;
     if (state == null) {
       return Optional.empty();
     }
@@ -236,8 +238,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void stored() {
-    durability("Context.stored").saveChangesInPlace();
-    if (!DurableCell.awaitOwned(cell, cell.system.time().nanoTime() + PendingAsk.LONGEST_NANOS)) {
+    Durability durable = durability("Context.stored");
+    durable.saveChangesInPlace();
+    if (!DurableGate.awaitOwned(cell, durable, null)) {
       throw new SendInterruptedException(
           "The thread was interrupted while " + cell + " waited for its state to be stored");
     }
@@ -246,8 +249,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public Journal journal() {
-    Journal _ = durability("Context.journal").journal();
-    return new ActorJournal(cell);
+    Durability durable = durability("Context.journal");
+    Journal _ = durable.journal();
+    return new ActorJournal(cell, durable::journal);
   }
 
   @Override
@@ -270,17 +274,23 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void stateFrom(Supplier<?> state) {
-    cell.requireSelf("Context.stateFrom");
-    cell.resources().stateSource = Objects.requireNonNull(state, "state");
-    if (cell.isDurable) {
-      cell.durability().beginsWith(Objects.requireNonNull(state.get(), "the state"));
-    }
+    followState(state, null);
   }
 
   @Override
   public void stateFrom(Supplier<?> state, Consumer<Object> restore) {
-    stateFrom(state);
-    cell.resources().stateRestorer = Objects.requireNonNull(restore, "restore");
+    followState(state, Objects.requireNonNull(restore, "restore"));
+  }
+
+  private void followState(Supplier<?> state, @Nullable Consumer<Object> restore) {
+    cell.requireSelf("Context.stateFrom");
+    Objects.requireNonNull(state, "state");
+    Durability durable = DurableGate.of(cell);
+    if (durable != null) {
+      durable.stateFrom(state, restore);
+    } else {
+      cell.resources().stateSource = state;
+    }
   }
 
   // --- children
@@ -477,14 +487,15 @@ final class ActorContext<M> implements BehaviourContext<M> {
   /// @throws IllegalStateException if the actor is not durable
   private Durability durability(String what) {
     begin(what);
-    if (!cell.isDurable) {
+    Durability durable = DurableGate.of(cell);
+    if (durable == null) {
       throw new IllegalStateException(
           what
               + " needs a store, and "
               + cell
               + " is not durable; call durable() on its ActorType, or use ctx.timers()");
     }
-    return cell.durability();
+    return durable;
   }
 
   // --- monitors and links

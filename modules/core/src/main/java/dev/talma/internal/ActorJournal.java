@@ -4,14 +4,15 @@ import dev.talma.durable.Journal;
 import dev.talma.durable.JournalEntry;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The journal that an actor gets. It checks the thread of each call, and stays valid when the
 /// actor loads its data again.
-record ActorJournal(ActorRuntime<?> cell) implements Journal {
+record ActorJournal(ActorRuntime<?> cell, Supplier<Journal> loaded) implements Journal {
 
   private Journal stored() {
     cell.requireSelf("Context.journal");
-    return cell.durability().journal();
+    return loaded.get();
   }
 
   @Override

@@ -3,8 +3,6 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.Exit;
 import dev.talma.Signal;
-import dev.talma.internal.durable.Arrivals;
-import dev.talma.internal.durable.Durability;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.Tracing.Trace;
@@ -76,14 +74,8 @@ public final class ActorResources {
   /// state.
   @Nullable Supplier<?> stateSource;
 
-  /// Gives the behaviour another state; null if it takes none.
-  @Nullable Consumer<Object> stateRestorer;
-
-  /// Present if the type of the actor is durable. The field is set before the actor starts.
-  @Nullable Durability durability;
-
   /// The stored messages to a named actor that is not durable; null until the first one.
-  @Nullable Arrivals arrivals;
+  @Nullable StoredWork storedWork;
 
   /// How many calls of `ctx.async` have not given their result to the actor yet.
   int asyncWork;
@@ -107,9 +99,7 @@ public final class ActorResources {
   /// {@return the state for the successor on another node; null if there is no such state} For a
   /// durable actor, the result is null, because the successor loads the state from the store.
   @Nullable Object stateToLeave() {
-    if (durability != null) {
-      return null;
-    }
+
     return stateSource == null ? saved : stateSource.get();
   }
 

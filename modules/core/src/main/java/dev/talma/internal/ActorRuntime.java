@@ -7,9 +7,9 @@ import dev.talma.EscalatedException;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Supervision;
-import dev.talma.internal.durable.Work;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.Work;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
@@ -218,8 +218,8 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     }
     if (envelope.getClass() == Envelope.class) { // most messages
       countHandled();
-      if (isDurable) {
-        durability().handled(null);
+      if (gate != null) {
+        gate.steps().handled(null);
       }
       return;
     }
@@ -237,9 +237,10 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     } else {
       countHandled();
     }
-    if (isDurable) {
-      durability().handled(envelope.work());
-    } else if (envelope instanceof Delivered stored) {
+    if (gate != null) {
+      gate.steps().handled(envelope.work());
+    }
+    if (envelope instanceof Delivered stored) {
       StoredWork.confirm(this, stored);
     }
     if (isUnanswered && envelope instanceof AskEnvelope ask) {
@@ -299,9 +300,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// @param completed whether the user's code has handled the messages; if not, they become dead
   ///   letters
   final void settleMessagesInHand(boolean completed, ExitReason reason) {
-    if (isDurable) {
-      durability().tellDropped(reason);
-    }
+    steps().tellDropped(reason);
     if (completed) {
       settleAll();
       flushHandled();
@@ -405,34 +404,25 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     return envelope instanceof AskEnvelope ask ? ask.nanosLeft() : Long.MAX_VALUE;
   }
 
-  // --- the steps of a durable actor
+  // --- steps
 
-  /// Called when the actor has handled a message. If the actor is durable, its changes are stored,
-  /// and then its messages and replies are sent.
+  /// See [Steps#endStep()].
   final void endStep() {
-    if (isDurable) {
-      StackReserve.require(3); // an overflow could lose a reply, or the end of a store call
-      durability().endStep();
+    if (gate != null) {
+      gate.steps().endStep();
     }
   }
 
   /// Called when the code of the actor has returned or thrown an exception.
   final void concludeStep(@Nullable Throwable thrown) {
-    if (!isDurable) {
+    if (gate == null) {
       return;
     }
     if (thrown == null && !isKilled()) {
-      durability().conclude();
+      steps().conclude();
     } else {
       Throwable why = thrown == null ? new ActorStoppingException(this + " was killed") : thrown;
-      durability().abort(why, isKilled() || isStop(why) || system.isClosing());
-    }
-  }
-
-  /// Called when the store's wake-up time for this actor has come.
-  final void woken() {
-    if (isDurable) {
-      durability().woken();
+      steps().abort(why, isKilled() || isStop(why) || system.isClosing());
     }
   }
 
@@ -492,8 +482,8 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     } catch (Throwable failure) {
       Log.cleanUpFailed(this, reason, failure);
     }
-    if (isDurable && reason instanceof ExitReason.Crashed) {
-      durability().endCleanUp();
+    if (reason instanceof ExitReason.Crashed) {
+      steps().endCleanUp();
     }
   }
 
@@ -567,13 +557,10 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       Log.abandoned(this, has, again.reason());
       has.endRun(new AskFailure.Stopped(this, again.reason()));
       has.stateSource = null;
-      has.stateRestorer = null;
       has.saved = null; // the next run must not inherit this state
-      if (isDurable) {
-        durability().prepareRestart(); // a durable actor keeps its state
-      }
-      Ending.putBackHeld(this);
     }
+    steps().prepareRestart();
+    Ending.putBackHeld(this);
     if (life == Life.RUNNING) { // otherwise the actor has an order to end
       Log.restarting(this, again.delay());
       publish(new SystemEvent.Restarting(shown(this), again.delay()));

@@ -6,14 +6,12 @@ import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
-import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.Work;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -26,30 +24,16 @@ final class Asks {
   static <R> R blocking(AbstractActorRef<?> target, Request<?, R> request, Duration timeout) {
     StackReserve.require(2);
     RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
-    ActorCell<?> asker = Runner.currentCell();
-    Work.AskId id = asker != null && asker.isDurable ? nestedId(asker, target) : null;
+    Work.AskId id = StoredWork.nestedId(Runner.currentCell(), target);
     return id == null
         ? blocking(target, request, timeout, AskEnvelope::new)
         : RepeatingAsk.nested(target, id, request, timeout);
   }
 
-  /// {@return the id for an ask; null if it needs none} If a durable actor handles work that may
-  /// come again, it may also repeat its asks. Another durable actor recognizes them by their ids.
-  private static Work.@Nullable AskId nestedId(
-      @Nullable ActorCell<?> asker, AbstractActorRef<?> target) {
-    if (asker instanceof ActorRuntime<?> cell && cell.isDurable) {
-      List<Work> inHand = cell.workInHand();
-      if (!inHand.isEmpty() && cell.system.typedActors().durable(target) != null) {
-        return inHand.getFirst().nextAsk(cell.durability().id());
-      }
-    }
-    return null;
-  }
-
   /// {@return the envelope of a request whose asker does not wait}
   private static AskEnvelope envelope(
       Object request, @Nullable ActorCell<?> asker, PendingAsk ask) {
-    Work.AskId id = nestedId(asker, (AbstractActorRef<?>) ask.asked);
+    Work.AskId id = StoredWork.nestedId(asker, (AbstractActorRef<?>) ask.asked);
     return id == null
         ? new AskEnvelope(request, asker, ask)
         : new IdempotentAsk(
@@ -106,7 +90,7 @@ final class Asks {
     try {
       return (R) sendAndWait(target, ask, kind);
     } catch (AskException failure) {
-      if (before.explain(ask) || (cell.isDurable && cell.durability().isBehind())) {
+      if (before.explain(ask) || cell.steps().isBehind()) {
         cell.workInHand().forEach(Work::disturb);
       }
       throw failure;
@@ -128,20 +112,16 @@ final class Asks {
               + request.getClass().getName()
               + " was not sent");
     }
-    boolean isDurable = asker != null && asker.isDurable;
-    if (asker instanceof ActorRuntime<?> cell
-        && isDurable
-        && !DurableCell.awaitOwned(cell, ask.deadline)) {
-      throw notSent(ask);
-    }
-    if (!NodeLease.await(asker, ask)) {
+    if (asker != null && asker.gate != null && !asker.gate.awaitOpen(asker, ask)) {
       throw notSent(ask);
     }
     Cancellable announced = ask.announce();
     try {
       AskEnvelope envelope = kind.envelope(request, asker, ask);
-      if (!isDurable || !waitsBehindStored(Objects.requireNonNull(asker), target, envelope)) {
+      if (asker == null || asker.gate == null) {
         target.deliver(envelope);
+      } else {
+        asker.gate.request(asker, target, envelope, true);
       }
       return ask.await();
     } catch (SendInterruptedException e) {
@@ -154,12 +134,6 @@ final class Asks {
     } finally {
       announced.cancel();
     }
-  }
-
-  private static boolean waitsBehindStored(
-      ActorCell<?> asker, AbstractActorRef<?> target, AskEnvelope request) {
-    ActorId to = target.id();
-    return to != null && asker.durability().sendBehind(to, new Outputs.Sent(target, request));
   }
 
   /// {@return the exception for an asker that was interrupted or has waited too long}
@@ -186,7 +160,7 @@ final class Asks {
       return ask.future();
     }
     try {
-      target.deliverFrom(asker, kind.envelope(request, asker, ask));
+      target.requestFrom(asker, kind.envelope(request, asker, ask));
       Passivation.asked(asker, ask);
     } catch (SendInterruptedException e) {
       ask.complete(new AskFailure.Interrupted());
@@ -217,7 +191,7 @@ final class Asks {
       return;
     }
     try {
-      target.deliverFrom(asker, envelope(request, asker, ask));
+      target.requestFrom(asker, envelope(request, asker, ask));
     } catch (TalmaException notSent) {
       boolean _ = ask.complete(new AskFailure.Refused(notSent));
     }

@@ -64,7 +64,7 @@ final class BlockingAsk extends PendingAsk implements BooleanSupplier {
     super(system, asker, request, asked, timeoutNanos);
     this.asker = asker;
     ActorCell<?> here = waiter.isVirtual() ? null : AbstractActorRef.here(asked);
-    this.spins = here != null && !here.isDurable;
+    this.spins = here != null && StoredWork.repliesAtOnce(here);
     observe();
   }
 

@@ -82,7 +82,6 @@ final class ClassInitializer implements Runnable {
       internal.durable.InboxPoll
       internal.durable.IndexFiller
       internal.durable.MessageNumbers
-      internal.durable.Need
       internal.durable.Outbox
       internal.durable.Step
       internal.durable.StoreHealth
@@ -100,6 +99,8 @@ final class ClassInitializer implements Runnable {
       internal.support.StackReserve
       internal.support.SystemTime
       internal.support.Texts
+      internal.work.Need
+      internal.work.Steps
       jdbc.PoolBypass
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style

@@ -159,7 +159,7 @@ final class Conclusion {
     if (!mayResume
         // a state in the handler's fields may be only partly changed, and may not agree with the
         // stored state
-        || (cell.isDurable && !cell.durability().canResume(cell.resources().stateRestorer != null))
+        || !cell.steps().canResume()
         || cell.isKilled()
         || cell.runEndReason != null
         || cell.isStop(thrown)
@@ -174,10 +174,7 @@ final class Conclusion {
     }
     cell.escalation = null;
     cell.concludeStep(cause);
-    if (cell.isDurable) {
-      Object state = cell.durability().resume();
-      Optional.ofNullable(cell.resources().stateRestorer).ifPresent(it -> it.accept(state));
-    }
+    cell.steps().resume();
     Envelope failed = cell.latest();
     EventTrail.keep(cell);
     cell.settleMessagesInHand(false, ExitReason.crashed(cause));

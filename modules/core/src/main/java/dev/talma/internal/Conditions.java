@@ -3,7 +3,6 @@ package dev.talma.internal;
 import dev.talma.ExitReason;
 import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
-import dev.talma.internal.durable.DurableSystem;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
 import java.util.Optional;
@@ -12,14 +11,14 @@ import java.util.OptionalLong;
 /// The state of the store and the cluster at the beginning of an ask. If the ask fails while its
 /// asker handles [Work], this tells whether Talma itself is at fault.
 ///
-/// @param store see [DurableSystem#health()]
+/// @param store see [SystemStorage#health()]
 /// @param placement see [Extension#settledPlacement()]
 record Conditions(OptionalLong store, Optional<Object> placement) {
 
   static Conditions of(LocalSystem system) {
-    DurableSystem durable = system.durableIfAny();
+    SystemStorage storage = system.storageIfAny();
     return new Conditions(
-        durable == null ? OptionalLong.of(0) : durable.health(),
+        storage == null ? OptionalLong.of(0) : storage.health(),
         system.extension().map(Extension::settledPlacement).orElse(Optional.of(system)));
   }
 

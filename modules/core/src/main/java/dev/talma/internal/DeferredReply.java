@@ -1,7 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.ReplyTo;
-import dev.talma.internal.durable.Work;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
@@ -12,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class DeferredReply<R> implements ReplyTo<R> {
   private final PendingAsk pending;
 
-  /// The actor that has deferred the reply. Null if the reply depends neither on the store of this
-  /// actor nor on the lease of its node.
+  /// The actor that has deferred the reply; null if it has no [EffectGate].
   private final @Nullable ActorCell<?> actor;
 
   DeferredReply(PendingAsk pending) {
@@ -27,16 +27,28 @@ final class DeferredReply<R> implements ReplyTo<R> {
     this.actor = actor;
   }
 
-  /// A reply of a durable actor may depend on changes that are not stored yet. So if another thread
-  /// replies, this method passes the reply to the actor, and the actor itself sends the reply.
+  /// The reply passes the gate of the calling actor, and then that of the actor that has deferred
+  /// it.
   private void complete(Object value) {
     ActorCell<?> self = Runner.currentCell();
-    if (actor != null && actor.isDurable && self != actor && actor.isAlive()) {
-      actor.deliver(new SystemSignal.LateReply(pending, value));
-    } else if (actor == null || actor.isDurable) {
+    if (actor == null) {
       pending.answerFrom(self, value);
+    } else if (self == null || self == actor || self.gate == null) {
+      pending.answerFrom(actor, value);
     } else {
-      NodeLease.answer(actor, pending, value);
+      self.gate.replyForOther(new ForOther(actor, pending, value));
+    }
+  }
+
+  private record ForOther(ActorCell<?> actor, PendingAsk pending, Object value) implements Output {
+    @Override
+    public void release() {
+      pending.answerFrom(actor, value);
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      pending.answerFrom(actor, failure);
     }
   }
 

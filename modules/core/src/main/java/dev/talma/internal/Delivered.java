@@ -1,8 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
-import dev.talma.internal.durable.Courier;
-import dev.talma.internal.durable.Work;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Cast;
 import dev.talma.spi.Tracing.Trace;

@@ -1,98 +1,22 @@
 package dev.talma.internal;
 
-import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.ActorHost;
-import dev.talma.internal.durable.Courier;
-import dev.talma.internal.durable.Durability;
-import dev.talma.internal.durable.Need;
-import dev.talma.internal.durable.Work;
-import dev.talma.internal.support.Deadline;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Work;
 import dev.talma.spi.Tracing.Trace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// A durable actor as its [Durability] sees it.
 record DurableCell(ActorRuntime<?> cell) implements ActorHost {
 
-  /// Blocks a durable actor until all its steps are stored and their outputs are sent.
-  ///
-  /// @return false if the deadline is over or the thread is interrupted
-  static boolean awaitStored(ActorCell<?> cell, long deadline) {
-    Durability durability = cell.durability();
-    if (durability.has(Need.SETTLED)) {
-      return true;
-    }
-    AtomicBoolean isOver = unparkWhen(durability, Need.SETTLED);
-    Deadline wait = Deadline.until(cell.system.time(), deadline);
-    try {
-      while (!isOver.get()) {
-        if (Thread.currentThread().isInterrupted() || !wait.park(durability)) {
-          return false;
-        }
-      }
-      return true;
-    } finally {
-      wait.end();
-    }
-  }
-
-  /// Ends the present step, waits as [#awaitStored] does, and makes certain that the actor still
-  /// owns its state. Called before an action that cannot wait for the end of the step.
-  ///
-  /// @throws ActorStoppingException if another actor owns the state now
-  static boolean awaitOwned(ActorRuntime<?> cell, long deadline) {
-    cell.endStep();
-    Durability durability = cell.durability();
-    durability.checkOwner();
-    if (!awaitStored(cell, deadline)) {
-      return false;
-    }
-    if (!durability.requireStored()) {
-      throw new ActorStoppingException(
-          "Another actor with the type and name of " + durability.id() + " has loaded its state");
-    }
-    return true;
-  }
-
-  /// {@return whether the condition has been true} The waiting thread must not check the condition
-  /// again: a confirmation can make it false at any time, and no second call would follow.
-  static AtomicBoolean unparkWhen(Durability durability, Need need) {
-    Dispatcher.aboutToBlock();
-    Thread waiter = Thread.currentThread();
-    AtomicBoolean isOver = new AtomicBoolean();
-    durability.await(
-        need,
-        () -> {
-          isOver.set(true);
-          LockSupport.unpark(waiter);
-        });
-    return isOver;
-  }
-
   @Override
   public void await(Need need) {
-    Durability durability = cell.durability();
-    if (durability.has(need)) {
-      return;
-    }
-    AtomicBoolean isOver = unparkWhen(durability, need);
-    boolean interrupted = false;
-    while (!isOver.get()) {
-      LockSupport.park(durability);
-      interrupted |= Thread.interrupted();
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    StepWaits.await(cell.steps(), need);
   }
 
   @Override
@@ -115,12 +39,6 @@ record DurableCell(ActorRuntime<?> cell) implements ActorHost {
     if (cell.runEndReason == null) {
       cell.runEndReason = reason;
     }
-  }
-
-  @Override
-  public @Nullable Object presentState() {
-    Supplier<?> source = cell.resources().stateSource;
-    return source == null ? null : Objects.requireNonNull(source.get(), "the state");
   }
 
   @Override

@@ -162,13 +162,11 @@ final class Ending {
         if (had != null) {
           Log.abandoned(cell, had, reason);
           had.endRun(new AskFailure.Stopped(cell, reason));
-          if (had.durability != null) {
-            had.durability.end(Passivation.hasEnded(cell));
-          }
           if (had.passivation != null) {
             had.passivation.cancel();
           }
         }
+        cell.steps().end(Passivation.hasEnded(cell));
       }
       case MOVE -> {
         Handoff move = cell.move();
@@ -188,11 +186,7 @@ final class Ending {
         }
       }
       case RELATIONS -> tellRelations(cell, reason);
-      case STORED_WORK -> {
-        if (cell.isDurable) {
-          cell.durability().passWork(reason);
-        }
-      }
+      case STORED_WORK -> cell.steps().passWork(reason);
     }
   }
 

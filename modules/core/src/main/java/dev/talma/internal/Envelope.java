@@ -2,8 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.durable.Work;
 import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.work.Work;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Parcel;

@@ -9,7 +9,6 @@ import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Threads;
@@ -37,13 +36,13 @@ public final class Erasure {
   private static final Duration FOR_END = Duration.ofSeconds(20);
 
   private final LocalSystem system;
-  private final DurableSystem durable;
+  private final SystemStorage storage;
   private final ActorType<?> type;
   private final ActorId actor;
 
   private Erasure(LocalSystem system, ActorType<?> type, String name) {
     this.system = system;
-    this.durable = system.durable(type);
+    this.storage = system.storage(type);
     this.type = type;
     this.actor = new ActorId(type.name(), Names.checkNamed(type.name(), name));
   }
@@ -70,7 +69,7 @@ public final class Erasure {
     if (system.isClosing()) {
       throw new SystemClosedException("The system has closed, so " + this + " was not erased");
     }
-    durable.requireFormat(4, "Erasing an actor");
+    storage.requireData("Erasing an actor");
     system.typedActors().require(type);
     ActorCell<?> caller = Runner.currentCell();
     if (caller != null
@@ -111,10 +110,10 @@ public final class Erasure {
   /// Only messages that are stuck should be lost with their sender.
   private void awaitSentMessages() throws InterruptedException {
     long begin = System.nanoTime();
-    long last = durable.callNow(store -> store.lastMessage(actor));
+    long last = storage.callNow(store -> store.lastMessage(actor));
     while (last > 0
         && System.nanoTime() - begin < FOR_SENT_MESSAGES.toNanos()
-        && !durable
+        && !storage
             .callNow(store -> store.messages(actor, Optional.empty(), 0, last, 1))
             .isEmpty()) {
       Thread.sleep(PAUSE);
@@ -125,7 +124,7 @@ public final class Erasure {
     long begin = System.nanoTime();
     while (true) {
       try {
-        return durable.callNow(store -> store.erase(actor, system.time().now()));
+        return storage.callNow(store -> store.erase(actor, system.time().now()));
       } catch (BlockedActorsException blocked) {
         if (System.nanoTime() - begin > FOR_LOCKS.toNanos()) {
           throw blocked;

@@ -7,9 +7,9 @@ import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.dispatch.RetryQueue;
 import dev.talma.internal.dispatch.Task;
 import dev.talma.internal.dispatch.Worker;
-import dev.talma.internal.durable.Need;
 import dev.talma.internal.support.FullHeap;
 import dev.talma.internal.support.Threads;
+import dev.talma.internal.work.Need;
 import dev.talma.spi.Tracing;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -288,10 +288,10 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
         && inbox.isEmpty();
   }
 
-  /// Whether a durable actor has to wait for its store now. While the actor waits for the store, it
-  /// stays awake without a thread, and later continues in the same phase.
+  /// Whether the actor has to wait for its store now. While the actor waits for the store, it stays
+  /// awake without a thread, and later continues in the same phase.
   private boolean mustAwait(Need need) {
-    if (!isDurable || durability().has(need)) {
+    if (gate == null || gate.steps().has(need)) {
       return false;
     }
     Phase present = phase;
@@ -302,7 +302,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   private void awaitStore(Need need, Continuation next) {
     phase = Phase.WAITING;
     continuation = next;
-    beginWait = end -> durability().await(need, end);
+    beginWait = end -> steps().await(need, end);
   }
 
   private void begin(Worker worker) {
@@ -310,15 +310,11 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     RUNNER.setOpaque(this, worker);
     try {
       requireNotKilled(); // before the user's code begins
-      if (isDurable) {
-        durability().beginRun();
-      }
+      steps().beginRun();
       Handler<M> made = system.instruments == null ? make() : makeInSpan(system.instruments);
       handler = made;
-      if (isDurable) {
-        durability().started();
-        endStep();
-      }
+      steps().started();
+      endStep();
       phase = Phase.RUNNING;
       forgetInterrupt();
     } catch (Throwable t) {
@@ -446,7 +442,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   }
 
   private void awaitChildren(Worker worker, Continuation next) {
-    if (hasChildren() && isDurable && !durability().has(Need.SETTLED)) {
+    if (hasChildren() && !steps().has(Need.SETTLED)) {
       awaitStore(Need.SETTLED, later -> awaitChildren(later, next)); // outputs may be for children
     } else if (hasChildren()) {
       phase = Phase.WAITING;
@@ -460,7 +456,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   private void follow(RunResult result) {
     switch (result) {
       case RunResult.End end -> {
-        if (isDurable && !durability().has(Need.SETTLED)) {
+        if (!steps().has(Need.SETTLED)) {
           awaitStore(Need.SETTLED, _ -> follow(result));
         } else {
           phase = Phase.ENDED;

@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.durable.Work;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import org.jspecify.annotations.Nullable;
 

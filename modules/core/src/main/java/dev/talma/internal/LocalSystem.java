@@ -12,7 +12,6 @@ import dev.talma.SystemSettings;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
-import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
@@ -79,9 +78,7 @@ public final class LocalSystem implements ActorSystem {
   private int historyUsers;
 
   /// Null if there is no store.
-  private final @Nullable DurableSystem durable;
-
-  private final @Nullable Storage storage;
+  private final @Nullable SystemStorage storage;
 
   /// The cluster node that this system belongs to; null for a system without a cluster. The field
   /// is set before any other code can use the system.
@@ -123,10 +120,7 @@ public final class LocalSystem implements ActorSystem {
     this.historyUsers = settings.tracing().isPresent() ? 1 : 0;
     this.recordsHistory = historyUsers > 0;
     this.logContext = LogContext.isOn(settings.logContext());
-    this.durable =
-        settings.store().map(store -> new DurableSystem(store, new StoreHost(this))).orElse(null);
-    this.storage =
-        durable == null ? null : new SystemStorage(this, settings.store().orElseThrow(), durable);
+    this.storage = settings.store().map(store -> new SystemStorage(this, store)).orElse(null);
     StackReserve.require(3);
     OpenSystems.add(this);
     try {
@@ -152,8 +146,8 @@ public final class LocalSystem implements ActorSystem {
 
   private void ended() {
     endReports();
-    if (durable != null) {
-      durable.close();
+    if (storage != null) {
+      storage.close();
     }
     OpenSystems.remove(this);
   }
@@ -166,8 +160,8 @@ public final class LocalSystem implements ActorSystem {
   }
 
   /// {@return the store of this system, for a durable type}
-  DurableSystem durable(ActorType<?> type) {
-    if (durable == null) {
+  SystemStorage storage(ActorType<?> type) {
+    if (storage == null) {
       throw new IllegalStateException(
           "The type \""
               + type.name()
@@ -175,19 +169,19 @@ public final class LocalSystem implements ActorSystem {
               + name
               + "\" has no store; give it one with SystemSettings.withStore");
     }
-    return durable;
+    return storage;
   }
 
-  @Nullable DurableSystem durableIfAny() {
-    return durable;
+  @Nullable SystemStorage storageIfAny() {
+    return storage;
   }
 
   @Override
   public ParkedWork parkedWork() {
-    if (durable == null) {
+    if (storage == null) {
       throw noStoreFor("parked work");
     }
-    return durable.parkedWork();
+    return storage.parkedWork();
   }
 
   Storage storage() {
@@ -522,12 +516,12 @@ public final class LocalSystem implements ActorSystem {
   public boolean awaitTermination(Duration timeout) throws InterruptedException {
     long deadline = System.nanoTime() + Nanos.notNegative(timeout, "The timeout");
     return root.awaitTermination(timeout)
-        && (durable == null || durable.awaitClosed(deadline - System.nanoTime()));
+        && (storage == null || storage.awaitClosed(deadline - System.nanoTime()));
   }
 
   @Override
   public boolean isTerminated() {
-    return !root.isAlive() && (durable == null || durable.isClosed());
+    return !root.isAlive() && (storage == null || storage.isClosed());
   }
 
   @Override
@@ -543,8 +537,8 @@ public final class LocalSystem implements ActorSystem {
     terminate();
     SystemShutdown.await(root, Nanos.of(left));
     endReports(); // the JVM may end before `ended()` runs
-    if (durable != null) {
-      durable.awaitClosedOrGiveUp(Nanos.of(settings.shutdownTimeout()));
+    if (storage != null) {
+      storage.awaitClosedOrGiveUp(Nanos.of(settings.shutdownTimeout()));
     }
   }
 

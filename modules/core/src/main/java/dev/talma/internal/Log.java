@@ -148,7 +148,7 @@ final class Log {
   /// Called at the end of a run. The next actor of the name knows nothing of the work that this run
   /// has begun in the background.
   static void abandoned(ActorCell<?> cell, ActorResources had, ExitReason reason) {
-    int work = had.asyncWork + (cell.isDurable ? had.openAsks().size() : 0);
+    int work = had.asyncWork + StoredWork.unstoredAsks(cell);
     if (cell.isNamed && work > 0) {
       say(
           cell,

@@ -2,10 +2,10 @@ package dev.talma.internal;
 
 import dev.talma.Actor;
 import dev.talma.ExitReason;
-import dev.talma.internal.durable.Need;
 import dev.talma.internal.support.Deadline;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Threads;
+import dev.talma.internal.work.Need;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -159,9 +159,7 @@ final class LoopCell<M> extends ActorRuntime<M>
     boolean _ = Thread.interrupted(); // clears the last run's interrupt; a kill is noticed below
     try {
       requireNotKilled(); // before the user's code begins
-      if (isDurable) {
-        durability().beginRun();
-      }
+      steps().beginRun();
       LoopSpans.beginRun(this);
       isOutsideUserCode = false;
       function.run(mailbox, context);
@@ -174,10 +172,10 @@ final class LoopCell<M> extends ActorRuntime<M>
     return Conclusion.of(this, thrown);
   }
 
-  /// If the actor is durable, waits for its store.
+  /// Waits until the [Steps] of the actor have reached a condition.
   void awaitStore(Need need) {
-    if (isDurable && !durability().has(need)) {
-      parkUntil(DurableCell.unparkWhen(durability(), need)::get);
+    if (!steps().has(need)) {
+      parkUntil(StepWaits.unparkWhen(steps(), need)::get);
     }
   }
 

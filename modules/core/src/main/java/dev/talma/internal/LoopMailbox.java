@@ -3,10 +3,10 @@ package dev.talma.internal;
 import dev.talma.ActorStoppingException;
 import dev.talma.Mailbox;
 import dev.talma.Selection;
-import dev.talma.internal.durable.Need;
 import dev.talma.internal.mailbox.Entry;
 import dev.talma.internal.support.Deadline;
 import dev.talma.internal.support.Nanos;
+import dev.talma.internal.work.Need;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
 import java.util.Iterator;
@@ -100,8 +100,8 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   }
 
   private void endStep() {
-    if (cell.isDurable) {
-      cell.durability().started();
+    if (cell.gate != null) {
+      cell.steps().started();
       cell.endStep();
       cell.awaitStore(Need.ROOM);
     }

@@ -2,24 +2,13 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.TalmaException;
-import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.Output;
+import dev.talma.internal.work.Output;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 
 /// The messages, replies and signals of a durable actor that the store does not keep.
 final class Outputs {
   private Outputs() {}
-
-  /// Sends an output at the end of the actor's step, after its stored messages to the same target.
-  static void say(ActorCell<?> self, AbstractActorRef<?> target, Output output) {
-    ActorId to = target.id();
-    if (to == null) {
-      self.durability().say(output);
-    } else {
-      self.durability().say(to, output);
-    }
-  }
 
   /// A message or a request.
   record Sent(AbstractActorRef<?> target, Envelope envelope) implements Output {

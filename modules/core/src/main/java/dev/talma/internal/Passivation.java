@@ -78,7 +78,7 @@ final class Passivation {
       TimeSource time = cell.system.time();
       // a durable actor can come to rest by the work of its store alone, which no counter shows
       alarm =
-          cell.isDurable && !cell.durability().isAtRest()
+          !cell.steps().isAtRest()
               ? time.schedule(period, this::ask)
               : time.schedulePoll(period, this::ask);
     }
@@ -162,7 +162,7 @@ final class Passivation {
         && !hasMessage(self.front)
         && self.inbox.count(1) == 0
         && self.resources().isAtRest()
-        && (!self.isDurable || self.durability().isAtRest())
+        && self.steps().isAtRest()
         && !asked.isOpen();
   }
 

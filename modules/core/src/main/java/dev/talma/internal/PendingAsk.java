@@ -1,8 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
-import dev.talma.internal.durable.Work;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Tracing.Trace;
@@ -141,19 +141,12 @@ abstract class PendingAsk implements PendingReply {
     return true;
   }
 
-  /// Sends the reply of an actor. If the actor is durable, the reply first waits until the changes
-  /// of the actor are stored.
-  final void answerFrom(@Nullable ActorCell<?> self, Object value) {
-    if (self != null && self.isDurable) {
-      Object reply = self.durability().detached(request, value);
-      Work.Request withId = storedFor;
-      if (withId != null) {
-        self.durability().reply(withId, reply);
-      }
-      self.durability().say(new Outputs.Reply(this, reply));
-      isReplyHeld = true;
-    } else {
+  /// Replies through the [EffectGate] of an actor, without waiting. Any thread may call this.
+  final void answerFrom(@Nullable ActorCell<?> actor, Object value) {
+    if (actor == null || actor.gate == null) {
       answer(value);
+    } else {
+      actor.gate.replyLater(actor, this, value);
     }
   }
 
@@ -264,6 +257,6 @@ abstract class PendingAsk implements PendingReply {
     if (cell.life.stage() == Life.Stage.RESTARTING) {
       return ", which has crashed and waits for its restart,";
     }
-    return cell.isDurable && cell.durability().isBehind() ? ", which waits for its store," : "";
+    return cell.steps().isBehind() ? ", which waits for its store," : "";
   }
 }

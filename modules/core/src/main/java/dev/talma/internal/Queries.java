@@ -104,7 +104,7 @@ public final class Queries {
               + type.name()
               + "\", because it is not durable");
     }
-    system.durable(type).requireFormat(4, "A list of actors or events");
+    storage.requireData("A list of actors or events");
     system.typedActors().require(type);
     Dispatcher.aboutToBlock();
   }

@@ -1,6 +1,6 @@
 package dev.talma.internal;
 
-import dev.talma.internal.durable.Work;
+import dev.talma.internal.work.Work;
 import dev.talma.spi.Tracing.Trace;
 
 /// The message of a due reminder in the mailbox.

@@ -1,16 +1,9 @@
 package dev.talma.internal;
 
-import dev.talma.ActorRef;
-import dev.talma.MailboxFullException;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
-import dev.talma.SystemClosedException;
-import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.Forward;
-import dev.talma.internal.support.Texts;
 import dev.talma.remote.AskFailure;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /// Replies to a request that the actor is handling, defers the reply, or forwards the request. Only
 /// the actor itself calls these methods.
@@ -31,10 +24,11 @@ final class Replies {
     }
     switch (open(cell, request)) {
       case AskEnvelope ask -> {
-        if (!cell.isDurable) {
-          NodeLease.await(cell);
+        if (cell.gate == null) {
+          ask.pending.answer(value);
+        } else {
+          cell.gate.reply(cell, ask.pending, value);
         }
-        ask.pending.answerFrom(cell, value);
         // after the reply: if a stack overflow prevents the reply, the request is still open
         ask.duty = AskEnvelope.Duty.ANSWERED;
       }
@@ -48,10 +42,10 @@ final class Replies {
       case AskEnvelope ask -> {
         ask.duty = AskEnvelope.Duty.DEFERRED;
         cell.resources().deferred(ask.pending);
-        if (cell.isDurable && ask instanceof IdempotentAsk once) {
-          cell.durability().postpone(once.work, false);
+        if (ask instanceof IdempotentAsk once) {
+          StoredWork.defer(cell, once);
         }
-        yield new DeferredReply<>(ask.pending, cell.isDurable || cell.lease != null ? cell : null);
+        yield new DeferredReply<>(ask.pending, cell.gate != null ? cell : null);
       }
       default -> new DeferredReply.Unasked<>(cell.system.systemCounters());
     };
@@ -63,12 +57,7 @@ final class Replies {
     Envelope same = cell.handling(message);
     Envelope from = same != null ? same : cell.latest();
     if (!(from instanceof AskEnvelope ask)) {
-      ActorRef<?> sender = from == null ? null : from.sender;
-      if (cell.isDurable) {
-        StoredSend.send(cell, sender, to, message, false);
-      } else {
-        to.deliverFrom(cell, Envelope.sent(cell.system, message, sender, cell, false));
-      }
+      to.sendFrom(cell, from == null ? null : from.sender, message, false);
       return;
     }
     if (ask.isSystem()) {
@@ -92,17 +81,12 @@ final class Replies {
     }
     RequestShape.of(request).check(request);
     ask.pending.share();
-    PendingAsk replies = ask.pending;
-    if (cell.isDurable && ask instanceof IdempotentAsk once) {
-      replies = new Relay(cell, once, to);
-      ActorId named = to.system == cell.system ? to.id() : null;
-      once.work.forward = named != null && ask.isOpen() ? new Forward(named, message) : null;
-      if (ask.isOpen()) {
-        cell.durability().postpone(once.work, true);
-      }
-    }
+    PendingAsk replies =
+        ask instanceof IdempotentAsk once
+            ? StoredWork.forward(cell, once, message, to)
+            : ask.pending;
     try {
-      to.deliverFrom(cell, ask.forwardedAs(message, replies));
+      to.requestFrom(cell, ask.forwardedAs(message, replies));
     } catch (Throwable notSent) {
       ask.pending.release(new AskFailure.Full(to)); // the target will not reply
       throw notSent;
@@ -110,13 +94,6 @@ final class Replies {
     if (ask.isOpen()) {
       ask.duty = AskEnvelope.Duty.PASSED_ON;
     }
-  }
-
-  /// Repeats a stored forward, without the actor's code.
-  static void forwardAgain(ActorRuntime<?> cell, IdempotentAsk ask, Forward forward) {
-    AbstractActorRef<?> to = AbstractActorRef.of(cell.system.typedActors().refer(forward.to()));
-    to.deliverFrom(cell, ask.forwardedAs(forward.message(), new Relay(cell, ask, to)));
-    cell.endStep();
   }
 
   /// {@return the envelope of a request that the actor is handling}
@@ -141,49 +118,5 @@ final class Replies {
               + " already; nothing was sent");
     }
     return envelope;
-  }
-
-  /// Passes on the outcome of a request with an id that a durable actor has forwarded. The actor
-  /// gets the outcome, too, and stores it.
-  private static final class Relay extends PendingAsk {
-    private final ActorCell<?> forwarder;
-    private final IdempotentAsk original;
-
-    Relay(ActorCell<?> forwarder, IdempotentAsk original, Object target) {
-      super(
-          forwarder.system,
-          forwarder,
-          original.pending.request,
-          target,
-          original.pending.nanosLeft());
-      this.trace = original.pending.trace;
-      this.forwarder = forwarder;
-      this.original = original;
-    }
-
-    /// Nodes report these exceptions in the same frame as a refusal of the program. An exception of
-    /// another node shows its class only in its text.
-    private static boolean isOfWire(Throwable cause) {
-      return Stream.of(
-              "dev.talma.codec.",
-              "dev.talma.cluster.",
-              SystemClosedException.class.getName(),
-              MailboxFullException.class.getName())
-          .anyMatch(Texts.of(cause)::startsWith);
-    }
-
-    @Override
-    void completed() {
-      Object outcome = Objects.requireNonNull(outcome());
-      boolean isOfWire = outcome instanceof AskFailure.Failed(Throwable cause) && isOfWire(cause);
-      forwarder.deliver(
-          new SystemSignal.Relayed(
-              original.work, isOfWire ? new AskFailure.NotAnswered(asked) : outcome));
-      if (outcome instanceof AskFailure failure && !(failure instanceof AskFailure.Failed)) {
-        original.pending.release(failure);
-      } else {
-        original.pending.answer(outcome);
-      }
-    }
   }
 }

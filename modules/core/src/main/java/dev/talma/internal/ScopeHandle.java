@@ -49,10 +49,9 @@ final class ScopeHandle implements ActorScope {
   @Override
   public void close() {
     cell.requireOutside(); // throws before any actor stops
-    if (Runner.currentCell() instanceof ActorRuntime<?> self && self.isDurable) {
+    if (Runner.currentCell() instanceof ActorRuntime<?> self) {
       self.endStep(); // sends the caller's messages to the actors of the scope
-      boolean _ =
-          DurableCell.awaitStored(self, self.system.time().nanoTime() + PendingAsk.LONGEST_NANOS);
+      boolean _ = StepWaits.awaitSettled(self, null);
     }
     cell.closeChildren();
     cell.stopAtOnce(ExitReason.shutdown());

@@ -31,7 +31,7 @@ final class SentRequest extends PendingAsk {
     AbstractActorRef<?> taker = AbstractActorRef.of(Objects.requireNonNull(replies, "replies"));
     ActorCell<?> self = Runner.currentCell();
     var pending = new SentRequest(target.system, self, request, target, taker);
-    target.deliverFrom(self, new AskEnvelope(request, self, pending));
+    target.requestFrom(self, new AskEnvelope(request, self, pending));
   }
 
   @Override

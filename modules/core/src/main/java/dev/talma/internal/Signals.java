@@ -44,18 +44,15 @@ final class Signals {
         yield null;
       }
       case SystemSignal.Relayed relayed -> {
-        cell.durability().reply(relayed.request, relayed.outcome);
-        cell.endStep();
+        StoredWork.relayed(cell, relayed);
         yield null;
       }
       case SystemSignal.Due due -> {
-        cell.woken();
+        StoredWork.woken(cell);
         yield null;
       }
       case SystemSignal.Nudge nudge -> {
-        if (cell.isDurable) {
-          boolean _ = cell.durability().requireStored();
-        }
+        boolean _ = cell.steps().requireStored();
         yield null;
       }
     };

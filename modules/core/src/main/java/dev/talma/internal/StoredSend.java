@@ -1,14 +1,12 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
-import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.internal.durable.Courier;
+import dev.talma.internal.work.Courier;
 import dev.talma.remote.AskFailure;
-import dev.talma.spi.Cast;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -26,33 +24,6 @@ record StoredSend(
     @Nullable AbstractActorRef<?> first,
     Trace trace)
     implements Courier {
-
-  /// Sends a message of a durable actor at the end of its step. If the target is a named actor, the
-  /// store keeps the message until the target has handled it.
-  ///
-  /// @param isSystem whether the message is a system message. Of these, only a [Cast] is stored
-  static void send(
-      ActorCell<?> self,
-      @Nullable ActorRef<?> sender,
-      AbstractActorRef<?> target,
-      Object message,
-      boolean isSystem) {
-    ActorId to = !isSystem || message instanceof Cast ? target.id() : null;
-    ActorType<?> type = to == null ? null : self.system.typedActors().type(to.type());
-    if (to != null && type != null) {
-      var courier = new StoredSend(self, sender, to, target, Instruments.current(self.system));
-      if (self.durability()
-          .send(to, type, isSystem ? ((Cast) message).carried() : message, isSystem, courier)) {
-        return;
-      }
-    } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
-      throw TypedActors.unknownType(to);
-    }
-    Outputs.say(
-        self,
-        target,
-        new Outputs.Sent(target, Envelope.sent(self.system, message, sender, self, isSystem)));
-  }
 
   @Override
   public void send(Header header, Object message, boolean isCast, Consumer<Object> onAnswer) {

@@ -2,61 +2,72 @@ package dev.talma.internal;
 
 import dev.talma.Done;
 import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.Arrivals;
+import dev.talma.internal.durable.Durability;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.Forward;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the [Work] in the mailbox of an actor to its [Durability]. A named actor that is not
 /// durable can get stored messages, too; it has only [Arrivals]. Only the receiver calls these
-/// methods.
+/// methods, unless a comment says otherwise.
 final class StoredWork {
-  private StoredWork() {}
+  private final Arrivals arrivals;
+
+  private StoredWork(ActorCell<?> cell) {
+    arrivals = new Arrivals(cell);
+  }
 
   /// {@return whether the actor may handle an envelope with work now} If not, the sender of the
   /// work gets an answer. May wait for the store.
   static boolean admit(ActorRuntime<?> cell, Envelope envelope) {
-    if (!cell.isDurable) {
+    Durability durable = DurableGate.of(cell);
+    if (durable == null) {
       return !(envelope instanceof Delivered stored) || arrivals(cell).admit(stored.work);
     }
-    boolean isAdmitted = cell.durability().admit(Objects.requireNonNull(envelope.work()));
+    boolean isAdmitted = durable.admit(Objects.requireNonNull(envelope.work()));
     if (isAdmitted && envelope instanceof IdempotentAsk ask) {
       ask.pending.storedFor = ask.work;
     } else if (envelope instanceof IdempotentAsk ask && ask.work.forward != null) {
-      Replies.forwardAgain(cell, ask, ask.work.forward);
+      forwardAgain(cell, ask, ask.work.forward);
     }
     return isAdmitted;
   }
 
   private static Arrivals arrivals(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
-    if (has.arrivals == null) {
-      has.arrivals = new Arrivals(cell);
+    if (has.storedWork == null) {
+      has.storedWork = new StoredWork(cell);
     }
-    return has.arrivals;
+    return has.storedWork.arrivals;
   }
 
   /// Answers a probe. {@return null: there is nothing to handle}
   static @Nullable Envelope answer(ActorRuntime<?> cell, DeliveryProbe.InMailbox probe) {
     var id = ((DeliveryProbe) probe.message).id();
-    boolean isTaken = cell.isDurable ? cell.durability().hasTaken(id) : arrivals(cell).hasTaken(id);
+    Durability durable = DurableGate.of(cell);
+    boolean isTaken = durable != null ? durable.hasTaken(id) : arrivals(cell).hasTaken(id);
     probe.pending.answer(
         isTaken ? Done.DONE : new AskFailure.NotSent(cell, "it has not taken " + id));
     return null;
   }
 
-  /// Called when an actor that is not durable has handled a stored message.
+  /// Called when an actor has handled a stored message. A durable actor confirms it with its step.
   static void confirm(ActorRuntime<?> cell, Delivered stored) {
-    if (arrivals(cell).handled(stored.work)) {
-      NodeLease.answer(cell, stored.pending, Done.DONE);
+    if (DurableGate.of(cell) == null && arrivals(cell).handled(stored.work)) {
+      stored.pending.answerFrom(cell, Done.DONE);
     }
   }
 
   /// Called when a run has ended before the actor has handled a message completely.
   static void fail(ActorRuntime<?> cell, Envelope inHand, ExitReason reason) {
-    if (!cell.isDurable
+    if (DurableGate.of(cell) == null
         && inHand instanceof Delivered stored
         && reason instanceof ExitReason.Crashed(Throwable cause)) {
       arrivals(cell).failed(stored.work, cause, cell.system.isClosing());
@@ -75,27 +86,99 @@ final class StoredWork {
   static boolean handleSystemMessage(ActorRuntime<?> cell, Object message) {
     if (message instanceof WakeUp(boolean isDue)) {
       if (isDue) {
-        cell.woken();
+        woken(cell);
       }
       return true;
     }
+    Durability durable = DurableGate.of(cell);
     if (message instanceof InboxFilled) {
-      if (cell.isDurable) {
-        cell.durability().takeInbox();
+      if (durable != null) {
+        durable.takeInbox();
       }
       return true;
     }
-    if (message instanceof RetryParked retry && cell.isDurable) {
+    if (message instanceof RetryParked retry && durable != null) {
       Object outcome;
       try {
-        outcome = cell.durability().retry(retry.id());
+        outcome = durable.retry(retry.id());
       } catch (UnreadableStateException unreadable) {
         outcome = new AskFailure.Failed(unreadable);
       }
       Replies.answer(cell, retry, outcome);
-      cell.durability().endStepOfRuntime();
+      durable.endStepOfRuntime();
       return true;
     }
     return false;
+  }
+
+  /// Called when the store's wake-up time for an actor has come.
+  static void woken(ActorCell<?> cell) {
+    Durability durable = DurableGate.of(cell);
+    if (durable != null) {
+      durable.woken();
+    }
+  }
+
+  // --- requests
+
+  /// {@return the id for an ask; null if it needs none} If a durable actor handles work that may
+  /// come again, it may also repeat its asks. Another durable actor recognizes them by their ids.
+  static Work.@Nullable AskId nestedId(@Nullable ActorCell<?> asker, AbstractActorRef<?> target) {
+    Durability durable = DurableGate.of(asker);
+    if (durable != null && asker instanceof ActorRuntime<?> cell) {
+      List<Work> inHand = cell.workInHand();
+      if (!inHand.isEmpty() && cell.system.typedActors().durable(target) != null) {
+        return inHand.getFirst().nextAsk(durable.id());
+      }
+    }
+    return null;
+  }
+
+  /// Whether the replies of an actor need no commit. Any thread may call this.
+  static boolean repliesAtOnce(ActorCell<?> cell) {
+    return DurableGate.of(cell) == null;
+  }
+
+  /// {@return how many calls of `ctx.ask` are lost with the run, although the state stays}
+  static int unstoredAsks(ActorCell<?> cell) {
+    return DurableGate.of(cell) == null ? 0 : cell.resources().openAsks().size();
+  }
+
+  /// Called when an actor defers the reply to a request with an id.
+  static void defer(ActorCell<?> cell, IdempotentAsk ask) {
+    Durability durable = DurableGate.of(cell);
+    if (durable != null) {
+      durable.postpone(ask.work, false);
+    }
+  }
+
+  /// Called when an actor forwards a request with an id. {@return the ask that the target answers}
+  static PendingAsk forward(
+      ActorCell<?> cell, IdempotentAsk ask, Object message, AbstractActorRef<?> to) {
+    Durability durable = DurableGate.of(cell);
+
+    if (durable == null) {
+      return ask.pending;
+    }
+    PendingAsk replies = new ForwardedAsk(cell, ask, to);
+    ActorId named = to.system == cell.system ? to.id() : null;
+    ask.work.forward = named != null && ask.isOpen() ? new Forward(named, message) : null;
+    if (ask.isOpen()) {
+      durable.postpone(ask.work, true);
+    }
+    return replies;
+  }
+
+  /// Repeats a stored forward, without the actor's code.
+  private static void forwardAgain(ActorRuntime<?> cell, IdempotentAsk ask, Forward forward) {
+    AbstractActorRef<?> to = AbstractActorRef.of(cell.system.typedActors().refer(forward.to()));
+    to.requestFrom(cell, ask.forwardedAs(forward.message(), new ForwardedAsk(cell, ask, to)));
+    cell.endStep();
+  }
+
+  /// Stores the outcome of a [ForwardedAsk].
+  static void relayed(ActorRuntime<?> cell, SystemSignal.Relayed signal) {
+    Objects.requireNonNull(DurableGate.of(cell)).reply(signal.request, signal.outcome);
+    cell.endStep();
   }
 }

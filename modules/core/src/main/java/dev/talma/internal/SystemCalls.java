@@ -14,12 +14,7 @@ public final class SystemCalls {
   public static void send(ActorRef<?> target, SystemMessage message) {
     AbstractActorRef<?> to = AbstractActorRef.of(target);
     ActorCell<?> self = Runner.currentCell();
-    SystemMessage sent = AbstractActorRef.message(to, message);
-    if (self != null && self.isDurable) {
-      StoredSend.send(self, self, to, sent, true);
-    } else {
-      to.deliverFrom(self, Envelope.sent(to.system, sent, self, self, true));
-    }
+    to.sendFrom(self, self, AbstractActorRef.message(to, message), true);
   }
 
   /// Sends a system request and waits for the reply.

@@ -75,8 +75,8 @@ public final class SystemGateway implements Gateway {
 
   @Override
   public boolean storeFails() {
-    var durable = system.durableIfAny();
-    return durable != null && durable.storeFails();
+    SystemStorage storage = system.storageIfAny();
+    return storage != null && storage.fails();
   }
 
   @Override

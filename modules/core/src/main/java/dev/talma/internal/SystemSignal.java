@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.durable.Work;
+import dev.talma.internal.work.Work;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -4,6 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
+import dev.talma.durable.ParkedWork;
 import dev.talma.durable.References;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
@@ -13,6 +14,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.durable.Durability;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
@@ -21,14 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/// The [Storage] of one system.
+/// The [Storage] of one system. The runtime reaches the store only through this class.
 public final class SystemStorage implements Storage {
   final LocalSystem system;
   private final Store store;
@@ -43,12 +48,13 @@ public final class SystemStorage implements Storage {
 
   private record Values(String owner, String storedAs, ValueType<?> type) {}
 
-  SystemStorage(LocalSystem system, Store store, DurableSystem durable) {
+  SystemStorage(LocalSystem system, Store store) {
     this.system = system;
     this.store = store;
-    this.durable = durable;
-    this.references = new StoreHost(system);
-    this.transactions = new SystemTransactions(system, store, durable, references);
+    var host = new StoreHost(system);
+    this.durable = new DurableSystem(store, host);
+    this.references = host;
+    this.transactions = new SystemTransactions(system, store, this, references);
     this.openedAt = system.time().now();
     this.queries = new Queries(system, store, this);
   }
@@ -85,7 +91,7 @@ public final class SystemStorage implements Storage {
 
   @Override
   public Transactions transactions() {
-    durable.requireFormat(4, "A message in a transaction");
+    requireData("A message in a transaction");
     return transactions;
   }
 
@@ -164,9 +170,9 @@ public final class SystemStorage implements Storage {
       if (call.isDone()) {
         return call.join();
       }
-      ActorCell<?> caller = Runner.currentCell();
-      if (caller != null && caller.isDurable) {
-        return caller.durability().answerTo(call);
+      Durability caller = DurableGate.of(Runner.currentCell());
+      if (caller != null) {
+        return caller.answerTo(call);
       }
       Dispatcher.aboutToBlock();
       return call.get(Nanos.of(system.settings().askTimeout()), TimeUnit.NANOSECONDS);
@@ -184,5 +190,69 @@ public final class SystemStorage implements Storage {
       throw new StoreException(
           "The thread was interrupted while it waited for the store " + store, interrupted);
     }
+  }
+
+  // --- for the runtime; DurableSystem has the contracts
+
+  /// Begins to load the data of a durable actor that has not started yet. {@return its gate}
+  EffectGate load(ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable LeaseGate lease) {
+    return new DurableGate(new Durability(new DurableCell(cell), type, name, durable), lease);
+  }
+
+  /// Whether a store keeps the messages of a sender until their named receivers have handled them.
+  static boolean keepsMessagesOf(@Nullable ActorCell<?> sender) {
+    return DurableGate.of(sender) != null;
+  }
+
+  void learn(ActorType<?> type) {
+    durable.learn(type);
+  }
+
+  void requireData(String feature) {
+    durable.requireFormat(4, feature);
+  }
+
+  void startDueActors(ActorType<?> type) {
+    durable.startDueActors(type);
+  }
+
+  void ownersChanged() {
+    durable.ownersChanged();
+  }
+
+  void expectInbox() {
+    durable.expectInbox();
+  }
+
+  <T> T callNow(Function<Store, T> call) {
+    return durable.callNow(call);
+  }
+
+  ParkedWork parkedWork() {
+    return durable.parkedWork();
+  }
+
+  OptionalLong health() {
+    return durable.health();
+  }
+
+  boolean fails() {
+    return durable.storeFails();
+  }
+
+  void close() {
+    durable.close();
+  }
+
+  boolean awaitClosed(long nanos) throws InterruptedException {
+    return durable.awaitClosed(nanos);
+  }
+
+  void awaitClosedOrGiveUp(long nanos) {
+    durable.awaitClosedOrGiveUp(nanos);
+  }
+
+  boolean isClosed() {
+    return durable.isClosed();
   }
 }

@@ -11,7 +11,6 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.support.Names;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,16 +22,16 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SystemTransactions implements Transactions {
   private final LocalSystem system;
   private final Store store;
-  private final DurableSystem durable;
+  private final SystemStorage storage;
   private final References references;
   private final Map<String, Translator> translators = new ConcurrentHashMap<>();
   private final Map<ValueType<?>, ValueCodec<?>> codecs = new ConcurrentHashMap<>();
 
   SystemTransactions(
-      LocalSystem system, Store store, DurableSystem durable, References references) {
+      LocalSystem system, Store store, SystemStorage storage, References references) {
     this.system = system;
     this.store = store;
-    this.durable = durable;
+    this.storage = storage;
     this.references = references;
   }
 
@@ -67,7 +66,7 @@ final class SystemTransactions implements Transactions {
         translators.computeIfAbsent(type.name(), _ -> inbox.uncheckedTranslator(type, references));
     Dispatcher.aboutToBlock();
     inbox.add(connection, to, writes.writeMessage(type.protocol().cast(message)));
-    durable.expectInbox();
+    storage.expectInbox();
   }
 
   private static IllegalArgumentException refused(ActorId to, String why) {

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Overflow;
+import dev.talma.SendInterruptedException;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.mailbox.BoundedInbox;
 import dev.talma.internal.mailbox.Inbox;
@@ -44,7 +45,10 @@ public final class TopicDelivery<M> implements Consumer<M> {
   @Override
   public void accept(M message) {
     ActorCell<?> child = Objects.requireNonNull(Runner.currentCell());
-    NodeLease.await(child);
+    if (child.gate != null && !child.gate.awaitOpen(child, null)) {
+      throw new SendInterruptedException(
+          "The thread was interrupted while " + child + " waited to send; nothing was sent");
+    }
     Envelope envelope =
         Envelope.sent(
             child.system, AbstractActorRef.message(subscriber, message), child, child, false);

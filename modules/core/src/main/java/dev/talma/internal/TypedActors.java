@@ -6,11 +6,9 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.Durability;
-import dev.talma.internal.durable.DurableSystem;
-import dev.talma.internal.durable.UnnamedActorException;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.UnnamedActorException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
@@ -69,7 +67,7 @@ final class TypedActors {
   /// Remembers a type. Two types with the same name must have the same protocol.
   void learn(ActorType<?> type) {
     if (type.isDurable() && !runsNone) {
-      system.durable(type).learn(type); // also fails if there is no store
+      system.storage(type).learn(type); // also fails if there is no store
     }
     ActorType<?> known = types.putIfAbsent(type.name(), type);
     if (known == null) {
@@ -108,7 +106,7 @@ final class TypedActors {
     }
     if (type.isDurable()) {
       var _ = system.companions.of(type);
-      system.durable(type).startDueActors(type);
+      system.storage(type).startDueActors(type);
     }
     if (!type.alwaysRunning().isEmpty()) {
       var keeper = new AlwaysRunning(system, type);
@@ -121,9 +119,9 @@ final class TypedActors {
   /// See [dev.talma.remote.Gateway#ownersChanged()].
   void ownersChanged() {
     alwaysRunning.forEach(AlwaysRunning::lookNow);
-    DurableSystem durable = system.durableIfAny();
-    if (durable != null) {
-      durable.ownersChanged();
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null) {
+      storage.ownersChanged();
     }
   }
 
@@ -175,17 +173,15 @@ final class TypedActors {
 
   private Consumer<ActorCell<?>> prepare(ActorType<?> type, String name, Optional<Object> state) {
     return child -> {
-      child.lease =
+      LeaseGate lease =
           system
               .extension()
-              .map(node -> new NodeLease(node, node.named(new ActorId(type.name(), name))))
+              .map(node -> new LeaseGate(node, node.named(new ActorId(type.name(), name))))
               .orElse(null);
       if (type.isDurable()) {
-        child.resources().durability =
-            new Durability(
-                new DurableCell((ActorRuntime<?>) child), type, name, system.durable(type));
-        child.isDurable = true;
+        child.gate = system.storage(type).load((ActorRuntime<?>) child, type, name, lease);
       } else {
+        child.gate = lease;
         state.ifPresent(left -> child.resources().begin(left));
       }
       type.idleTimeout()
@@ -325,8 +321,7 @@ final class TypedActors {
     try {
       reference.start(type);
     } catch (RuntimeException notStarted) {
-      ActorCell<?> caller = Runner.currentCell();
-      if (caller == null || !caller.isDurable) {
+      if (!SystemStorage.keepsMessagesOf(Runner.currentCell())) {
         throw notStarted;
       }
     }

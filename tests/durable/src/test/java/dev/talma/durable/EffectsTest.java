@@ -1,6 +1,8 @@
 package dev.talma.durable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
@@ -14,6 +16,7 @@ import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.Supervision;
 import dev.talma.SystemSettings;
+import dev.talma.TargetStoppedException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
@@ -31,11 +34,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tries each effect of an actor, for each kind of actor and each end of its step.
@@ -62,7 +67,11 @@ class EffectsTest {
     PLAIN,
     LEASED,
     DURABLE,
-    DURABLE_ON_NODE
+    DURABLE_ON_NODE;
+
+    boolean isDurable() {
+      return this == DURABLE || this == DURABLE_ON_NODE;
+    }
   }
 
   enum End {
@@ -126,7 +135,7 @@ class EffectsTest {
   void effectLeavesOnlyIfAllowed(Effect effect, Kind kind, End end, boolean isLoop, boolean isNamed)
       throws InterruptedException {
     open(kind);
-    boolean isDurable = kind == Kind.DURABLE || kind == Kind.DURABLE_ON_NODE;
+    boolean isDurable = kind.isDurable();
     ActorRef<Message> target =
         isNamed
             ? system.actor(ActorType.of("target", Message.class, this::target), "b")
@@ -174,6 +183,43 @@ class EffectsTest {
 
     assertEquals(leaves(effect, kind, end) ? 1 : 0, count(target, reply));
     assertEquals(isDurable && leaves(effect, kind, end), store.state(SOURCE).isPresent());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void replyThatAnotherActorHasDeferredWaitsForCommitOfReplier(Kind deferrer) {
+    open(deferrer);
+    var deferred = new CompletableFuture<ReplyTo<String>>();
+    ActorType<Message> type =
+        ActorType.of(
+                "front",
+                Message.class,
+                () ->
+                    Actor.<Message>handler(
+                        () ->
+                            (message, ctx) ->
+                                deferred.complete(ctx.deferReply((Question) message))))
+            .withState(String.class);
+    CompletableFuture<String> reply =
+        system
+            .actor(deferrer.isDurable() ? type.durable().withConstantInitialState() : type, "c")
+            .askAsync(new Question(), LONG);
+    ReplyTo<String> later = deferred.join();
+    ActorRef<Message> source =
+        source(
+            true,
+            true,
+            (_, ctx) -> {
+              ctx.save("paid");
+              later.reply("paid");
+            });
+
+    store.rejectNext(SOURCE);
+    source.send(new Question());
+
+    assertInstanceOf(
+        TargetStoppedException.class,
+        assertThrows(CompletionException.class, reply::join).getCause());
   }
 
   private static void perform(

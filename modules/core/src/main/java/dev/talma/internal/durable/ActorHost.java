@@ -2,9 +2,11 @@ package dev.talma.internal.durable;
 
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Work;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// What this package needs of one actor. `toString` names the actor for errors.
 ///
@@ -21,9 +23,6 @@ public interface ActorHost {
 
   /// Lets the actor take no more messages.
   void endRun(ExitReason reason);
-
-  /// {@return the state that a behaviour keeps; null if the actor's code calls `save` itself}
-  @Nullable Object presentState();
 
   /// Whether the actor is handling a message of any kind.
   boolean isHandling();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: any thread.
 final class Alarm {
-  final Work.Reminder work;
+  final DueReminder work;
   private final ActorHost actor;
   private final TimeSource time;
 
@@ -21,7 +21,7 @@ final class Alarm {
   @GuardedBy("this")
   private boolean isOver;
 
-  Alarm(Work.Reminder work, ActorHost actor, TimeSource time) {
+  Alarm(DueReminder work, ActorHost actor, TimeSource time) {
     this.work = work;
     this.actor = actor;
     this.time = time;

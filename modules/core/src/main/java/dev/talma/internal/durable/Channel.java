@@ -1,6 +1,7 @@
 package dev.talma.internal.durable;
 
 import dev.talma.durable.ActorId;
+import dev.talma.internal.work.Output;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

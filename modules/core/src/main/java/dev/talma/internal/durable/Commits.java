@@ -9,6 +9,8 @@ import dev.talma.durable.Change;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Output;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;

@@ -13,6 +13,12 @@ import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Steps;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Schedule;
 import java.time.Duration;
@@ -23,6 +29,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 /// then sends them. If a step crashes, its outputs are dropped, and the state does not change.
 ///
 /// *Threading*: only the actor, unless a comment says otherwise.
-public final class Durability {
+public final class Durability implements Steps {
   /// How many messages of the inbox share one commit.
   private static final int MOST_TAKEN = 500;
 
@@ -54,6 +62,12 @@ public final class Durability {
 
   /// Whether the actor has handled a message.
   private boolean hasHandled;
+
+  /// Returns the state that a behaviour keeps; null if the actor's code calls `save` itself.
+  private @Nullable Supplier<?> stateSource;
+
+  /// Gives the behaviour another state; null if it takes none.
+  private @Nullable Consumer<Object> stateRestorer;
 
   /// The objects that live from one load of the state to the next.
   private record Parts(
@@ -95,27 +109,27 @@ public final class Durability {
 
   // --- waiting for the store; any thread may call these methods
 
-  /// Whether a condition is true, or the actor must not wait for it any more.
+  @Override
   public boolean has(Need need) {
     return commits.has(need);
   }
 
-  /// Calls a function when [#has] is true; perhaps at once.
+  @Override
   public void await(Need need, Runnable callback) {
     commits.await(need, callback);
   }
 
-  /// Called after a kill, which ends all waits.
-  public void signal() {
+  @Override
+  public void killed() {
     commits.signal();
   }
 
-  /// Whether the store still has to load, save or find something for this actor.
+  @Override
   public boolean isBehind() {
     return commits.isBehind();
   }
 
-  /// Whether data still have to be stored, or outputs are being sent.
+  @Override
   public boolean isBusy() {
     return commits.isBusy() || commits.outbox.isSending();
   }
@@ -129,8 +143,7 @@ public final class Durability {
     }
   }
 
-  /// Throws an exception if the store has refused a change. If another actor owns the state now,
-  /// ends the run. {@return whether the actor still owns its state}
+  @Override
   public boolean requireStored() {
     commits.requireStored();
     return !commits.isOver();
@@ -138,7 +151,7 @@ public final class Durability {
 
   // --- runs
 
-  /// Called when a run begins. Reads the loaded data, unless an earlier run has read them.
+  @Override
   public void beginRun() {
     commits.requireStored();
     isStarting = true;
@@ -187,36 +200,45 @@ public final class Durability {
   }
 
   /// Called when a behaviour has made its initial state.
-  public void beginsWith(Object state) {
+  public void stateFrom(Supplier<?> source, @Nullable Consumer<Object> restorer) {
+    stateSource = source;
+    stateRestorer = restorer;
+    Object state = Objects.requireNonNull(presentState());
     parts().state.beginsWith(state, commits.system.initialStates);
     commits.system.unsaved.saves(commits.type);
   }
 
-  /// Called when the actor begins to take messages, and before it takes each further one.
+  @Override
   public void started() {
     isStarting = false;
   }
 
-  /// Whether a handler can go on with its present state after a crash.
-  ///
-  /// @param takesState whether the handler can be given the result of [#resume()]
-  public boolean canResume(boolean takesState) {
-    Object present = actor.presentState();
+  @Override
+  public boolean canResume() {
+    Object present = presentState();
     return present != null
         && !commits.isOver()
         && parts().state.agreesWith(present)
-        && (takesState || !parts().state.hasChangedInPlace());
+        && (stateRestorer != null || !parts().state.hasChangedInPlace());
   }
 
-  /// {@return the state with which a handler goes on after its step was aborted}
-  public Object resume() {
+  @Override
+  public void resume() {
     parts().state.rollBack();
-    return parts().state.get().orElseThrow();
+    Object state = parts().state.get().orElseThrow();
+    if (stateRestorer != null) {
+      stateRestorer.accept(state);
+    }
   }
 
-  /// Called before the actor restarts. The next run continues after the last complete step. If the
-  /// store has refused a step, the next run begins with the stored data.
+  private @Nullable Object presentState() {
+    return stateSource == null ? null : Objects.requireNonNull(stateSource.get(), "the state");
+  }
+
+  @Override
   public void prepareRestart() {
+    stateSource = null;
+    stateRestorer = null;
     if (commits.hasFailed()) {
       endParts();
       parts = null;
@@ -236,8 +258,7 @@ public final class Durability {
     }
   }
 
-  /// Called when the name of the ended actor is free. If the actor has left the mark "has work",
-  /// this method starts the next actor.
+  @Override
   public void passWork(ExitReason reason) {
     if (parts != null && !isStarting && parts.hasWork()) {
       boolean hasCrashed = reason instanceof ExitReason.Crashed;
@@ -245,8 +266,7 @@ public final class Durability {
     }
   }
 
-  /// Called when the actor has ended. If a reminder is due before the next search of the store,
-  /// this method sets a timer that starts the next actor.
+  @Override
   public void end(boolean wasIdle) {
     endParts();
     commits.outbox.release(commits);
@@ -262,7 +282,7 @@ public final class Durability {
     }
   }
 
-  /// Whether the actor has no unconfirmed messages, no mark, and no reminder that is due soon.
+  @Override
   public boolean isAtRest() {
     return !commits.outbox.hasStored() && !parts().hasWork() && !isDueWithin(DueActors.PERIOD);
   }
@@ -482,7 +502,7 @@ public final class Durability {
       return switch (work) {
         case Work.Message message -> parts().arrivals.admit(message);
         case Work.Request request -> parts().requests.admit(request);
-        case Work.Reminder reminder -> parts().reminders.isWanted(reminder);
+        case Work.Reminder reminder -> parts().reminders.isWanted((DueReminder) reminder);
       };
     } catch (ActorStoppingException | CompletionException noAnswer) {
       String why = "its store has not said whether it is new";
@@ -504,9 +524,7 @@ public final class Durability {
     }
   }
 
-  /// Called when the actor has handled a message completely.
-  ///
-  /// @param work null if the message cannot come again
+  @Override
   public void handled(@Nullable Work work) {
     hasHandled = true;
     if (work != null) {
@@ -575,9 +593,11 @@ public final class Durability {
 
   // --- the end of a step
 
-  /// Ends a step: the actor has handled a message, or waits in the middle of one.
+  @Override
   public void endStep() {
-    store(actor.presentState(), actor.inHand(), !actor.isHandling());
+    StackReserve.require(3); // an overflow could lose a reply, or the end of a store call
+
+    store(presentState(), actor.inHand(), !actor.isHandling());
   }
 
   /// Ends a step that has only a reply of the runtime. Such a reply shows nothing of the state, so
@@ -638,7 +658,7 @@ public final class Durability {
       } else {
         all.arrivals.begin(message, step, now);
       }
-    } else if (work instanceof Work.Reminder reminder) {
+    } else if (work instanceof DueReminder reminder) {
       if (isFinished) {
         all.reminders.complete(reminder, step);
       } else {
@@ -647,7 +667,7 @@ public final class Durability {
     }
   }
 
-  /// Called when the code of the actor has returned: it has handled its last messages completely.
+  @Override
   public void conclude() {
     if (parts == null) {
       return;
@@ -655,17 +675,14 @@ public final class Durability {
     try {
       hasHandled |= actor.isHandling();
       finished.addAll(actor.inHand());
-      store(actor.presentState(), List.of(), true);
+      store(presentState(), List.of(), true);
     } catch (RuntimeException refused) { // the run has ended, so this is only logged
       commits.system.log.notStored(commits.id, refused);
       abort(refused, false);
     }
   }
 
-  /// Called when the code of the actor has thrown an exception, or was killed. Discards the step,
-  /// and decides the fate of its work.
-  ///
-  /// @param isInterrupted whether a shutdown, a move or a kill has ended the code
+  @Override
   public void abort(Throwable thrown, boolean isInterrupted) {
     Parts all = parts;
     if (all == null) {
@@ -688,7 +705,7 @@ public final class Durability {
       work.isFinished = true;
       if (work instanceof Work.Message message) {
         all.arrivals.failed(message, thrown, isBlameless);
-      } else if (work instanceof Work.Reminder reminder) {
+      } else if (work instanceof DueReminder reminder) {
         all.reminders.failed(reminder, thrown, isBlameless, aside);
       }
     }
@@ -699,7 +716,7 @@ public final class Durability {
     }
   }
 
-  /// Called when the clean-up after a crash has run. Sends its messages, but stores no new state.
+  @Override
   public void endCleanUp() {
     parts().discardChanges();
     try {
@@ -709,9 +726,7 @@ public final class Durability {
     }
   }
 
-  /// Fails the asks whose replies were dropped.
-  ///
-  /// @param reason why the run has ended
+  @Override
   public void tellDropped(ExitReason reason) {
     commits.tellDropped(reason);
   }

@@ -11,6 +11,7 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.time.Instant;
@@ -260,7 +261,7 @@ public final class DurableSystem {
   void blame(ActorId actor, ActorType<?> type, Work work, Throwable refusal, Step blame) {
     if (work instanceof Work.Message message) {
       blame.outputs.add(message.decide(new AskFailure.Failed(refusal)));
-    } else if (work instanceof Work.Reminder reminder) {
+    } else if (work instanceof DueReminder reminder) {
       ReminderEntry entry = reminder.entry;
       Optional<StoredTimer> next =
           Reminders.afterFailure(this, actor, type, entry, Fate.Cause.PROGRAM, refusal, blame)

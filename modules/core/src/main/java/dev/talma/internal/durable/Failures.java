@@ -4,6 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
+import dev.talma.internal.work.Work;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

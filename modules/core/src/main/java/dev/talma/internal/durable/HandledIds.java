@@ -1,5 +1,7 @@
 package dev.talma.internal.durable;
 
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Work;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

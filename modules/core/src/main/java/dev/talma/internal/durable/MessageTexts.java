@@ -3,6 +3,8 @@ package dev.talma.internal.durable;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
+import dev.talma.internal.work.UnnamedActorException;
+import dev.talma.internal.work.Work;
 import dev.talma.spi.PlainText;
 import java.util.Objects;
 import java.util.Optional;

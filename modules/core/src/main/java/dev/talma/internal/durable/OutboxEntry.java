@@ -3,6 +3,8 @@ package dev.talma.internal.durable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Output;
 import org.jspecify.annotations.Nullable;
 
 /// An output for a named actor that keeps its place among the stored messages to this actor.

@@ -46,7 +46,7 @@ final class Reminders {
   private final Map<String, Alarm> alarms = new HashMap<>();
 
   /// The reminders that have stored a part of their effects, and are not finished.
-  private final Map<Work.Reminder, StoredFailure> begun = new HashMap<>();
+  private final Map<DueReminder, StoredFailure> begun = new HashMap<>();
 
   /// When the last reminder without a delay was set.
   private Instant lastTime = Instant.MIN;
@@ -159,20 +159,20 @@ final class Reminders {
   // --- due reminders
 
   /// Whether the reminder was neither replaced nor cancelled, and belongs to this object.
-  boolean isWanted(Work.Reminder work) {
+  boolean isWanted(DueReminder work) {
     Alarm alarm = alarms.get(work.entry.slot());
     return alarm != null && alarm.work == work && present(work) != null;
   }
 
   /// {@return the entry of a due reminder; null if the reminder was replaced or cancelled} The
   /// entry may have got a successor.
-  private @Nullable ReminderEntry present(Work.Reminder work) {
+  private @Nullable ReminderEntry present(DueReminder work) {
     ReminderEntry entry = entries.get(work.entry.slot());
     return entry != null && entry.timer() == work.entry.timer() ? entry : null;
   }
 
   /// Adds a completely handled reminder to a step.
-  void complete(Work.Reminder work, Step step) {
+  void complete(DueReminder work, Step step) {
     StoredFailure marker = begun.remove(work);
     if (marker == null) {
       pass(work);
@@ -183,7 +183,7 @@ final class Reminders {
   }
 
   /// Marks a reminder as partly done, because a step stores a first part of its effects.
-  void begin(Work.Reminder work, Step step) {
+  void begin(DueReminder work, Step step) {
     StoredFailure marker = Failures.begun(failureOf(commits.id, work.entry), time.now());
     begun.put(work, marker);
     work.isBegun = true;
@@ -192,7 +192,7 @@ final class Reminders {
     step.works.add(work);
   }
 
-  private void pass(Work.Reminder work) {
+  private void pass(DueReminder work) {
     ReminderEntry entry = present(work);
     if (entry != null) {
       change(entry.slot(), entry.next(time.now()).orElse(null));
@@ -200,7 +200,7 @@ final class Reminders {
   }
 
   /// Called when the handler has not finished a reminder, and its step was discarded.
-  void failed(Work.Reminder work, Throwable thrown, boolean isInterrupted, Step step) {
+  void failed(DueReminder work, Throwable thrown, boolean isInterrupted, Step step) {
     StoredFailure marker = begun.remove(work);
     ReminderEntry entry = present(work);
     if (marker != null) {
@@ -337,7 +337,7 @@ final class Reminders {
   }
 
   private void arm(ReminderEntry entry, boolean isFirst) {
-    var alarm = new Alarm(new Work.Reminder(entry), commits.actor, time);
+    var alarm = new Alarm(new DueReminder(entry), commits.actor, time);
     alarms.put(entry.slot(), alarm);
     if (isFirst) {
       alarm.cancel();

@@ -5,6 +5,8 @@ import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
+import dev.talma.internal.work.Forward;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
 import java.util.ArrayList;
@@ -29,6 +31,7 @@ final class Requests {
 
   private final Commits commits;
   private final HandledIds handled;
+  private final ForwardTexts forwards;
 
   /// The requests whose reply the actor has deferred or left to another actor, by id.
   private final Map<String, Work.Request> pending = new HashMap<>();
@@ -47,6 +50,7 @@ final class Requests {
   Requests(Commits commits, HandledIds handled) {
     this.commits = commits;
     this.handled = handled;
+    this.forwards = new ForwardTexts(commits);
   }
 
   /// {@return whether the actor may handle a request now} If not, its asker gets an answer, or the
@@ -73,15 +77,14 @@ final class Requests {
 
   /// {@return whether the store has a forward of this request that may be repeated}
   private boolean resumeForward(Work.Request request, StoreWriter.Found first) {
-    Optional<Forward> forward =
-        first.note().flatMap(RequestNote::request).flatMap(text -> Forward.read(text, commits));
+    Optional<Forward> forward = first.note().flatMap(RequestNote::request).flatMap(forwards::read);
     if (forward.isEmpty()) {
       return false;
     }
     request.forward = forward.get();
     request.isBegun = true;
     postpone(request, true);
-    if (!forward.get().isRepeatable(commits)) { // from now on, the target may have got it
+    if (!forwards.isRepeatable(forward.get())) { // from now on, the target may have got it
       Step aside = new Step();
       record(request, "", Optional.empty(), aside);
       commits.addAside(aside);
@@ -115,7 +118,7 @@ final class Requests {
         }
         if (commits.type.comparesRequests()
             && note.request()
-                .flatMap(Forward::requestIn)
+                .flatMap(ForwardTexts::requestIn)
                 .filter(text -> !isSame(again.request, text, reads))
                 .isPresent()) {
           return refusal(again, "it had other values", null);
@@ -249,8 +252,8 @@ final class Requests {
     Translator writes = commits.loaded().translator();
     Optional<String> text = text(request, writes);
     Forward forward = reply.isEmpty() && failure.isEmpty() ? request.forward : null;
-    if (forward != null && (request.isReturned || forward.isRepeatable(commits))) {
-      text = forward.addTo(text, commits);
+    if (forward != null && (request.isReturned || forwards.isRepeatable(forward))) {
+      text = forwards.addTo(text, forward);
     }
     var note = new RequestNote(writes.namesOf(request.request).getFirst(), text, failure);
     var stored = new StoredReply(request.key(), reply, commits.system.host.time().now());

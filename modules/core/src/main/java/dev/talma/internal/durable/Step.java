@@ -12,6 +12,8 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Work;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

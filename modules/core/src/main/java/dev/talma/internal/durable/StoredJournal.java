@@ -4,6 +4,7 @@ import dev.talma.durable.Journal;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
+import dev.talma.internal.work.Need;
 import dev.talma.spi.PlainText;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.talma.internal.durable;
+package dev.talma.internal.work;
 
 /// The conditions for which a durable actor may have to wait.
 public enum Need {

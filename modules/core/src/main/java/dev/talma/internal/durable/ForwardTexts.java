@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.work.Forward;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -14,27 +15,23 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Where an actor has forwarded a request with an id. If the forwarder has stored effects, its
-/// handler must not run again. So a repeated request without an outcome takes this way at once.
-///
-/// The store keeps it as a further field in the JSON of [dev.talma.durable.RequestNote#request()].
-/// Older nodes ignore that field.
-///
-/// @param message the forwarded request
-public record Forward(ActorId to, Object message) {
+/// The store keeps a [Forward] as a further field in the JSON of
+/// [dev.talma.durable.RequestNote#request()]. Older nodes ignore that field.
+record ForwardTexts(Commits commits) {
   private static final String BEGIN = "{\"forwarded as\":\"";
 
   /// Whether the target remembers ids, so that it may get the request twice.
-  boolean isRepeatable(Commits commits) {
-    ActorType<?> type = commits.system.host.type(to.type());
+  boolean isRepeatable(Forward forward) {
+    ActorType<?> type = commits.system.host.type(forward.to().type());
     return type != null && type.isDurable();
   }
 
-  /// {@return the text of a request, with this forward if that can be stored}
-  Optional<String> addTo(Optional<String> request, Commits commits) {
+  /// {@return the text of a request, with a forward if that can be stored}
+  Optional<String> addTo(Optional<String> request, Forward forward) {
+    ActorId to = forward.to();
     String text;
     try {
-      text = translator(commits, to).writeMessage(message);
+      text = translator(to).writeMessage(forward.message());
     } catch (IllegalArgumentException | CompletionException | ActorStoppingException _) {
       return request;
     }
@@ -56,7 +53,7 @@ public record Forward(ActorId to, Object message) {
   }
 
   /// {@return empty if the text has no forward, or if this node cannot read it}
-  static Optional<Forward> read(String stored, Commits commits) {
+  Optional<Forward> read(String stored) {
     if (!stored.startsWith(BEGIN)) {
       return Optional.empty();
     }
@@ -66,7 +63,7 @@ public record Forward(ActorId to, Object message) {
             .toList();
     var to = new ActorId(parts.get(0), parts.get(1));
     try {
-      return Optional.of(new Forward(to, translator(commits, to).readMessage(parts.get(2))));
+      return Optional.of(new Forward(to, translator(to).readMessage(parts.get(2))));
     } catch (IllegalArgumentException | UnreadableStateException _) {
       return Optional.empty();
     }
@@ -76,7 +73,7 @@ public record Forward(ActorId to, Object message) {
     return stored.indexOf('"', BEGIN.length());
   }
 
-  private static Translator translator(Commits commits, ActorId to) {
+  private Translator translator(ActorId to) {
     ActorType<?> type = commits.system.host.type(to.type());
     if (type == null) {
       throw new IllegalArgumentException("the system does not know the type of " + to);

@@ -1,4 +1,4 @@
-package dev.talma.internal.durable;
+package dev.talma.internal.work;
 
 import dev.talma.remote.AskFailure;
 

@@ -1,4 +1,4 @@
-package dev.talma.internal.durable;
+package dev.talma.internal.work;
 
 import dev.talma.durable.ActorId;
 import dev.talma.remote.AskFailure;
@@ -19,18 +19,18 @@ public abstract sealed class Work {
   private int asks;
 
   /// Whether a step of this attempt has stored effects, and so has marked the work as begun.
-  boolean isBegun;
+  public boolean isBegun;
 
   /// Whether a step has completed the work, or its attempt has failed.
-  boolean isFinished;
+  public boolean isFinished;
 
   private Work() {}
 
   /// {@return a text that is the same if the work comes again}
-  abstract String id();
+  public abstract String id();
 
   /// Whether the actor may have handled this work before.
-  abstract boolean isRepeated();
+  public abstract boolean isRepeated();
 
   /// Called if Talma itself has failed a call of the handler. If the handler then throws an
   /// exception, the attempt does not count.
@@ -44,7 +44,7 @@ public abstract sealed class Work {
   }
 
   /// Called before the handler gets the work: for the first time, or after it was on hold.
-  final void begin() {
+  public final void begin() {
     asks = 0;
     isDisturbed = false;
   }
@@ -58,7 +58,7 @@ public abstract sealed class Work {
     return new AskId(hash(unique), isRepeated());
   }
 
-  static String hash(String text) {
+  public static String hash(String text) {
     return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
   }
 
@@ -83,10 +83,10 @@ public abstract sealed class Work {
     private volatile boolean isOver;
 
     /// Whether an actor has admitted this copy. The next actor of the name may get the same copy.
-    boolean wasAdmitted;
+    public boolean wasAdmitted;
 
     /// Whether the store has, or is about to get, an entry for the id.
-    boolean isRecorded;
+    public boolean isRecorded;
 
     /// @param sender gets the answer
     public Message(Courier.Header header, PendingReply sender) {
@@ -95,12 +95,12 @@ public abstract sealed class Work {
       this.sender = sender;
     }
 
-    Courier.Header header() {
+    public Courier.Header header() {
       return header;
     }
 
     @Override
-    String id() {
+    public String id() {
       return id;
     }
 
@@ -110,12 +110,12 @@ public abstract sealed class Work {
     }
 
     /// Whether the answer is decided.
-    boolean isOver() {
+    public boolean isOver() {
       return isOver;
     }
 
     /// {@return an output that gives the answer} Later answers are ignored.
-    Output decide(Object answer) {
+    public Output decide(Object answer) {
       isOver = true;
       return new Answer(sender, answer);
     }
@@ -136,7 +136,7 @@ public abstract sealed class Work {
   }
 
   /// The answer to a stored message or a repeated request.
-  record Answer(PendingReply to, Object value) implements Output {
+  public record Answer(PendingReply to, Object value) implements Output {
     @Override
     public void release() {
       to.answer(value);
@@ -152,24 +152,24 @@ public abstract sealed class Work {
   public static final class Request extends Work {
     private final String id;
     private final boolean isRepeated;
-    final boolean isNested;
-    final dev.talma.Request<?, ?> request;
-    final PendingReply asker;
+    public final boolean isNested;
+    public final dev.talma.Request<?, ?> request;
+    public final PendingReply asker;
 
     /// Whether an actor has admitted this copy. The next actor of the name may get the same copy.
-    boolean wasAdmitted;
+    public boolean wasAdmitted;
 
     /// Whether the actor has passed the request on to another actor.
-    boolean isForwarded;
+    public boolean isForwarded;
 
     /// Null unless the request goes on to exactly one named actor.
     public @Nullable Forward forward;
 
     /// Whether the target of `forward` has certainly not taken the request.
-    boolean isReturned;
+    public boolean isReturned;
 
     /// Whether the request needs no reply from this actor any more.
-    volatile boolean isClosed;
+    public volatile boolean isClosed;
 
     /// @param isNested whether Talma has made the id, for an ask of a durable actor
     public Request(
@@ -182,12 +182,12 @@ public abstract sealed class Work {
     }
 
     @Override
-    String id() {
+    public String id() {
       return id;
     }
 
     /// {@return the id in the store} The ids of messages begin with a type and a colon.
-    String key() {
+    public String key() {
       return "ask/" + id;
     }
 
@@ -204,28 +204,13 @@ public abstract sealed class Work {
   }
 
   /// The message of a due reminder.
-  public static final class Reminder extends Work {
-    final ReminderEntry entry;
+  public abstract static non-sealed class Reminder extends Work {
+    public abstract Object message();
 
-    Reminder(ReminderEntry entry) {
-      this.entry = entry;
-    }
-
-    public Object message() {
-      return entry.message();
-    }
-
-    public Instant due() {
-      return entry.timer().due();
-    }
+    public abstract Instant due();
 
     @Override
-    String id() {
-      return entry.occurrence();
-    }
-
-    @Override
-    boolean isRepeated() {
+    public boolean isRepeated() {
       return true;
     }
   }

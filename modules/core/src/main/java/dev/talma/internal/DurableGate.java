@@ -1,0 +1,128 @@
+package dev.talma.internal;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorStoppingException;
+import dev.talma.ActorType;
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.Durability;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Work;
+import dev.talma.spi.Cast;
+import org.jspecify.annotations.Nullable;
+
+/// Keeps the effects of a durable actor until their step is stored. The store fences that commit,
+/// so only a blocking ask needs the lease of the node, too.
+record DurableGate(Durability steps, @Nullable LeaseGate lease) implements EffectGate {
+  /// {@return the durable part of an actor; null if there is no actor, or if it is not durable}
+  static @Nullable Durability of(@Nullable ActorCell<?> cell) {
+    return cell != null && cell.gate instanceof DurableGate gate ? gate.steps : null;
+  }
+
+  /// If the target is a named actor, the store keeps the message until the target has handled it.
+  /// Of the system messages, only a [Cast] is stored.
+  @Override
+  public void send(
+      ActorCell<?> self,
+      @Nullable ActorRef<?> sender,
+      AbstractActorRef<?> target,
+      Object message,
+      boolean isSystem) {
+    ActorId to = !isSystem || message instanceof Cast ? target.id() : null;
+    ActorType<?> type = to == null ? null : self.system.typedActors().type(to.type());
+    if (to != null && type != null) {
+      var courier = new StoredSend(self, sender, to, target, Instruments.current(self.system));
+      if (steps.send(
+          to, type, isSystem ? ((Cast) message).carried() : message, isSystem, courier)) {
+        return;
+      }
+    } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
+      throw TypedActors.unknownType(to);
+    }
+    buffer(
+        target.id(),
+        new Outputs.Sent(target, Envelope.sent(self.system, message, sender, self, isSystem)));
+  }
+
+  @Override
+  public boolean trySend(ActorCell<?> self, AbstractActorRef<?> target, Object message) {
+    send(self, self, target, message, false);
+    return true;
+  }
+
+  @Override
+  public void request(
+      ActorCell<?> self, AbstractActorRef<?> target, AskEnvelope request, boolean isAdmitted) {
+    ActorId to = target.id();
+    var output = new Outputs.Sent(target, request);
+    if (!isAdmitted) {
+      buffer(to, output);
+    } else if (to == null || !steps.sendBehind(to, output)) {
+      target.deliver(request);
+    }
+  }
+
+  @Override
+  public boolean awaitOpen(ActorCell<?> self, @Nullable PendingAsk ask) {
+    return awaitOwned(self, steps, ask) && (lease == null || lease.awaitOpen(self, ask));
+  }
+
+  /// Ends the present step, waits until it is stored, and makes certain that the actor still owns
+  /// its state. The result and the exception are those of [#awaitOpen].
+  static boolean awaitOwned(ActorCell<?> self, Durability steps, @Nullable PendingAsk ask) {
+    steps.endStep();
+    steps.checkOwner();
+    if (!StepWaits.awaitSettled(self, ask)) {
+      return false;
+    }
+    if (!steps.requireStored()) {
+      throw new ActorStoppingException(
+          "Another actor with the type and name of " + steps.id() + " has loaded its state");
+    }
+    return true;
+  }
+
+  @Override
+  public void reply(ActorCell<?> self, PendingAsk ask, Object value) {
+    Object reply = steps.detached(ask.request, value);
+    Work.Request withId = ask.storedFor;
+    if (withId != null) {
+      steps.reply(withId, reply);
+    }
+    buffer(null, new Outputs.Reply(ask, reply));
+    ask.isReplyHeld = true;
+  }
+
+  /// The reply may depend on changes that are not stored yet, so another thread passes it to the
+  /// actor.
+  @Override
+  public void replyLater(ActorCell<?> self, PendingAsk ask, Object value) {
+    if (Runner.currentCell() == self) {
+      reply(self, ask, value);
+    } else if (self.isAlive()) {
+      self.deliver(new SystemSignal.LateReply(ask, value));
+    } else {
+      ask.answer(value);
+    }
+  }
+
+  @Override
+  public void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason) {
+    // an actor stops itself whatever becomes of its messages to itself
+    buffer(target == self ? null : target.id(), new Outputs.Stop(target, reason));
+  }
+
+  @Override
+  public void replyForOther(Output reply) {
+    buffer(null, reply);
+  }
+
+  /// @param behind the output must not overtake the stored messages to this actor; null for none
+  private void buffer(@Nullable ActorId behind, Output output) {
+    if (behind == null) {
+      steps.say(output);
+    } else {
+      steps.say(behind, output);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package dev.talma.internal;
+
+import dev.talma.ActorRef;
+import dev.talma.ExitReason;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Steps;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether and when a message, a reply or a stop signal leaves an actor.
+///
+/// | actor | gate | an effect leaves |
+/// |---|---|---|
+/// | plain | none | at once |
+/// | named actor of a cluster, or its child | [LeaseGate] | while the node has its lease |
+/// | durable | [DurableGate] | when the step of the effect is stored |
+///
+/// *Threading*: `self` is the actor that has this gate. Only that actor calls a method, unless its
+/// comment says otherwise.
+interface EffectGate {
+  /// Sends a message that needs no reply.
+  ///
+  /// @param sender the sender as the target sees it
+  void send(
+      ActorCell<?> self,
+      @Nullable ActorRef<?> sender,
+      AbstractActorRef<?> target,
+      Object message,
+      boolean isSystem);
+
+  /// As [#send], but never waits. {@return false if the message is not sent}
+  boolean trySend(ActorCell<?> self, AbstractActorRef<?> target, Object message);
+
+  /// Sends a request, or forwards one.
+  ///
+  /// @param isAdmitted whether [#awaitOpen] has let this request pass, because its asker blocks
+  void request(
+      ActorCell<?> self, AbstractActorRef<?> target, AskEnvelope request, boolean isAdmitted);
+
+  /// Waits until an effect may leave at once.
+  ///
+  /// @param ask its timeout ends the wait; null if there is no timeout
+  /// @return false if the timeout is over or the thread is interrupted
+  /// @throws dev.talma.ActorStoppingException if no effect may leave any more
+  boolean awaitOpen(ActorCell<?> self, @Nullable PendingAsk ask);
+
+  /// Replies to a request that the actor is handling.
+  void reply(ActorCell<?> self, PendingAsk ask, Object value);
+
+  /// As [#reply], but never waits, and any thread may call this.
+  void replyLater(ActorCell<?> self, PendingAsk ask, Object value);
+
+  /// Sends a stop signal.
+  void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason);
+
+  /// Passes on a reply that another actor has deferred. The gate of that actor checks its lease.
+  void replyForOther(Output reply);
+
+  /// {@return the object that has to know of the actor's steps} Any thread may call this.
+  Steps steps();
+
+  /// {@return the gate for the actor's children; null without a cluster} Any thread may call this.
+  @Nullable LeaseGate lease();
+}
