@@ -73,7 +73,6 @@ final class ClassInitializer implements Runnable {
       internal.durable.Checkup
       internal.durable.CleanUp
       internal.durable.Commits
-      internal.durable.Commits$1
       internal.durable.DueActors
       internal.durable.DueSearch
       internal.durable.DurableLog
@@ -83,11 +82,13 @@ final class ClassInitializer implements Runnable {
       internal.durable.IndexFiller
       internal.durable.MessageNumbers
       internal.durable.Outbox
-      internal.durable.Step
       internal.durable.StoreHealth
       internal.durable.StoreOutage
       internal.durable.StoreQueue
       internal.durable.StoreWriter
+      internal.durable.commit.CommitState$1
+      internal.durable.commit.CommitState$Phase
+      internal.durable.commit.Step
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.support.Deadline

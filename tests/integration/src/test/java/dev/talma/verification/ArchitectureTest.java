@@ -74,18 +74,20 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
-  /// The runtime may use the four packages. They may use only `support`, not each other.
+  /// The runtime may use these packages. They may use only `work` and `support`, not each other.
   @ParameterizedTest
-  @ValueSource(strings = {"durable", "dispatch", "mailbox", "support"})
+  @ValueSource(strings = {"durable", "dispatch", "mailbox", "work", "support"})
   void packageOfRuntimeHasNoReferenceUpward(String name) {
-    String own = "dev.talma.internal." + name;
+    String own = "dev.talma.internal." + name + "..";
     noClasses()
         .that()
         .resideInAPackage(own)
         .should()
         .dependOnClassesThat(
             resideInAPackage("dev.talma.internal..")
-                .and(resideOutsideOfPackages(own, "dev.talma.internal.support")))
+                .and(
+                    resideOutsideOfPackages(
+                        own, "dev.talma.internal.work", "dev.talma.internal.support")))
         .check(MAIN);
   }
 

@@ -4,6 +4,7 @@ import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
@@ -151,6 +152,11 @@ public final class Arrivals {
 
   /// Confirms a message when its step is stored.
   record Confirmation(Work.Message message) implements Output {
+    @Override
+    public boolean isConfirmation() {
+      return true;
+    }
+
     @Override
     public void release() {
       message.decide(Done.DONE).release();

@@ -3,6 +3,7 @@ package dev.talma.internal.durable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Output;
 import java.time.Instant;

@@ -13,6 +13,7 @@ import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Need;
@@ -121,7 +122,7 @@ public final class Durability implements Steps {
 
   @Override
   public void killed() {
-    commits.signal();
+    commits.killed();
   }
 
   @Override

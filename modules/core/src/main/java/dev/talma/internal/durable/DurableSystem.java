@@ -11,6 +11,7 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;

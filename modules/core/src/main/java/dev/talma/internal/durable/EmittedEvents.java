@@ -3,10 +3,10 @@ package dev.talma.internal.durable;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.ValueCodec;
+import dev.talma.internal.durable.commit.Step;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The events of a durable actor. Only the events of the present step are in memory.
 ///
@@ -31,15 +31,6 @@ final class EmittedEvents {
     this.commits = commits;
     this.loaded = loaded;
     this.last = loaded.last;
-  }
-
-  /// {@return one change with the effects of two}
-  static EventChange merged(EventChange earlier, EventChange later) {
-    return later.deletesUpTo() > 0
-        ? later
-        : new EventChange(
-            earlier.deletesUpTo(),
-            Stream.concat(earlier.events().stream(), later.events().stream()).toList());
   }
 
   void emit(Object event) {

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable;
 
+import dev.talma.internal.durable.commit.CommitState;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Work;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class HandledIds {
   /// At least the number of steps that can wait for the store, because the store does not know
   /// their ids yet.
-  private static final int MOST_RECENT = Commits.MOST_WAITING;
+  private static final int MOST_RECENT = CommitState.MOST_WAITING;
 
   /// How many ids of waiting work share one question to the store.
   private static final int MOST_ASKED = 250;

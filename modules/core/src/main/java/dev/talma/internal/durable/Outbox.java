@@ -6,6 +6,7 @@ import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Output;
 import dev.talma.remote.AskFailure;

@@ -5,6 +5,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.spi.Schedule;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;

@@ -5,6 +5,7 @@ import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Forward;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;

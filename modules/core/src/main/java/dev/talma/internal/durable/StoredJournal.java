@@ -4,6 +4,7 @@ import dev.talma.durable.Journal;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Need;
 import dev.talma.spi.PlainText;
 import java.util.ArrayList;
@@ -35,17 +36,6 @@ final class StoredJournal implements Journal {
     this.head = loaded;
     this.label = loaded.label();
     this.hasWork = loaded.hasWork();
-  }
-
-  /// {@return one change with the effects of two}
-  static JournalChange merged(JournalChange earlier, JournalChange later) {
-    return later.clears()
-        ? later
-        : new JournalChange(
-            earlier.clears(),
-            Stream.concat(earlier.entries().stream(), later.entries().stream()).toList(),
-            later.label(),
-            later.hasWork());
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;

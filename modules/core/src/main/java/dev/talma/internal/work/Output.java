@@ -22,4 +22,9 @@ public interface Output {
   default boolean isRepeatable() {
     return true;
   }
+
+  /// Whether this output only confirms a stored message, so that no asker waits for it.
+  default boolean isConfirmation() {
+    return false;
+  }
 }

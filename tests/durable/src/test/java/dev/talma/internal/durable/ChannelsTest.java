@@ -7,6 +7,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoredMessage;
+import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.work.Output;
 import java.time.Instant;
 import java.util.ArrayList;

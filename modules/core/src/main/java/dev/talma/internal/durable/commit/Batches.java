@@ -1,16 +1,18 @@
-package dev.talma.internal.durable;
+package dev.talma.internal.durable.commit;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The steps of an actor that are not stored yet. This class only decides which of them form the
-/// next batch; [Commits] stores it.
-///
-/// *Threading*: the lock of [Commits] guards this object.
+/// next batch.
 final class Batches {
+  static final int MOST_WAITING = 1_000;
+
   private final Deque<Step> queue = new ArrayDeque<>();
 
   /// The steps of the batch that is being stored; empty if there is none.
@@ -22,6 +24,16 @@ final class Batches {
   /// Whether the queue has a step that must not wait for a later one.
   private boolean isUrgent;
 
+  /// The steps of `storing` as one step.
+  private @Nullable Step batch;
+
+  /// The sum of the weights of the steps whose outputs are not sent yet.
+  private int weight;
+
+  boolean hasRoom() {
+    return weight < MOST_WAITING;
+  }
+
   boolean isEmpty() {
     return storing.isEmpty() && queue.isEmpty();
   }
@@ -30,21 +42,22 @@ final class Batches {
     return !storing.isEmpty();
   }
 
-  /// Adds a step, which waits until [#hurry()] is called. Steps without stored work are merged, so
+  /// Adds a step, which waits until [#flush()] is called. Steps without stored work are merged, so
   /// that only the last of their states stays in memory.
   void add(Step step) {
+    weight += step.weight();
     Step last = queue.peekLast();
     if (last != null
         && last.works.isEmpty()
         && step.works.isEmpty()
-        && (last.count == 0) == (step.count == 0)) {
+        && last.isInternal() == step.isInternal()) {
       last.append(step);
     } else {
       queue.add(step);
     }
   }
 
-  void hurry() {
+  void flush() {
     isUrgent = !queue.isEmpty();
   }
 
@@ -53,30 +66,39 @@ final class Batches {
     return isUrgent && !isStoring();
   }
 
-  /// Whether a step that waits has a new state.
-  boolean hasState() {
-    return queue.stream().anyMatch(step -> step.state != null);
-  }
-
   /// {@return the next batch as one step} Call this only if a batch [is due][#isDue()].
   Step begin() {
     storing = new ArrayList<>();
     while (storing.size() < limit && !queue.isEmpty()) {
       storing.add(queue.remove());
     }
-    hurry();
+    flush();
     if (storing.size() == 1) {
-      return storing.getFirst();
+      batch = storing.getFirst();
+    } else {
+      batch = new Step();
+      storing.forEach(batch::append);
     }
-    Step batch = new Step();
-    storing.forEach(batch::append);
     return batch;
   }
 
-  /// Called when the store has accepted the batch.
-  void stored() {
+  /// {@return the batch that is being stored}
+  Step batch() {
+    return Objects.requireNonNull(batch);
+  }
+
+  /// Called when the store has accepted the batch. {@return that batch}
+  Step stored() {
+    Step stored = batch();
+    batch = null;
     storing = List.of();
-    limit = limit > Commits.MOST_WAITING ? Integer.MAX_VALUE : 2 * limit;
+    limit = limit > MOST_WAITING ? Integer.MAX_VALUE : 2 * limit;
+    return stored;
+  }
+
+  /// Called when the outputs of a stored batch are sent.
+  void released(Step stored) {
+    weight -= stored.weight();
   }
 
   /// Takes the batch back, so that the next batch is its first half.
@@ -89,7 +111,7 @@ final class Batches {
     limit = storing.size() / 2;
     storing.reversed().forEach(queue::addFirst);
     storing = List.of();
-    hurry();
+    flush();
     return true;
   }
 
@@ -98,6 +120,8 @@ final class Batches {
     List<Step> all = Stream.concat(storing.stream(), queue.stream()).toList();
     storing = List.of();
     queue.clear();
+    batch = null;
+    weight -= all.stream().mapToInt(Step::weight).sum();
     isUrgent = false;
     return all;
   }

@@ -1,0 +1,43 @@
+package dev.talma.internal.durable.commit;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.work.Output;
+import java.util.List;
+
+/// Something that the caller of [CommitState#on] has to do, in the order of its list.
+public sealed interface CommitCommand {
+  /// Store a batch. If it has no change, only check that the actor still owns its state.
+  record Write(Step batch) implements CommitCommand {}
+
+  /// Start the *sender*: a thread that reports [CommitEvent.SenderFree] until [StopSender].
+  record StartSender() implements CommitCommand {}
+
+  record StopSender() implements CommitCommand {}
+
+  /// Send the outputs of a stored batch. Only the sender gets this command, which keeps the order.
+  record Release(Step batch) implements CommitCommand {}
+
+  /// Send the outputs of a step that needs no store. Only the actor gets this command.
+  record Bypass(Step step) implements CommitCommand {}
+
+  /// Count a failed attempt for the work of a refused step.
+  record Blame(Step refused, Throwable why) implements CommitCommand {}
+
+  /// Discard the outputs of an internal step that is not stored.
+  record Abandon(Step step) implements CommitCommand {}
+
+  /// Discard outputs of the actor's code.
+  ///
+  /// @param isLost whether another actor owns the state now
+  record Discard(List<Output> outputs, ExitReason reason, boolean isLost)
+      implements CommitCommand {}
+
+  /// Let the actor end its run, because no further step is stored.
+  record EndRun() implements CommitCommand {}
+
+  /// Set the timer for the steps that wait for a later step.
+  record StartTimer() implements CommitCommand {}
+
+  /// End the wait of the actor.
+  record Wake(Runnable waiter) implements CommitCommand {}
+}

@@ -1,0 +1,237 @@
+package dev.talma.internal.durable.commit;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Output;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The commits of one actor, from one load of its state on, as a state machine. The same events
+/// always give the same commands, and this class runs none of them.
+///
+/// One *batch* of steps is stored at a time. All steps that end meanwhile share the next batch. If
+/// the store refuses a batch with stored work, the batch is halved until the refused step is alone.
+/// So only the attempt of that step counts as failed.
+///
+/// - No output leaves before its step is stored, and outputs leave in their order.
+/// - Each output is either released or discarded, once.
+/// - After a refused step, no later step is stored.
+///
+/// *Threading*: one event at a time.
+public final class CommitState {
+  /// The limit for the steps and outputs that wait for the store: see [Need#ROOM].
+  public static final int MOST_WAITING = Batches.MOST_WAITING;
+
+  private enum Phase {
+    LOADING,
+    OPEN,
+    /// The failed attempts of a refused step are being stored. Before that is done, the actor must
+    /// not load its state again.
+    REFUSING,
+    FAILED,
+    LOST
+  }
+
+  private final boolean isShared;
+  private final Batches batches = new Batches();
+
+  /// Outputs that never leave, because their step has crashed or was not stored.
+  private final List<Output> dropped = new ArrayList<>();
+
+  private Phase phase = Phase.LOADING;
+
+  /// The reason for the phases `REFUSING` and `FAILED`.
+  private @Nullable Throwable cause;
+
+  /// The answer of the store that waits for the sender.
+  private CommitEvent.@Nullable Answer answer;
+
+  private CommitEvent.@Nullable Awaited awaited;
+  private boolean hasSender;
+  private boolean hasTimer;
+  private int reads;
+
+  /// @param isShared whether another process may take the state over. If so, even a step without a
+  ///   change has to ask the store
+  public CommitState(boolean isShared) {
+    this.isShared = isShared;
+  }
+
+  /// Takes an event. {@return what has to be done now}
+  public List<CommitCommand> on(CommitEvent event) {
+    List<CommitCommand> commands = new ArrayList<>(0);
+    switch (event) {
+      case CommitEvent.StepEnded(Step step, boolean mayWait) -> add(step, mayWait, commands);
+      case CommitEvent.SenderFree() -> takeAnswer(commands);
+      case CommitEvent.Answer given -> {
+        answer = given;
+        if (!hasSender) {
+          hasSender = true;
+          commands.add(new CommitCommand.StartSender());
+        }
+      }
+      case CommitEvent.Released(Step batch) -> {
+        batches.released(batch);
+        if (phase == Phase.REFUSING) {
+          end(Phase.FAILED, cause, commands);
+        }
+      }
+      case CommitEvent.Awaited wait -> {
+        awaited = wait;
+        if (!has(wait.need())) {
+          flush(commands);
+        }
+      }
+      case CommitEvent.TimerFired() -> {
+        hasTimer = false;
+        flush(commands);
+      }
+      case CommitEvent.ReadBegun() -> reads++;
+      case CommitEvent.ReadEnded() -> reads--;
+      case CommitEvent.Loaded loaded -> {
+        cause = loaded.failure();
+        phase = cause == null ? Phase.OPEN : Phase.FAILED;
+      }
+      case CommitEvent.Blamed(Step attempts, Throwable why) -> {
+        dropSteps(Phase.REFUSING, why, commands);
+        batches.add(attempts);
+        flush(commands);
+      }
+      case CommitEvent.StepCrashed(List<Output> outputs) -> dropped.addAll(outputs);
+      case CommitEvent.RunEnded(ExitReason reason) -> discardDropped(reason, commands);
+      case CommitEvent.Killed() -> {}
+    }
+    if (awaited != null && (has(awaited.need()) || event instanceof CommitEvent.Killed)) {
+      commands.add(new CommitCommand.Wake(awaited.waiter()));
+      awaited = null;
+    }
+    return commands;
+  }
+
+  private void add(Step step, boolean mayWait, List<CommitCommand> commands) {
+    if (phase != Phase.OPEN) {
+      drop(step, commands);
+    } else if (!isShared && !step.isInternal() && !step.hasChange() && isSettled()) {
+      commands.add(new CommitCommand.Bypass(step));
+    } else {
+      batches.add(step);
+      if (!mayWait || awaited != null) {
+        flush(commands);
+      } else if (!hasTimer) {
+        hasTimer = true;
+        commands.add(new CommitCommand.StartTimer());
+      }
+    }
+  }
+
+  private void flush(List<CommitCommand> commands) {
+    batches.flush();
+    writeIfDue(commands);
+  }
+
+  private void writeIfDue(List<CommitCommand> commands) {
+    if (batches.isDue()) {
+      commands.add(new CommitCommand.Write(batches.begin()));
+    }
+  }
+
+  private void takeAnswer(List<CommitCommand> commands) {
+    CommitEvent.Answer taken = answer;
+    answer = null;
+    switch (taken) {
+      case null -> {
+        hasSender = false;
+        commands.add(new CommitCommand.StopSender());
+      }
+      case CommitEvent.Stored() -> {
+        Step batch = batches.stored();
+        writeIfDue(commands); // first, so that the store works while the outputs are sent
+        commands.add(new CommitCommand.Release(batch));
+      }
+      case CommitEvent.Refused(Throwable why) -> refused(why, commands);
+      case CommitEvent.Lost() -> end(Phase.LOST, null, commands);
+      case CommitEvent.Failed(Throwable why) -> end(Phase.FAILED, why, commands);
+    }
+  }
+
+  private void refused(Throwable why, List<CommitCommand> commands) {
+    Step batch = batches.batch();
+    if (batch.works.isEmpty()) {
+      end(Phase.FAILED, phase == Phase.REFUSING ? cause : why, commands);
+    } else if (batches.halve()) {
+      writeIfDue(commands);
+    } else {
+      commands.add(new CommitCommand.Blame(batch, why));
+    }
+  }
+
+  private void end(Phase last, @Nullable Throwable why, List<CommitCommand> commands) {
+    dropSteps(last, why, commands);
+    commands.add(new CommitCommand.EndRun());
+  }
+
+  private void dropSteps(Phase next, @Nullable Throwable why, List<CommitCommand> commands) {
+    phase = next;
+    cause = why;
+    batches.clear().forEach(step -> drop(step, commands));
+  }
+
+  private void drop(Step step, List<CommitCommand> commands) {
+    if (step.isInternal()) {
+      commands.add(new CommitCommand.Abandon(step));
+    } else {
+      dropped.addAll(step.outputs);
+    }
+  }
+
+  private void discardDropped(ExitReason reason, List<CommitCommand> commands) {
+    if (!dropped.isEmpty()) {
+      Throwable failure = failure();
+      commands.add(
+          new CommitCommand.Discard(
+              List.copyOf(dropped),
+              failure == null ? reason : ExitReason.crashed(failure),
+              isLost()));
+      dropped.clear();
+    }
+  }
+
+  // --- questions
+
+  /// Whether a condition is true, or can never become true.
+  public boolean has(Need need) {
+    return isOver()
+        || switch (need) {
+          case LOADED -> phase != Phase.LOADING;
+          case ROOM -> batches.hasRoom() && phase != Phase.REFUSING;
+          case SETTLED -> isSettled();
+          case ANSWERED -> reads == 0;
+        };
+  }
+
+  /// Whether no step waits for the store, and no output is being sent.
+  public boolean isSettled() {
+    return batches.isEmpty() && !hasSender;
+  }
+
+  /// Whether the store still has to load, save or find something.
+  public boolean isBehind() {
+    return phase == Phase.LOADING || batches.isStoring() || reads > 0;
+  }
+
+  /// Whether no further step is stored.
+  public boolean isOver() {
+    return phase == Phase.FAILED || isLost();
+  }
+
+  /// Whether another actor owns the state now.
+  public boolean isLost() {
+    return phase == Phase.LOST;
+  }
+
+  /// {@return why the load or a step has failed; null if none has}
+  public @Nullable Throwable failure() {
+    return phase == Phase.FAILED ? cause : null;
+  }
+}

@@ -1,0 +1,8 @@
+/// Decides when the steps of an actor are stored, and when their outputs leave; not exported.
+///
+/// [CommitState] turns each [CommitEvent] into [CommitCommand]s. This package has no lock, clock,
+/// thread or store.
+@NullMarked
+package dev.talma.internal.durable.commit;
+
+import org.jspecify.annotations.NullMarked;
