@@ -16,7 +16,7 @@ import dev.talma.Signal;
 import dev.talma.TalmaException;
 import dev.talma.TaskResult;
 import dev.talma.durable.Journal;
-import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
@@ -200,9 +200,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public void save(Object state) {
     cell.requireSelf("Context.save");
     Objects.requireNonNull(state, "The state is null. To delete a stored state, call deleteState");
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (durable != null) {
-      durable.save(state);
+      durable.data().state.save(state);
     } else {
       cell.resources().saved = state;
     }
@@ -213,9 +213,11 @@ final class ActorContext<M> implements BehaviourContext<M> {
     cell.requireSelf("Context.saved");
     Objects.requireNonNull(type, "type");
     ActorResources has = cell.resourcesIfAny();
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     Object state =
-        durable != null ? durable.state().orElse(null) : has == null ? null : has.received;
+        durable != null
+            ? durable.data().state.get().orElse(null)
+            : has == null ? null : has.received;
     if (state == null) {
       return Optional.empty();
     }
@@ -233,13 +235,13 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void deleteState() {
-    durability("Context.deleteState").deleteState();
+    durable("Context.deleteState").data().state.delete();
   }
 
   @Override
   public void stored() {
-    Durability durable = durability("Context.stored");
-    durable.saveChangesInPlace();
+    DurableActor durable = durable("Context.stored");
+    durable.data().state.saveChangesInPlace();
     if (!DurableGate.awaitOwned(cell, durable, null)) {
       throw new SendInterruptedException(
           "The thread was interrupted while " + cell + " waited for its state to be stored");
@@ -249,19 +251,19 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public Journal journal() {
-    Durability durable = durability("Context.journal");
-    Journal _ = durable.journal();
-    return new ActorJournal(cell, durable::journal);
+    DurableActor durable = durable("Context.journal");
+    Journal _ = durable.data().journal();
+    return new ActorJournal(cell, () -> durable.data().journal());
   }
 
   @Override
   public void emit(Object event) {
-    durability("Context.emit").emit(Objects.requireNonNull(event, "event"));
+    durable("Context.emit").data().events().emit(Objects.requireNonNull(event, "event"));
   }
 
   @Override
   public void deleteEvents() {
-    durability("Context.deleteEvents").deleteEvents();
+    durable("Context.deleteEvents").data().events().deleteAll();
   }
 
   @Override
@@ -285,7 +287,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   private void followState(Supplier<?> state, @Nullable Consumer<Object> restore) {
     cell.requireSelf("Context.stateFrom");
     Objects.requireNonNull(state, "state");
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (durable != null) {
       durable.stateFrom(state, restore);
     } else {
@@ -441,30 +443,31 @@ final class ActorContext<M> implements BehaviourContext<M> {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(schedule, "schedule");
     Objects.requireNonNull(message, "message");
-    durability("Context.remindOn").remindOn(key, schedule, message);
+    durable("Context.remindOn").reminders().remindOn(key, schedule, message);
   }
 
   private void remind(String what, String key, long nanos, @Nullable Duration period, M message) {
     Objects.requireNonNull(key, "key");
     Objects.requireNonNull(message, "message");
-    durability(what).remind(key, nanos, period, message);
+    durable(what).reminders().remind(key, nanos, period, message);
   }
 
   @Override
   public void cancelReminder(String key) {
-    durability("Context.cancelReminder").cancelReminder(Objects.requireNonNull(key, "key"));
+    durable("Context.cancelReminder").reminders().cancel(Objects.requireNonNull(key, "key"));
   }
 
   @Override
   public Optional<Reminder<M>> reminder(String key) {
-    return durability("Context.reminder")
-        .reminder(Objects.requireNonNull(key, "key"))
+    return durable("Context.reminder")
+        .reminders()
+        .find(Objects.requireNonNull(key, "key"))
         .map(this::typed);
   }
 
   @Override
   public List<Reminder<M>> reminders() {
-    return durability("Context.reminders").reminders().stream().map(this::typed).toList();
+    return durable("Context.reminders").reminders().all().stream().map(this::typed).toList();
   }
 
   @Override
@@ -485,9 +488,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
   /// {@return the object that manages the state and the outputs of this durable actor}
   ///
   /// @throws IllegalStateException if the actor is not durable
-  private Durability durability(String what) {
+  private DurableActor durable(String what) {
     begin(what);
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (durable == null) {
       throw new IllegalStateException(
           what

@@ -406,7 +406,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   // --- steps
 
-  /// See [Steps#endStep()].
+  /// See `Steps.endStep()`.
   final void endStep() {
     if (gate != null) {
       gate.steps().endStep();

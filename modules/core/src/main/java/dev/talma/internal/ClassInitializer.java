@@ -70,25 +70,25 @@ final class ClassInitializer implements Runnable {
       internal.dispatch.LaneMonitor
       internal.dispatch.RetryQueue
       internal.dispatch.Worker
-      internal.durable.Checkup
-      internal.durable.CleanUp
-      internal.durable.Commits
-      internal.durable.DueActors
-      internal.durable.DueSearch
-      internal.durable.DurableLog
-      internal.durable.DurableSystem
-      internal.durable.Fate$Cause
-      internal.durable.InboxPoll
-      internal.durable.IndexFiller
-      internal.durable.MessageNumbers
-      internal.durable.Outbox
-      internal.durable.StoreHealth
-      internal.durable.StoreOutage
-      internal.durable.StoreQueue
-      internal.durable.StoreWriter
       internal.durable.commit.CommitState$1
       internal.durable.commit.CommitState$Phase
       internal.durable.commit.Step
+      internal.durable.delivery.Outbox
+      internal.durable.delivery.RetryDecision$Cause
+      internal.durable.io.Committer
+      internal.durable.io.DurableLog
+      internal.durable.io.MessageNumbers
+      internal.durable.io.StoreHealth
+      internal.durable.io.StoreOutage
+      internal.durable.io.StoreQueue
+      internal.durable.io.StoreWriter
+      internal.durable.io.WakeUpTimes
+      internal.durable.jobs.CleanUp
+      internal.durable.jobs.DueSearch
+      internal.durable.jobs.InboxPoll
+      internal.durable.jobs.IndexFiller
+      internal.durable.jobs.JobScheduler
+      internal.durable.jobs.StoreMonitor
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.support.Deadline

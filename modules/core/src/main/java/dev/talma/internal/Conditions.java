@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /// The state of the store and the cluster at the beginning of an ask. If the ask fails while its
-/// asker handles [Work], this tells whether Talma itself is at fault.
+/// asker handles `Work`, this tells whether Talma itself is at fault.
 ///
 /// @param store see [SystemStorage#health()]
 /// @param placement see [Extension#settledPlacement()]

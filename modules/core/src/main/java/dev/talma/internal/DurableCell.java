@@ -2,7 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.ActorHost;
+import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Work;
@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// A durable actor as its [Durability] sees it.
+/// A durable actor as its `DurableActor` sees it.
 record DurableCell(ActorRuntime<?> cell) implements ActorHost {
 
   @Override

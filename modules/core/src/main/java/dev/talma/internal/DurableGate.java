@@ -5,7 +5,7 @@ import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.Cast;
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the effects of a durable actor until their step is stored. The store fences that commit,
 /// so only a blocking ask needs the lease of the node, too.
-record DurableGate(Durability steps, @Nullable LeaseGate lease) implements EffectGate {
+record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements EffectGate {
   /// {@return the durable part of an actor; null if there is no actor, or if it is not durable}
-  static @Nullable Durability of(@Nullable ActorCell<?> cell) {
+  static @Nullable DurableActor of(@Nullable ActorCell<?> cell) {
     return cell != null && cell.gate instanceof DurableGate gate ? gate.steps : null;
   }
 
@@ -32,16 +32,20 @@ record DurableGate(Durability steps, @Nullable LeaseGate lease) implements Effec
     ActorType<?> type = to == null ? null : self.system.typedActors().type(to.type());
     if (to != null && type != null) {
       var courier = new StoredSend(self, sender, to, target, Instruments.current(self.system));
-      if (steps.send(
-          to, type, isSystem ? ((Cast) message).carried() : message, isSystem, courier)) {
+      Object carried = isSystem ? ((Cast) message).carried() : message;
+      if (steps
+          .outputs()
+          .send(to, type, carried, isSystem, courier, steps.data().state.canChangeInPlace())) {
         return;
       }
     } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
       throw TypedActors.unknownType(to);
     }
-    buffer(
-        target.id(),
-        new Outputs.Sent(target, Envelope.sent(self.system, message, sender, self, isSystem)));
+    steps
+        .outputs()
+        .buffer(
+            target.id(),
+            new Outputs.Sent(target, Envelope.sent(self.system, message, sender, self, isSystem)));
   }
 
   @Override
@@ -56,8 +60,8 @@ record DurableGate(Durability steps, @Nullable LeaseGate lease) implements Effec
     ActorId to = target.id();
     var output = new Outputs.Sent(target, request);
     if (!isAdmitted) {
-      buffer(to, output);
-    } else if (to == null || !steps.sendBehind(to, output)) {
+      steps.outputs().buffer(to, output);
+    } else if (to == null || !steps.outputs().sendBehind(to, output)) {
       target.deliver(request);
     }
   }
@@ -69,9 +73,9 @@ record DurableGate(Durability steps, @Nullable LeaseGate lease) implements Effec
 
   /// Ends the present step, waits until it is stored, and makes certain that the actor still owns
   /// its state. The result and the exception are those of [#awaitOpen].
-  static boolean awaitOwned(ActorCell<?> self, Durability steps, @Nullable PendingAsk ask) {
+  static boolean awaitOwned(ActorCell<?> self, DurableActor steps, @Nullable PendingAsk ask) {
     steps.endStep();
-    steps.checkOwner();
+    steps.committer().checkOwner();
     if (!StepWaits.awaitSettled(self, ask)) {
       return false;
     }
@@ -87,9 +91,9 @@ record DurableGate(Durability steps, @Nullable LeaseGate lease) implements Effec
     Object reply = steps.detached(ask.request, value);
     Work.Request withId = ask.storedFor;
     if (withId != null) {
-      steps.reply(withId, reply);
+      steps.data().requests.reply(withId, reply);
     }
-    buffer(null, new Outputs.Reply(ask, reply));
+    steps.outputs().buffer(null, new Outputs.Reply(ask, reply));
     ask.isReplyHeld = true;
   }
 
@@ -109,20 +113,11 @@ record DurableGate(Durability steps, @Nullable LeaseGate lease) implements Effec
   @Override
   public void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason) {
     // an actor stops itself whatever becomes of its messages to itself
-    buffer(target == self ? null : target.id(), new Outputs.Stop(target, reason));
+    steps.outputs().buffer(target == self ? null : target.id(), new Outputs.Stop(target, reason));
   }
 
   @Override
   public void replyForOther(Output reply) {
-    buffer(null, reply);
-  }
-
-  /// @param behind the output must not overtake the stored messages to this actor; null for none
-  private void buffer(@Nullable ActorId behind, Output output) {
-    if (behind == null) {
-      steps.say(output);
-    } else {
-      steps.say(behind, output);
-    }
+    steps.outputs().buffer(null, reply);
   }
 }

@@ -172,7 +172,7 @@ final class LoopCell<M> extends ActorRuntime<M>
     return Conclusion.of(this, thrown);
   }
 
-  /// Waits until the [Steps] of the actor have reached a condition.
+  /// Waits until the `Steps` of the actor have reached a condition.
   void awaitStore(Need need) {
     if (!steps().has(need)) {
       parkUntil(StepWaits.unparkWhen(steps(), need)::get);

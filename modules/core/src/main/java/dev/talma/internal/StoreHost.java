@@ -8,7 +8,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
 import dev.talma.internal.dispatch.RetryQueue;
-import dev.talma.internal.durable.SystemHost;
+import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.Threads;
@@ -16,7 +16,7 @@ import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import org.jspecify.annotations.Nullable;
 
-/// An actor system as its [DurableSystem] sees it.
+/// An actor system as its `DurableSystem` sees it.
 record StoreHost(LocalSystem system) implements SystemHost, References {
 
   @Override

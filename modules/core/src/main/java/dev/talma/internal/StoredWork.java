@@ -4,8 +4,8 @@ import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
-import dev.talma.internal.durable.Arrivals;
-import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.durable.delivery.Deduplicator;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Forward;
 import dev.talma.internal.work.Work;
@@ -14,24 +14,24 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Passes the [Work] in the mailbox of an actor to its [Durability]. A named actor that is not
-/// durable can get stored messages, too; it has only [Arrivals]. Only the receiver calls these
-/// methods, unless a comment says otherwise.
+/// Passes the [Work] in the mailbox of an actor to its [DurableActor]. A named actor that is not
+/// durable can get stored messages, too; it has only a [Deduplicator]. Only the receiver calls
+/// these methods, unless a comment says otherwise.
 final class StoredWork {
-  private final Arrivals arrivals;
+  private final Deduplicator deduplicator;
 
   private StoredWork(ActorCell<?> cell) {
-    arrivals = new Arrivals(cell);
+    deduplicator = new Deduplicator(cell);
   }
 
   /// {@return whether the actor may handle an envelope with work now} If not, the sender of the
   /// work gets an answer. May wait for the store.
   static boolean admit(ActorRuntime<?> cell, Envelope envelope) {
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (durable == null) {
-      return !(envelope instanceof Delivered stored) || arrivals(cell).admit(stored.work);
+      return !(envelope instanceof Delivered stored) || deduplicator(cell).admit(stored.work);
     }
-    boolean isAdmitted = durable.admit(Objects.requireNonNull(envelope.work()));
+    boolean isAdmitted = durable.data().incoming.admit(Objects.requireNonNull(envelope.work()));
     if (isAdmitted && envelope instanceof IdempotentAsk ask) {
       ask.pending.storedFor = ask.work;
     } else if (envelope instanceof IdempotentAsk ask && ask.work.forward != null) {
@@ -40,19 +40,20 @@ final class StoredWork {
     return isAdmitted;
   }
 
-  private static Arrivals arrivals(ActorRuntime<?> cell) {
+  private static Deduplicator deduplicator(ActorRuntime<?> cell) {
     ActorResources has = cell.resources();
     if (has.storedWork == null) {
       has.storedWork = new StoredWork(cell);
     }
-    return has.storedWork.arrivals;
+    return has.storedWork.deduplicator;
   }
 
   /// Answers a probe. {@return null: there is nothing to handle}
   static @Nullable Envelope answer(ActorRuntime<?> cell, DeliveryProbe.InMailbox probe) {
     var id = ((DeliveryProbe) probe.message).id();
-    Durability durable = DurableGate.of(cell);
-    boolean isTaken = durable != null ? durable.hasTaken(id) : arrivals(cell).hasTaken(id);
+    DurableActor durable = DurableGate.of(cell);
+    boolean isTaken =
+        durable != null ? durable.data().incoming.hasTaken(id) : deduplicator(cell).hasTaken(id);
     probe.pending.answer(
         isTaken ? Done.DONE : new AskFailure.NotSent(cell, "it has not taken " + id));
     return null;
@@ -60,7 +61,7 @@ final class StoredWork {
 
   /// Called when an actor has handled a stored message. A durable actor confirms it with its step.
   static void confirm(ActorRuntime<?> cell, Delivered stored) {
-    if (DurableGate.of(cell) == null && arrivals(cell).handled(stored.work)) {
+    if (DurableGate.of(cell) == null && deduplicator(cell).handled(stored.work)) {
       stored.pending.answerFrom(cell, Done.DONE);
     }
   }
@@ -70,7 +71,7 @@ final class StoredWork {
     if (DurableGate.of(cell) == null
         && inHand instanceof Delivered stored
         && reason instanceof ExitReason.Crashed(Throwable cause)) {
-      arrivals(cell).failed(stored.work, cause, cell.system.isClosing());
+      deduplicator(cell).failed(stored.work, cause, cell.system.isClosing());
     }
     AskFailure failure = new AskFailure.Stopped(cell, reason);
     if (inHand instanceof IdempotentAsk ask) {
@@ -90,10 +91,10 @@ final class StoredWork {
       }
       return true;
     }
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (message instanceof InboxFilled) {
       if (durable != null) {
-        durable.takeInbox();
+        durable.outputs().takeInbox();
       }
       return true;
     }
@@ -105,7 +106,7 @@ final class StoredWork {
         outcome = new AskFailure.Failed(unreadable);
       }
       Replies.answer(cell, retry, outcome);
-      durable.endStepOfRuntime();
+      durable.outputs().endInternalStep();
       return true;
     }
     return false;
@@ -113,7 +114,7 @@ final class StoredWork {
 
   /// Called when the store's wake-up time for an actor has come.
   static void woken(ActorCell<?> cell) {
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (durable != null) {
       durable.woken();
     }
@@ -124,7 +125,7 @@ final class StoredWork {
   /// {@return the id for an ask; null if it needs none} If a durable actor handles work that may
   /// come again, it may also repeat its asks. Another durable actor recognizes them by their ids.
   static Work.@Nullable AskId nestedId(@Nullable ActorCell<?> asker, AbstractActorRef<?> target) {
-    Durability durable = DurableGate.of(asker);
+    DurableActor durable = DurableGate.of(asker);
     if (durable != null && asker instanceof ActorRuntime<?> cell) {
       List<Work> inHand = cell.workInHand();
       if (!inHand.isEmpty() && cell.system.typedActors().durable(target) != null) {
@@ -146,16 +147,16 @@ final class StoredWork {
 
   /// Called when an actor defers the reply to a request with an id.
   static void defer(ActorCell<?> cell, IdempotentAsk ask) {
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
     if (durable != null) {
-      durable.postpone(ask.work, false);
+      durable.data().requests.postpone(ask.work, false);
     }
   }
 
   /// Called when an actor forwards a request with an id. {@return the ask that the target answers}
   static PendingAsk forward(
       ActorCell<?> cell, IdempotentAsk ask, Object message, AbstractActorRef<?> to) {
-    Durability durable = DurableGate.of(cell);
+    DurableActor durable = DurableGate.of(cell);
 
     if (durable == null) {
       return ask.pending;
@@ -164,7 +165,7 @@ final class StoredWork {
     ActorId named = to.system == cell.system ? to.id() : null;
     ask.work.forward = named != null && ask.isOpen() ? new Forward(named, message) : null;
     if (ask.isOpen()) {
-      durable.postpone(ask.work, true);
+      durable.data().requests.postpone(ask.work, true);
     }
     return replies;
   }
@@ -178,7 +179,10 @@ final class StoredWork {
 
   /// Stores the outcome of a [ForwardedAsk].
   static void relayed(ActorRuntime<?> cell, SystemSignal.Relayed signal) {
-    Objects.requireNonNull(DurableGate.of(cell)).reply(signal.request, signal.outcome);
+    Objects.requireNonNull(DurableGate.of(cell))
+        .data()
+        .requests
+        .reply(signal.request, signal.outcome);
     cell.endStep();
   }
 }

@@ -14,8 +14,9 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.durable.Durability;
+import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.DurableSystem;
+import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
 import java.time.Instant;
@@ -86,7 +87,7 @@ public final class SystemStorage implements Storage {
           "The type \"%s\" does not emit events of %s; name this class in withEvents"
               .formatted(type.name(), events.getName()));
     }
-    return compared(type, DurableSystem.EVENTS, ValueType.of(events));
+    return compared(type, StoreWriter.EVENTS, ValueType.of(events));
   }
 
   @Override
@@ -107,14 +108,15 @@ public final class SystemStorage implements Storage {
               (_, known) ->
                   known != null && !known.isCompletedExceptionally()
                       ? known
-                      : durable.insist(it -> it.codec(owner, storedAs, type, references)));
+                      : durable.writer.insist(
+                          null, it -> it.codec(owner, storedAs, type, references)));
     }
     return (ValueCodec<T>) resultOf(codec);
   }
 
   @Override
   public Translator translator(String type) {
-    return resultOf(durable.translator(system.typedActors().known(new ActorId(type, "*"))));
+    return resultOf(durable.writer.translator(system.typedActors().known(new ActorId(type, "*"))));
   }
 
   @Override
@@ -170,9 +172,9 @@ public final class SystemStorage implements Storage {
       if (call.isDone()) {
         return call.join();
       }
-      Durability caller = DurableGate.of(Runner.currentCell());
+      DurableActor caller = DurableGate.of(Runner.currentCell());
       if (caller != null) {
-        return caller.answerTo(call);
+        return caller.committer().answerTo(call);
       }
       Dispatcher.aboutToBlock();
       return call.get(Nanos.of(system.settings().askTimeout()), TimeUnit.NANOSECONDS);
@@ -192,11 +194,11 @@ public final class SystemStorage implements Storage {
     }
   }
 
-  // --- for the runtime; DurableSystem has the contracts
+  // --- for the runtime
 
   /// Begins to load the data of a durable actor that has not started yet. {@return its gate}
   EffectGate load(ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable LeaseGate lease) {
-    return new DurableGate(new Durability(new DurableCell(cell), type, name, durable), lease);
+    return new DurableGate(new DurableActor(new DurableCell(cell), type, name, durable), lease);
   }
 
   /// Whether a store keeps the messages of a sender until their named receivers have handled them.
@@ -209,19 +211,19 @@ public final class SystemStorage implements Storage {
   }
 
   void requireData(String feature) {
-    durable.requireFormat(4, feature);
+    durable.writer.adapter.requireData(feature);
   }
 
   void startDueActors(ActorType<?> type) {
-    durable.startDueActors(type);
+    durable.jobs.add(type);
   }
 
   void ownersChanged() {
-    durable.ownersChanged();
+    durable.jobs.searchAfterCrash();
   }
 
   void expectInbox() {
-    durable.expectInbox();
+    durable.jobs.expectInbox();
   }
 
   <T> T callNow(Function<Store, T> call) {
@@ -233,11 +235,11 @@ public final class SystemStorage implements Storage {
   }
 
   OptionalLong health() {
-    return durable.health();
+    return durable.writer.health();
   }
 
   boolean fails() {
-    return durable.storeFails();
+    return durable.writer.fails();
   }
 
   void close() {
@@ -245,7 +247,7 @@ public final class SystemStorage implements Storage {
   }
 
   boolean awaitClosed(long nanos) throws InterruptedException {
-    return durable.awaitClosed(nanos);
+    return durable.writer.awaitClosed(nanos);
   }
 
   void awaitClosedOrGiveUp(long nanos) {
@@ -253,6 +255,6 @@ public final class SystemStorage implements Storage {
   }
 
   boolean isClosed() {
-    return durable.isClosed();
+    return durable.writer.isClosed();
   }
 }

@@ -1,8 +1,10 @@
 /// The runtime of actors; not exported.
 ///
-/// This package has the life cycle, the references and the asks. It uses four packages, none of
-/// which refers to it: [dev.talma.internal.durable], [dev.talma.internal.dispatch],
-/// [dev.talma.internal.mailbox] and [dev.talma.internal.support].
+/// This package has the life cycle, the references and the asks. It uses five packages, none of
+/// which refers to it: [dev.talma.internal.durable], [dev.talma.internal.work],
+/// [dev.talma.internal.dispatch], [dev.talma.internal.mailbox] and [dev.talma.internal.support].
+///
+/// Each message, reply and stop signal of an actor passes its [EffectGate], if it has one.
 ///
 /// ## The life of an actor
 ///

@@ -6,6 +6,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -91,6 +92,75 @@ class ArchitectureTest {
         .check(MAIN);
   }
 
+  /// All other classes of the runtime reach a durable actor through `EffectGate` and `Steps`.
+  @Test
+  void sixClassesOfRuntimeKnowDurability() {
+    assertEquals(
+        Set.of(
+            "ActorContext",
+            "DurableCell",
+            "DurableGate",
+            "StoreHost",
+            "StoredWork",
+            "SystemStorage"),
+        topLevelNames(
+            MAIN.stream()
+                .filter(resideOutsideOfPackages("dev.talma.internal.durable.."))
+                .filter(
+                    type ->
+                        type.getDirectDependenciesFromSelf().stream()
+                            .map(used -> used.getTargetClass().getName())
+                            .anyMatch(
+                                name -> name.matches("dev\\.talma\\.internal\\.[dD]urable.*")))));
+  }
+
+  @Test
+  void oneClassOfCoreAsksForTheLease() {
+    assertEquals(Set.of("LeaseGate"), callersInCore("dev.talma.remote.Extension", "hasLease"));
+  }
+
+  @Test
+  void oneClassOfCoreAsksForTheFormatOfStores() {
+    assertEquals(Set.of("StoreAdapter"), callersInCore("dev.talma.durable.Store", "format"));
+  }
+
+  private static Set<String> callersInCore(String type, String method) {
+    return topLevelNames(
+        MAIN.get(type).getMethod(method).getAccessesToSelf().stream()
+            .map(access -> access.getOriginOwner())
+            .filter(caller -> Modules.moduleOf(caller).equals("core")));
+  }
+
+  private static Set<String> topLevelNames(Stream<JavaClass> types) {
+    return types
+        .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  @Test
+  void packagesOfDurabilityHaveNoReferenceUpward() {
+    checkLayers("dev.talma.internal.durable", ".commit", ".io", ".delivery", ".actor", ".jobs", "");
+  }
+
+  @Test
+  void decisionOnCommitsNeedsNoLockClockThreadOrStore() {
+    String commit = "dev.talma.internal.durable.commit";
+    noClasses()
+        .that()
+        .resideInAPackage(commit)
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("java\\.util\\.concurrent\\..*|.*\\.(Thread|System|TimeSource|Store)")
+        .check(MAIN);
+    noMethods()
+        .that()
+        .areDeclaredInClassesThat()
+        .resideInAPackage(commit)
+        .should()
+        .haveModifier(JavaModifier.SYNCHRONIZED)
+        .check(MAIN);
+  }
+
   /// A new public type widens the interface of its package, so it needs a decision.
   @Test
   void dispatchAndMailboxShowOnlyTheirInterfaces() {
@@ -103,10 +173,12 @@ class ArchitectureTest {
 
   @Test
   void packagesOfNodeHaveNoReferenceUpward() {
-    List<String> layers =
-        Stream.of("link", "remoting", "sharding", "coordination", "node")
-            .map(name -> "dev.talma.cluster.internal." + name)
-            .toList();
+    checkLayers(
+        "dev.talma.cluster.internal.", "link", "remoting", "sharding", "coordination", "node");
+  }
+
+  private static void checkLayers(String prefix, String... lowestFirst) {
+    List<String> layers = Stream.of(lowestFirst).map(prefix::concat).toList();
     for (int above = 1; above < layers.size(); above++) {
       noClasses()
           .that()

@@ -66,7 +66,7 @@ public final class Step {
   /// Whether the step is written even if it changes nothing else than the wake-up time.
   public boolean isForced;
 
-  /// How many steps of the actor's code this object contains; 0 for an aside.
+  /// How many steps of the actor's code this object contains; 0 for an internal step.
   public int count;
 
   /// @param time empty if the actor has no reminder
@@ -77,7 +77,7 @@ public final class Step {
   /// @param isFirst false if the store has an entry with this id, which has to be replaced
   public record Receipt(StoredReply reply, Optional<RequestNote> note, boolean isFirst) {}
 
-  /// {@return an aside with one output}
+  /// {@return an internal step with one output}
   public static Step of(Output output) {
     Step step = new Step();
     step.outputs.add(output);
@@ -100,7 +100,7 @@ public final class Step {
   }
 
   /// Adds the contents of a later step.
-  void append(Step later) {
+  public void append(Step later) {
     outputs.addAll(later.outputs);
     followsDeletion |= state == DELETED || later.followsDeletion;
     state = later.state == null ? state : later.state;

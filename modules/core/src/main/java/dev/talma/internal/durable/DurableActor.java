@@ -1,0 +1,338 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorType;
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.durable.actor.ActorData;
+import dev.talma.internal.durable.actor.ReminderCalls;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.delivery.Failures;
+import dev.talma.internal.durable.delivery.OutputBuffer;
+import dev.talma.internal.durable.io.ActorHost;
+import dev.talma.internal.durable.io.Committer;
+import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Steps;
+import dev.talma.internal.work.Work;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Leads the data of one durable actor through its runs and [Steps].
+///
+/// During a step, the outputs are only collected. At its end, [Committer] stores them with the new
+/// state, and then sends them. If a step crashes, its outputs are dropped, and the state does not
+/// change.
+///
+/// *Threading*: only the actor, unless a comment says otherwise.
+public final class DurableActor implements Steps {
+
+  private final ActorHost actor;
+  private final ActorType<?> type;
+  private final ActorId id;
+  private final DurableSystem system;
+  private volatile Ownership ownership;
+
+  /// Null until the actor has read the loaded data.
+  private @Nullable ActorData data;
+
+  /// Whether the run has not begun to take messages.
+  private boolean isStarting;
+
+  /// Whether the actor has handled a message.
+  private boolean hasHandled;
+
+  /// Returns the state that a behaviour keeps; null if the actor's code calls `save` itself.
+  private @Nullable Supplier<?> stateSource;
+
+  /// Gives the behaviour another state; null if it takes none.
+  private @Nullable Consumer<Object> stateRestorer;
+
+  /// Begins to load the stored data. Called before the actor starts.
+  public DurableActor(ActorHost actor, ActorType<?> type, String name, DurableSystem system) {
+    this.actor = actor;
+    this.type = type;
+    this.id = new ActorId(type.name(), name);
+    this.system = system;
+    this.ownership = new Ownership(actor, type, id, system);
+  }
+
+  public ActorId id() {
+    return id;
+  }
+
+  /// Call this only during a run.
+  public ActorData data() {
+    return Objects.requireNonNull(data);
+  }
+
+  public ReminderCalls reminders() {
+    return data().reminderCalls(isStarting);
+  }
+
+  public OutputBuffer outputs() {
+    return ownership.outputs;
+  }
+
+  /// Any thread may call this.
+  public Committer committer() {
+    return ownership.committer;
+  }
+
+  // --- waiting for the store; any thread may call these methods
+
+  @Override
+  public boolean has(Need need) {
+    return committer().has(need);
+  }
+
+  @Override
+  public void await(Need need, Runnable callback) {
+    committer().await(need, callback);
+  }
+
+  @Override
+  public void killed() {
+    committer().killed();
+  }
+
+  @Override
+  public boolean isBehind() {
+    return committer().isBehind();
+  }
+
+  @Override
+  public boolean isBusy() {
+    return committer().isBusy() || ownership.outbox.isSending();
+  }
+
+  @Override
+  public boolean requireStored() {
+    committer().requireStored();
+    return !committer().isOver();
+  }
+
+  // --- runs
+
+  /// Reads the loaded data, unless an earlier run has read them.
+  @Override
+  public void beginRun() {
+    committer().requireStored();
+    isStarting = true;
+    if (data == null) {
+      data = ownership.read();
+    }
+  }
+
+  /// Called when a behaviour has made its initial state.
+  public void stateFrom(Supplier<?> source, @Nullable Consumer<Object> restorer) {
+    stateSource = source;
+    stateRestorer = restorer;
+    Object state = Objects.requireNonNull(presentState());
+    data().state.beginsWith(state, system.initialStates);
+  }
+
+  @Override
+  public void started() {
+    isStarting = false;
+  }
+
+  @Override
+  public boolean canResume() {
+    Object present = presentState();
+    return present != null
+        && !committer().isOver()
+        && data().state.agreesWith(present)
+        && (stateRestorer != null || !data().state.hasChangedInPlace());
+  }
+
+  @Override
+  public void resume() {
+    data().state.rollBack();
+    Object state = data().state.get().orElseThrow();
+    if (stateRestorer != null) {
+      stateRestorer.accept(state);
+    }
+  }
+
+  private @Nullable Object presentState() {
+    return stateSource == null ? null : Objects.requireNonNull(stateSource.get(), "the state");
+  }
+
+  /// The next run continues after the last complete step. If the store has refused a step, the next
+  /// run begins with the stored data.
+  @Override
+  public void prepareRestart() {
+    stateSource = null;
+    stateRestorer = null;
+    if (committer().hasFailed()) {
+      if (data != null) {
+        data.end();
+      }
+      data = null;
+      committer().tellDropped(ExitReason.shutdown());
+      Step unsent = outputs().take(); // the end of the run may have stopped other actors
+      ownership = new Ownership(actor, type, id, system);
+      outputs().step().append(unsent);
+    } else if (data != null) {
+      data.state.endRun();
+      data.requests.endRun();
+    }
+  }
+
+  /// If the actor has left the mark "has work", starts the next actor.
+  @Override
+  public void passWork(ExitReason reason) {
+    if (data != null && !isStarting && data.hasWork()) {
+      boolean hasCrashed = reason instanceof ExitReason.Crashed;
+      system.jobs.wakeIfSoon(id, system.host.time().now(), !hasCrashed);
+    }
+  }
+
+  /// If a reminder is due before the next search of the store, sets a timer that starts the next
+  /// actor.
+  @Override
+  public void end(boolean wasIdle) {
+    if (data != null) {
+      data.end();
+    }
+    ownership.outbox.release(committer());
+    if (hasHandled) {
+      system.unsaved.handled(id, type, true);
+    }
+    if (data != null && !isStarting) {
+      data.reminders.wake().time().ifPresent(due -> system.jobs.wakeIfSoon(id, due, wasIdle));
+    }
+  }
+
+  @Override
+  public boolean isAtRest() {
+    return !ownership.outbox.hasStored() && !data().hasWork() && !isDueWithin(WakeUpTimes.PERIOD);
+  }
+
+  private boolean isDueWithin(Duration time) {
+    Instant soon = system.host.time().now().plus(time);
+    return data().reminders.wake().time().filter(soon::isAfter).isPresent();
+  }
+
+  /// Called when the store's wake-up time for this actor has come. If the actor knows of no work,
+  /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
+  public void woken() {
+    ownership.outbox.readMore(); // other senders may have made room
+    data().reminders.followClock();
+    if (!ownership.outbox.hasStored()
+        && !isDueWithin(WakeUpTimes.AFTER_CRASH)
+        && !committer().isBusy()) {
+      Step internal = new Step();
+      internal.isForced = true;
+      committer().addInternal(internal);
+    }
+  }
+
+  /// See `StoredState.detached`.
+  public Object detached(Object request, Object reply) {
+    return data == null ? reply : data.state.detached(request, reply);
+  }
+
+  // --- work
+
+  @Override
+  public void handled(@Nullable Work work) {
+    hasHandled = true;
+    if (work != null) {
+      data().incoming.finish(work);
+    }
+  }
+
+  /// Lets parked work of this actor come again. {@return false if it is not parked}
+  ///
+  /// @throws UnreadableStateException if the present classes cannot read the reminder
+  public boolean retry(String work) {
+    Optional<StoredFailure> parked = ownership.reader.afterCommits(store -> store.parked(work));
+    if (parked.isEmpty()) {
+      return false;
+    }
+    StoredFailure again = Failures.retried(parked.get(), system.host.time().now());
+    Step internal = new Step();
+    internal.put(again);
+    if (again.reminder().isPresent()) {
+      data().reminders.release(again);
+      internal.wake = data().reminders.wake();
+    } else {
+      outputs().retry(again, internal);
+    }
+    committer().addInternal(internal);
+    return true;
+  }
+
+  // --- the end of a step
+
+  @Override
+  public void endStep() {
+    StackReserve.require(3); // an overflow could lose a reply, or the end of a store call
+
+    store(presentState(), actor.inHand(), !actor.isHandling());
+  }
+
+  private void store(@Nullable Object present, List<Work> inHand, boolean isComplete) {
+    boolean hasContent = data().endStep(outputs().step(), present, inHand, isComplete);
+    if (hasHandled && present == null) {
+      system.unsaved.handled(id, type, false);
+    }
+    if (hasContent) {
+      committer().add(outputs().take());
+    }
+    committer().requireStored();
+  }
+
+  @Override
+  public void conclude() {
+    if (data == null) {
+      return;
+    }
+    try {
+      hasHandled |= actor.isHandling();
+      actor.inHand().forEach(data.incoming::finish);
+      store(presentState(), List.of(), true);
+    } catch (RuntimeException refused) { // the run has ended, so this is only logged
+      system.log.notStored(id, refused);
+      abort(refused, false);
+    }
+  }
+
+  @Override
+  public void abort(Throwable thrown, boolean isInterrupted) {
+    if (data == null) {
+      return;
+    }
+    committer().drop(outputs().take().outputs);
+    Step attempts = data.abort(thrown, isInterrupted || committer().isOver());
+    if (attempts.hasChange()) {
+      committer().addInternal(attempts);
+    }
+  }
+
+  /// Sends the messages of the clean-up, but stores no new state.
+  @Override
+  public void endCleanUp() {
+    data().discardChanges();
+    try {
+      store(null, List.of(), true);
+    } catch (RuntimeException refused) { // the store had refused a change before
+      abort(refused, true);
+    }
+  }
+
+  @Override
+  public void tellDropped(ExitReason reason) {
+    committer().tellDropped(reason);
+  }
+}

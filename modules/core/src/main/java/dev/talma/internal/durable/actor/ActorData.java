@@ -1,0 +1,138 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.Journal;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.delivery.Deduplicator;
+import dev.talma.internal.work.Work;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The [parts][StepPart] of a durable actor, from one load of its data to the next.
+///
+/// *Threading*: only the actor.
+public final class ActorData {
+  public final StoredState state;
+  public final Reminders reminders;
+  public final Requests requests;
+  public final IncomingWork incoming;
+  private final LoadedActor actor;
+  private final @Nullable StoredJournal journal;
+  private final @Nullable EmittedEvents events;
+
+  /// The data of the program come first, because the other parts need [StepPart.End#hasEffects()].
+  /// The reminders come last, because handled work changes them.
+  private final List<StepPart> parts;
+
+  public ActorData(
+      LoadedActor actor,
+      StoredState state,
+      Reminders reminders,
+      Requests requests,
+      Deduplicator deduplicator,
+      @Nullable StoredJournal journal,
+      @Nullable EmittedEvents events) {
+    this.actor = actor;
+    this.state = state;
+    this.reminders = reminders;
+    this.requests = requests;
+    this.incoming = new IncomingWork(actor, deduplicator, requests, reminders);
+    this.journal = journal;
+    this.events = events;
+    List<StepPart> all = new ArrayList<>(6);
+    all.add(state);
+    if (journal != null) {
+      all.add(journal);
+    }
+    if (events != null) {
+      all.add(events);
+    }
+    Collections.addAll(all, requests, incoming, reminders);
+    this.parts = all;
+  }
+
+  /// {@return the journal} Throws an exception if the type has none.
+  public Journal journal() {
+    if (journal == null) {
+      throw new IllegalStateException(
+          actor.host() + " has no journal; call withJournal() on its ActorType");
+    }
+    return journal;
+  }
+
+  /// {@return the events} Throws an exception if the type has none.
+  public EmittedEvents events() {
+    if (events == null) {
+      throw new IllegalStateException(
+          actor.host() + " has no events; call withEvents on its ActorType");
+    }
+    return events;
+  }
+
+  /// @param isStarting whether the actor has not begun to take messages
+  public ReminderCalls reminderCalls(boolean isStarting) {
+    return new ReminderCalls(actor, reminders, state, isStarting);
+  }
+
+  /// Whether the last step has left the [mark][Journal#markWork].
+  public boolean hasWork() {
+    return journal != null && journal.hasWork();
+  }
+
+  /// Moves the changes of all parts into a step; [StepPart.End] has the parameters.
+  ///
+  /// @return whether the step has anything to store or to send
+  public boolean endStep(
+      Step step, @Nullable Object present, List<Work> inHand, boolean isComplete) {
+    List<Work> finished = incoming.finished();
+    var end =
+        new StepPart.End(
+            step,
+            present,
+            isComplete,
+            finished,
+            inHand.isEmpty() ? finished : finishedAnd(inHand),
+            reminders.hasChanged());
+    for (StepPart part : parts) {
+      part.endStep(end);
+    }
+    state.secure(step, actor.time());
+    if (!step.hasChange() && step.outputs.isEmpty()) {
+      return false;
+    }
+    step.count = 1;
+    step.wake = reminders.wake();
+    return true;
+  }
+
+  private List<Work> finishedAnd(List<Work> inHand) {
+    return Stream.concat(incoming.finished().stream(), inHand.stream()).toList();
+  }
+
+  /// Discards the present step. {@return an internal step with the failed attempts of its work}
+  ///
+  /// @param isBlameless whether the attempts do not count
+  public Step abort(Throwable thrown, boolean isBlameless) {
+    List<Work> own = finishedAnd(actor.host().inHand());
+    parts.forEach(StepPart::discardStep);
+    state.spoil();
+    Step attempts = new Step();
+    own.forEach(work -> incoming.fail(work, thrown, isBlameless, attempts));
+    reminders.endStep(attempts);
+    attempts.wake = reminders.wake();
+    return attempts;
+  }
+
+  /// Takes back what the present step has done to the state, the journal and the events.
+  public void discardChanges() {
+    parts.subList(0, parts.indexOf(requests)).forEach(StepPart::discardStep);
+  }
+
+  /// Called when the actor ends or loads again.
+  public void end() {
+    reminders.end();
+    requests.endRun();
+  }
+}

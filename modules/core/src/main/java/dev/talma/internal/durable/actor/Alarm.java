@@ -1,0 +1,54 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.Cancellable;
+import dev.talma.internal.durable.io.ActorHost;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// Delivers the message of a reminder once, when the time of day has reached it. That time can
+/// jump, while a timer only counts its delay.
+///
+/// *Threading*: any thread.
+final class Alarm {
+  final DueReminder work;
+  private final ActorHost actor;
+  private final TimeSource time;
+
+  @GuardedBy("this")
+  private @Nullable Cancellable timer;
+
+  @GuardedBy("this")
+  private boolean isOver;
+
+  Alarm(DueReminder work, ActorHost actor, TimeSource time) {
+    this.work = work;
+    this.actor = actor;
+    this.time = time;
+  }
+
+  /// Delivers the message if it is due. Otherwise, sets the timer anew.
+  void check() {
+    synchronized (this) {
+      if (isOver) {
+        return;
+      }
+      cancel();
+      Duration delay = Duration.between(time.now(), work.entry.time());
+      if (delay.isPositive()) {
+        isOver = false;
+        timer = time.schedule(delay, this::check);
+        return;
+      }
+    }
+    actor.deliver(work);
+  }
+
+  synchronized void cancel() {
+    isOver = true;
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+}

@@ -1,0 +1,28 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.internal.work.Work;
+import java.time.Instant;
+
+/// One attempt of a reminder.
+final class DueReminder extends Work.Reminder {
+  final ReminderEntry entry;
+
+  DueReminder(ReminderEntry entry) {
+    this.entry = entry;
+  }
+
+  @Override
+  public Object message() {
+    return entry.message();
+  }
+
+  @Override
+  public Instant due() {
+    return entry.timer().due();
+  }
+
+  @Override
+  public String id() {
+    return entry.occurrence();
+  }
+}

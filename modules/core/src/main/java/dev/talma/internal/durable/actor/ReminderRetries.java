@@ -1,0 +1,122 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredTimer;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.delivery.FailedWork;
+import dev.talma.internal.durable.delivery.Failures;
+import dev.talma.internal.durable.delivery.RetryDecision;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.work.Work;
+import dev.talma.spi.TimeSource;
+import java.time.Instant;
+import java.util.Optional;
+
+/// Counts the failed attempts of the reminders of one actor, and parks them.
+///
+/// *Threading*: any thread.
+public final class ReminderRetries {
+  /// How many failed periods in a row are parked. Further ones count as missed, as in an outage.
+  private static final int MOST_PARKED = 3;
+
+  private final ActorId actor;
+  private final ActorType<?> type;
+  private final TimeSource time;
+  private final FailedWork failedWork;
+  private final DurableLog log;
+
+  public ReminderRetries(
+      ActorId actor, ActorType<?> type, TimeSource time, FailedWork failedWork, DurableLog log) {
+    this.actor = actor;
+    this.type = type;
+    this.time = time;
+    this.failedWork = failedWork;
+    this.log = log;
+  }
+
+  /// Adds an attempt whose step the store has refused to the step that is stored instead.
+  public void refused(Work.Reminder work, Throwable refusal, Step step) {
+    ReminderEntry entry = ((DueReminder) work).entry;
+    Optional<StoredTimer> next =
+        afterFailure(entry, RetryDecision.Cause.PROGRAM, refusal, step).map(ReminderEntry::timer);
+    if (!entry.isReleased()) {
+      step.timers.put(entry.timer().key(), next);
+    }
+  }
+
+  /// Adds a failed attempt to a step. {@return the entry that takes the place of the failed one}
+  Optional<ReminderEntry> afterFailure(
+      ReminderEntry entry, RetryDecision.Cause cause, Throwable thrown, Step step) {
+    Instant now = time.now();
+    StoredFailure earlier = failureOf(entry);
+    int inARow = entry.interruptions() + 1; // never at once, because each attempt is a crash
+    RetryDecision decision = FailedWork.decide(cause, earlier.attempts(), inARow, type);
+    StoredFailure failure = Failures.after(earlier, decision, now, ErrorTexts.withTrace(thrown));
+    step.put(failure);
+    if (decision instanceof RetryDecision.Again) {
+      return Optional.of(entry.with(failure, inARow));
+    }
+    return giveUp(failure, entry, entry.next(now), step);
+  }
+
+  /// Parks a reminder, unless too many of its periods before were parked. {@return the next entry,
+  /// which carries that count through restarts}
+  Optional<ReminderEntry> giveUp(
+      StoredFailure failure, ReminderEntry entry, Optional<ReminderEntry> next, Step step) {
+    boolean goesOn = next.filter(entry::hasPeriodOf).isPresent();
+    if (goesOn && failure.number() >= MOST_PARKED) {
+      step.end(failure);
+      step.outputs.add(() -> log.periodMissed(failure, MOST_PARKED));
+    } else {
+      park(failure, step);
+    }
+    if (!goesOn) {
+      return next;
+    }
+    StoredFailure count = following(failure, next.orElseThrow());
+    step.put(count);
+    return next.map(it -> it.with(count, 0));
+  }
+
+  StoredFailure failureOf(ReminderEntry entry) {
+    return entry.failure().orElseGet(() -> of(entry));
+  }
+
+  StoredFailure partlyDone(StoredFailure marker, String error) {
+    RetryDecision decision =
+        FailedWork.decide(RetryDecision.Cause.PARTLY_DONE, marker.attempts(), 0, type);
+    return Failures.after(marker, decision, time.now(), error);
+  }
+
+  void park(StoredFailure parked, Step step) {
+    step.put(parked);
+    step.outputs.add(() -> failedWork.reportParked(parked));
+  }
+
+  /// {@return the entry of a reminder that has not failed yet}
+  StoredFailure of(ReminderEntry reminder) {
+    return of(reminder, 0);
+  }
+
+  /// {@return the entry of the period after one that has failed for good}
+  private StoredFailure following(StoredFailure failed, ReminderEntry next) {
+    StoredFailure fresh = of(next, failed.number() + 1);
+    return Failures.changed(fresh, fresh.status(), 0, 0, fresh.time(), failed.error());
+  }
+
+  private StoredFailure of(ReminderEntry reminder, long failedPeriods) {
+    String occurrence = reminder.occurrence();
+    StoredTimer timer = reminder.timer();
+    return Failures.first(
+        Work.hash("reminder/" + occurrence.length() + "/" + occurrence + "/" + actor),
+        actor,
+        actor,
+        Optional.of(timer.key()),
+        failedPeriods,
+        timer.due(),
+        timer.message());
+  }
+}

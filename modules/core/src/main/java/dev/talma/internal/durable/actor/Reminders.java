@@ -1,0 +1,326 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredTimer;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.delivery.Failures;
+import dev.talma.internal.durable.delivery.RetryDecision;
+import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.spi.Schedule;
+import dev.talma.spi.TimeSource;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The reminders of a durable actor. One change stores the effects of a reminder's message, and
+/// deletes the reminder. So the message takes effect once.
+///
+/// *Threading*: only the actor.
+public final class Reminders implements StepPart {
+
+  private final LoadedActor actor;
+  private final ReminderRetries retries;
+  private final TimeSource time;
+
+  /// All entries, by their slots, with the changes of the present step.
+  private final Map<String, ReminderEntry> entries = new HashMap<>();
+
+  private final NavigableSet<ReminderEntry> byTime =
+      new TreeSet<>(Comparator.comparing(ReminderEntry::time).thenComparing(ReminderEntry::slot));
+
+  /// For each slot that the present step has changed, its entry before the step.
+  private final Map<String, Optional<ReminderEntry>> before = new LinkedHashMap<>();
+
+  /// For each slot, the message that is wanted, and the alarm that delivers it.
+  private final Map<String, Alarm> alarms = new HashMap<>();
+
+  /// The reminders that have stored a part of their effects, and are not finished.
+  private final Map<DueReminder, StoredFailure> begun = new HashMap<>();
+
+  /// When the last reminder without a delay was set.
+  private Instant lastTime = Instant.MIN;
+
+  /// How many earlier reminders without a delay were set in that microsecond.
+  private int sameTime;
+
+  public Reminders(LoadedActor actor, ReminderRetries retries) {
+    this.actor = actor;
+    this.retries = retries;
+    this.time = actor.time();
+  }
+
+  /// Reads the loaded reminders, and sets their alarms. Due reminders come before all messages.
+  ///
+  /// @param internal gets the reminders that the former actor has left partly done
+  public void load(StoreWriter.Data data, Step internal) {
+    Instant now = time.now();
+    Map<String, StoredFailure> failing = new HashMap<>();
+    List<ReminderEntry> loaded = new ArrayList<>();
+    for (StoredFailure failure : data.failures()) {
+      if (failure.status() == StoredFailure.Status.BEGUN) {
+        retries.park(retries.partlyDone(failure, failure.error()), internal);
+      } else if (failure.status() == StoredFailure.Status.RELEASED) {
+        loaded.add(
+            ReminderEntry.released(
+                failure,
+                data.translator().readMessage(ScheduledMessages.message(failure.message()))));
+      } else if (failure.reminder().isPresent()) {
+        failing.put(failure.id(), failure);
+      }
+    }
+    for (StoredTimer timer : data.stored().timers()) {
+      var entry = new ReminderEntry(timer, messageOf(timer, data));
+      StoredFailure failure = failing.isEmpty() ? null : failing.remove(retries.of(entry).id());
+      loaded.add(failure == null ? entry : entry.with(failure, 1));
+    }
+    failing.values().forEach(internal::end); // their timers are gone
+    loaded.forEach(entry -> replace(entry.slot(), entry));
+    for (ReminderEntry entry : byTime.reversed()) {
+      arm(entry, !entry.time().isAfter(now));
+    }
+  }
+
+  private Object messageOf(StoredTimer timer, StoreWriter.Data data) {
+    try {
+      Optional<Schedule> _ = ScheduledMessages.schedule(timer.message()); // before it is needed
+      return data.translator().readMessage(ScheduledMessages.message(timer.message()));
+    } catch (UnreadableStateException e) {
+      throw new UnreadableStateException(
+          "The stored reminder \"%s\" of %s cannot be read. %s"
+              .formatted(timer.key(), actor.id(), e.getMessage()),
+          e);
+    }
+  }
+
+  // --- the calls of the program
+
+  /// {@return when a new reminder is due} Two reminders without a delay are never due at the same
+  /// time, because that time is a part of the ids of their asks. If the clock stands still, as in a
+  /// test, the second reminder is due a microsecond before the first.
+  Instant due(long delayNanos) {
+    Instant now = time.now();
+    if (delayNanos > 0) {
+      return now.plusNanos(delayNanos);
+    }
+    Instant micros = now.truncatedTo(ChronoUnit.MICROS);
+    sameTime = micros.equals(lastTime) ? sameTime + 1 : 0;
+    lastTime = micros;
+    return micros.minus(sameTime, ChronoUnit.MICROS);
+  }
+
+  /// @param atStart whether the actor has not begun to take messages
+  void set(ReminderEntry wanted, boolean atStart) {
+    String slot = wanted.slot();
+    ReminderEntry stored =
+        before.getOrDefault(slot, Optional.ofNullable(entries.get(slot))).orElse(null);
+    boolean isKept =
+        stored != null && entries.containsKey(slot) && (atStart || stored.hasScheduleOf(wanted));
+    change(slot, isKept && stored != null ? stored.setAtStart(wanted, time.now()) : wanted);
+  }
+
+  void cancel(String key) {
+    change(ReminderEntry.slotOf(key), null);
+  }
+
+  Optional<ReminderEntry> find(String key) {
+    return Optional.ofNullable(entries.get(ReminderEntry.slotOf(key)));
+  }
+
+  List<ReminderEntry> all() {
+    return byTime.stream().filter(entry -> !entry.isReleased()).toList();
+  }
+
+  private void change(String slot, @Nullable ReminderEntry entry) {
+    before.putIfAbsent(slot, Optional.ofNullable(entries.get(slot)));
+    replace(slot, entry);
+  }
+
+  private void replace(String slot, @Nullable ReminderEntry entry) {
+    ReminderEntry former = entry == null ? entries.remove(slot) : entries.put(slot, entry);
+    if (former != null) {
+      byTime.remove(former);
+    }
+    if (entry != null) {
+      byTime.add(entry);
+    }
+  }
+
+  // --- due reminders
+
+  /// Whether the reminder was neither replaced nor cancelled, and belongs to this object.
+  boolean isWanted(DueReminder work) {
+    Alarm alarm = alarms.get(work.entry.slot());
+    return alarm != null && alarm.work == work && present(work) != null;
+  }
+
+  /// {@return the entry of a due reminder; null if the reminder was replaced or cancelled} The
+  /// entry may have got a successor.
+  private @Nullable ReminderEntry present(DueReminder work) {
+    ReminderEntry entry = entries.get(work.entry.slot());
+    return entry != null && entry.timer() == work.entry.timer() ? entry : null;
+  }
+
+  /// Adds a completely handled reminder to a step.
+  void complete(DueReminder work, Step step) {
+    StoredFailure marker = begun.remove(work);
+    if (marker == null) {
+      pass(work);
+      step.works.add(work);
+    } else {
+      step.end(marker);
+    }
+  }
+
+  /// Marks a reminder as partly done, because a step stores a first part of its effects.
+  void begin(DueReminder work, Step step) {
+    StoredFailure marker = Failures.begun(retries.failureOf(work.entry), time.now());
+    begun.put(work, marker);
+    work.isBegun = true;
+    pass(work);
+    step.put(marker);
+    step.works.add(work);
+  }
+
+  private void pass(DueReminder work) {
+    ReminderEntry entry = present(work);
+    if (entry != null) {
+      change(entry.slot(), entry.next(time.now()).orElse(null));
+    }
+  }
+
+  /// Called when the handler has not finished a reminder, and its step was discarded.
+  void failed(DueReminder work, Throwable thrown, boolean isInterrupted, Step step) {
+    StoredFailure marker = begun.remove(work);
+    ReminderEntry entry = present(work);
+    if (marker != null) {
+      StoredFailure parked =
+          retries.partlyDone(marker, Failures.INTERRUPTED + ": " + ErrorTexts.withTrace(thrown));
+      String slot = work.entry.slot();
+      retries
+          .giveUp(parked, work.entry, Optional.ofNullable(entries.get(slot)), step)
+          .ifPresent(next -> change(slot, next));
+    } else if (entry != null) {
+      RetryDecision.Cause cause =
+          isInterrupted || work.isDisturbed()
+              ? RetryDecision.Cause.RUNTIME
+              : RetryDecision.Cause.PROGRAM;
+      change(entry.slot(), retries.afterFailure(entry, cause, thrown, step).orElse(null));
+    }
+  }
+
+  /// Lets a parked reminder come again.
+  public void release(StoredFailure failure) {
+    Object message = actor.translator().readMessage(ScheduledMessages.message(failure.message()));
+    ReminderEntry entry = ReminderEntry.released(failure, message);
+    replace(entry.slot(), entry);
+    arm(entry, false);
+  }
+
+  // --- steps
+
+  /// Whether the present step has changed a stored timer.
+  boolean hasChanged() {
+    for (var each : before.entrySet()) {
+      if (timerOf(each.getValue().orElse(null)) != timerOf(entries.get(each.getKey()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static @Nullable StoredTimer timerOf(@Nullable ReminderEntry entry) {
+    return entry == null ? null : entry.timer();
+  }
+
+  @Override
+  public void endStep(End end) {
+    endStep(end.step());
+  }
+
+  /// Adds the changes to a step that ends, and sets their alarms.
+  void endStep(Step step) {
+    before.forEach((slot, former) -> endStep(slot, former.orElse(null), entries.get(slot), step));
+    before.clear();
+  }
+
+  private void endStep(
+      String slot, @Nullable ReminderEntry former, @Nullable ReminderEntry entry, Step step) {
+    if (timerOf(former) != timerOf(entry)) {
+      ReminderEntry either = Objects.requireNonNull(entry == null ? former : entry);
+      if (!either.isReleased()) {
+        step.timers.put(either.timer().key(), Optional.ofNullable(timerOf(entry)));
+      }
+      if (former != null) { // unless this step parks the reminder, or marks it as begun
+        former
+            .failure()
+            .ifPresent(failure -> step.failures.putIfAbsent(failure.id(), Optional.empty()));
+      }
+    } else if (former == null || entry == null || former.failure().equals(entry.failure())) {
+      return;
+    }
+    Alarm alarm = alarms.remove(slot);
+    if (alarm != null) {
+      alarm.cancel();
+    }
+    if (entry != null) {
+      arm(entry, false);
+    }
+  }
+
+  @Override
+  public void discardStep() {
+    before.forEach((slot, former) -> replace(slot, former.orElse(null)));
+    before.clear();
+  }
+
+  private void arm(ReminderEntry entry, boolean isFirst) {
+    var alarm = new Alarm(new DueReminder(entry), actor.host(), time);
+    alarms.put(entry.slot(), alarm);
+    if (isFirst) {
+      alarm.cancel();
+      actor.host().deliverFirst(alarm.work);
+    } else {
+      alarm.check();
+    }
+  }
+
+  /// Called when a search has found a reminder that is due soon. The clock may have jumped there.
+  public void followClock() {
+    Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
+    byTime.stream()
+        .takeWhile(entry -> !entry.time().isAfter(soon))
+        .flatMap(entry -> Stream.ofNullable(alarms.get(entry.slot())))
+        .forEach(Alarm::check);
+  }
+
+  /// {@return when the actor has to run for its reminders, also after a crash of the process}
+  public Step.Wake wake() {
+    Optional<Instant> first =
+        byTime.isEmpty() ? Optional.empty() : Optional.of(byTime.first().time());
+    if (begun.isEmpty()) {
+      return new Step.Wake(first);
+    }
+    Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
+    return new Step.Wake(first.filter(soon::isAfter).or(() -> Optional.of(soon)));
+  }
+
+  /// Called when the actor ends or loads again. The reminders stay in the store.
+  void end() {
+    alarms.values().forEach(Alarm::cancel);
+    alarms.clear();
+  }
+}

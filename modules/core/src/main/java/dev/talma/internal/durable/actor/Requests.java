@@ -1,0 +1,312 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.ReusedIdException;
+import dev.talma.durable.RepeatedFailure;
+import dev.talma.durable.RequestNote;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.delivery.HandledIds;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.work.Forward;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Work;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.PlainText;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Gives each id of a request one outcome.
+///
+/// A request is stored with its reply, in the step that replies. If an earlier step stores effects
+/// that may belong to the request, that step stores the id without a reply. A request that ends
+/// without a reply and without effects leaves no trace, so its asker can repeat it.
+///
+/// *Threading*: only the actor.
+public final class Requests implements StepPart {
+  private static final int PURGE_AT = 16;
+
+  private final LoadedActor actor;
+  private final Consumer<Step> internalSteps;
+  private final ForwardTexts forwards;
+  private final DurableLog log;
+  private final HandledIds handled;
+
+  /// The requests whose reply the actor has deferred or left to another actor, by id.
+  private final Map<String, Work.Request> pending = new HashMap<>();
+
+  /// The deferred requests that the store does not know yet.
+  private final Set<Work.Request> unrecorded = new LinkedHashSet<>();
+
+  private int purgeAt = PURGE_AT;
+
+  /// The first reply to each request in the present step.
+  private final Map<Work.Request, Object> replies = new LinkedHashMap<>();
+
+  /// The requests that the present step has deferred or forwarded.
+  private final List<Work.Request> postponed = new ArrayList<>();
+
+  public Requests(
+      LoadedActor actor,
+      Consumer<Step> internalSteps,
+      ForwardTexts forwards,
+      DurableLog log,
+      HandledIds handled) {
+    this.actor = actor;
+    this.internalSteps = internalSteps;
+    this.forwards = forwards;
+    this.log = log;
+    this.handled = handled;
+  }
+
+  /// {@return whether the actor may handle a request now} If not, its asker gets an answer, or the
+  /// caller has to repeat its [forward][Work.Request#forward].
+  boolean admit(Work.Request request) {
+    request.forward = null;
+    if (isBeingHandled(request)) {
+      request.asker.fail(new AskFailure.HandledBefore(actor.host())); // the asker tries again
+      return false;
+    }
+    Optional<StoreWriter.Found> found = handled.request(request);
+    if (found.isPresent()) {
+      Object outcome = outcome(request, found.get());
+      if (!(outcome instanceof AskFailure.HandledBefore) || !resumeForward(request, found.get())) {
+        internalSteps.accept(Step.of(new Work.Answer(request.asker, outcome)));
+      }
+      return false;
+    }
+    request.wasAdmitted = true;
+    request.isBegun = false;
+    request.begin();
+    return true;
+  }
+
+  /// {@return whether the store has a forward of this request that may be repeated}
+  private boolean resumeForward(Work.Request request, StoreWriter.Found first) {
+    Optional<Forward> forward = first.note().flatMap(RequestNote::request).flatMap(forwards::read);
+    if (forward.isEmpty()) {
+      return false;
+    }
+    request.forward = forward.get();
+    request.isBegun = true;
+    postpone(request, true);
+    if (!forwards.isRepeatable(forward.get())) { // from now on, the target may have got it
+      Step internal = new Step();
+      record(request, "", Optional.empty(), internal);
+      internalSteps.accept(internal);
+    }
+    return true;
+  }
+
+  /// A forwarded request without effects is handled again, because its first target may be lost.
+  private boolean isBeingHandled(Work.Request request) {
+    Work.Request first = pending.get(request.id());
+    if (first != null && !first.isForwarded) {
+      return true;
+    }
+    for (Work work : actor.host().inHand()) {
+      if (work instanceof Work.Request other
+          && !other.isClosed
+          && other.id().equals(request.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Object outcome(Work.Request again, StoreWriter.Found first) {
+    Translator reads = actor.translator();
+    try {
+      if (first.note().isPresent()) {
+        RequestNote note = first.note().get();
+        if (!reads.namesOf(again.request).contains(note.kind())) {
+          return refusal(again, "it was a " + note.kind(), null);
+        }
+        if (actor.type().comparesRequests()
+            && note.request()
+                .flatMap(ForwardTexts::requestIn)
+                .filter(text -> !isSame(again.request, text, reads))
+                .isPresent()) {
+          return refusal(again, "it had other values", null);
+        }
+        if (note.failure().isPresent()) {
+          return new AskFailure.Failed(new RepeatedFailure(note.failure().get()));
+        }
+      }
+      String reply = first.reply().reply();
+      return reply.isEmpty()
+          ? new AskFailure.HandledBefore(actor.host())
+          : reads.readReply(again.request, reply);
+    } catch (RuntimeException unreadable) {
+      return refusal(again, "its stored reply has another type", unreadable);
+    }
+  }
+
+  /// Equal sets can have different texts, and arrays with the same text are not equal.
+  private static boolean isSame(Object request, String stored, Translator translator) {
+    return translator.writeMessage(request).equals(stored)
+        || translator.readMessage(stored).equals(request);
+  }
+
+  private AskFailure refusal(Work.Request again, String why, @Nullable Throwable cause) {
+    String text =
+        "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id"
+            .formatted(actor.host(), again.id(), why, again.request.getClass().getName())
+            .transform(PlainText::of);
+    return new AskFailure.Failed(cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
+  }
+
+  // --- the present step
+
+  /// Called when the actor replies to a request, or fails it. Ignores the request of another actor,
+  /// or of an earlier run.
+  public void reply(Work.Request request, Object value) {
+    boolean isOwn =
+        actor.host().inHand().contains(request)
+            || postponed.contains(request)
+            || pending.get(request.id()) == request;
+    if (isOwn && !request.isClosed) {
+      replies.putIfAbsent(request, value);
+    }
+  }
+
+  public void postpone(Work.Request request, boolean isForwarded) {
+    request.isForwarded = isForwarded;
+    postponed.add(request);
+  }
+
+  @Override
+  public void endStep(End end) {
+    Step step = end.step();
+    List<Work> own = end.own();
+    boolean changes = end.hasEffects();
+    // whether the step has other outputs that must not be repeated
+    boolean tells = !own.isEmpty() && !step.outputs.stream().allMatch(Output::isRepeatable);
+    for (Work.Request request : postponed) {
+      pending.put(request.id(), request);
+      if (!request.isForwarded && !request.isBegun) {
+        unrecorded.add(request);
+      } else if (request.isBegun && request.forward != null && own.contains(request)) {
+        record(
+            request,
+            "",
+            Optional.empty(),
+            step); // an earlier step has stored it without its forward
+      }
+    }
+    postponed.clear();
+    replies.forEach(
+        (request, value) ->
+            close(request, value, changes || (tells && own.contains(request)), step));
+    replies.clear();
+    if (changes || tells) {
+      for (Work work : own) {
+        if (work instanceof Work.Request request) {
+          begin(request, step);
+        }
+      }
+    }
+    if (changes && !unrecorded.isEmpty()) {
+      List.copyOf(unrecorded).forEach(request -> begin(request, step));
+    }
+    if (pending.size() >= purgeAt) { // another node need not answer a request that has timed out
+      pending.values().removeIf(request -> request.isForwarded && !request.asker.isOpen());
+      purgeAt = Math.max(PURGE_AT, 2 * pending.size());
+    }
+  }
+
+  private void begin(Work.Request request, Step step) {
+    if (!request.isBegun && !request.isClosed) {
+      record(request, "", Optional.empty(), step);
+    }
+  }
+
+  /// The failure of a nested ask without effects is not stored, because the retry of its asker
+  /// could never succeed.
+  private void close(Work.Request request, Object value, boolean hasEffects, Step step) {
+    boolean mustRecord = hasEffects || request.isBegun;
+    Optional<String> reply = value instanceof AskFailure ? Optional.empty() : write(request, value);
+    if (reply.isPresent()) {
+      record(request, reply.get(), Optional.empty(), step);
+    } else if (value instanceof AskFailure.Failed(Throwable cause)
+        && (mustRecord || !request.isNested)) {
+      record(request, "", Optional.of(ErrorTexts.text(cause)), step);
+    } else if (mustRecord && request.forward != null && isNotTaken(value)) {
+      request.isReturned = true;
+      record(request, "", Optional.empty(), step);
+    } else if (mustRecord) {
+      begin(request, step);
+    }
+    forget(request);
+  }
+
+  private static boolean isNotTaken(Object outcome) {
+    return outcome instanceof AskFailure.NoProcess
+        || outcome instanceof AskFailure.NotSent
+        || outcome instanceof AskFailure.Full;
+  }
+
+  private Optional<String> write(Work.Request request, Object reply) {
+    try {
+      return Optional.of(actor.translator().writeReply(request.request, reply));
+    } catch (RuntimeException unwritable) {
+      log.replyNotStored(actor.id(), unwritable);
+      return Optional.empty();
+    }
+  }
+
+  private void record(Work.Request request, String reply, Optional<String> failure, Step step) {
+    Translator writes = actor.translator();
+    Optional<String> text = text(request, writes);
+    Forward forward = reply.isEmpty() && failure.isEmpty() ? request.forward : null;
+    if (forward != null && (request.isReturned || forwards.isRepeatable(forward))) {
+      text = forwards.addTo(text, forward);
+    }
+    var note = new RequestNote(writes.namesOf(request.request).getFirst(), text, failure);
+    var stored = new StoredReply(request.key(), reply, actor.time().now());
+    step.add(new Step.Receipt(stored, Optional.of(note), !request.isBegun));
+    request.isBegun = true;
+    unrecorded.remove(request);
+    handled.add(request.key(), "");
+  }
+
+  private Optional<String> text(Work.Request request, Translator writes) {
+    try {
+      return actor.type().comparesRequests()
+          ? Optional.of(writes.writeMessage(request.request))
+          : Optional.empty();
+    } catch (IllegalArgumentException unwritable) { // only its class can be compared
+      return Optional.empty();
+    }
+  }
+
+  private void forget(Work.Request request) {
+    request.isClosed = true;
+    pending.remove(request.id(), request);
+    unrecorded.remove(request);
+  }
+
+  /// Called when a step has crashed. The asks that it has replied to fail.
+  @Override
+  public void discardStep() {
+    replies.keySet().forEach(this::forget);
+    replies.clear();
+    postponed.forEach(this::forget);
+    postponed.clear();
+  }
+
+  /// Called when a run has ended. Its deferred asks have failed.
+  public void endRun() {
+    List.copyOf(pending.values()).forEach(this::forget);
+  }
+}

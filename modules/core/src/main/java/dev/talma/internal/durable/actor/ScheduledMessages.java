@@ -1,0 +1,73 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.spi.Schedule;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/// The stored text of a calendar reminder: its schedule, around the text of its message. So each
+/// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
+final class ScheduledMessages {
+  private static final String BEGIN = "{\"on schedule\":\"";
+  private static final String MIDDLE = "\",\"message\":";
+
+  /// Null until the first calendar reminder is read.
+  private static volatile @Nullable List<Schedule.Reader> readers;
+
+  private ScheduledMessages() {}
+
+  static String write(Schedule schedule, String message) {
+    String text = schedule.text();
+    if (!text.matches("[^\"\\\\\\p{Cntrl}]+")) {
+      throw new IllegalArgumentException(
+          "The text of a schedule has no quotes, backslashes or control characters, unlike "
+              + text);
+    }
+    return BEGIN + text + MIDDLE + message + "}";
+  }
+
+  /// {@return the text of the message of any reminder}
+  static String message(String stored) {
+    return stored.startsWith(BEGIN)
+        ? stored.substring(stored.indexOf(MIDDLE) + MIDDLE.length(), stored.length() - 1)
+        : stored;
+  }
+
+  /// {@return the text of the schedule; empty for a plain reminder}
+  static Optional<String> scheduleText(String stored) {
+    return stored.startsWith(BEGIN)
+        ? Optional.of(stored.substring(BEGIN.length(), stored.indexOf(MIDDLE)))
+        : Optional.empty();
+  }
+
+  /// @throws UnreadableStateException if no module knows the schedule
+  static Optional<Schedule> schedule(String stored) {
+    return scheduleText(stored).map(ScheduledMessages::read);
+  }
+
+  private static Schedule read(String text) {
+    return readers().stream()
+        .flatMap(reader -> reader.read(text).stream())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new UnreadableStateException(
+                    "No module knows the schedule \""
+                        + text
+                        + "\". Add talma-cron to the program"));
+  }
+
+  private static List<Schedule.Reader> readers() {
+    List<Schedule.Reader> known = readers;
+    if (known == null) {
+      known =
+          ServiceLoader.load(Schedule.Reader.class, Schedule.class.getClassLoader()).stream()
+              .map(ServiceLoader.Provider::get)
+              .toList();
+      readers = known;
+    }
+    return known;
+  }
+}

@@ -1,0 +1,127 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Journal;
+import dev.talma.durable.JournalChange;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
+import dev.talma.internal.durable.io.StoreReader;
+import dev.talma.spi.PlainText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The journal of a durable actor. Only the entries of the present step are in memory.
+///
+/// *Threading*: only the actor.
+public final class StoredJournal implements Journal, StepPart {
+  private static final int LONGEST_TAG = 2_000;
+  private static final int LONGEST_LABEL = 255;
+
+  private final ActorId id;
+  private final StoreReader reader;
+
+  /// The head after the last step.
+  private JournalHead head;
+
+  // The present step.
+  private final List<JournalEntry> appended = new ArrayList<>(2);
+  private boolean clears;
+  private Optional<String> label;
+  private boolean hasWork;
+
+  public StoredJournal(ActorId id, StoreReader reader, JournalHead loaded) {
+    this.id = id;
+    this.reader = reader;
+    this.head = loaded;
+    this.label = loaded.label();
+    this.hasWork = loaded.hasWork();
+  }
+
+  @Override
+  public JournalEntry append(String tag, String json) {
+    checkLength("tag", tag, LONGEST_TAG);
+    var entry = new JournalEntry(size() + 1, tag, Objects.requireNonNull(json, "json"));
+    appended.add(entry);
+    return entry;
+  }
+
+  private void checkLength(String what, String text, int longest) {
+    if (Objects.requireNonNull(text, what).isEmpty() || text.length() > longest) {
+      throw new IllegalArgumentException(
+          "A %s in the journal of %s has 1 to %d characters, and this one has %d"
+              .formatted(what, PlainText.of(id.toString()), longest, text.length()));
+    }
+  }
+
+  private long sizeBeforeStep() {
+    return clears ? 0 : head.size();
+  }
+
+  @Override
+  public long size() {
+    return sizeBeforeStep() + appended.size();
+  }
+
+  @Override
+  public List<JournalEntry> read(long after, int limit) {
+    if (after < 0 || limit < 1) {
+      throw new IllegalArgumentException(
+          "A page of the journal of %s begins after 0 or later, and has at least 1 entry; not after %d with %d"
+              .formatted(PlainText.of(id.toString()), after, limit));
+    }
+    List<JournalEntry> stored = List.of();
+    if (after < sizeBeforeStep()) {
+      stored = reader.ownWrites(store -> store.entries(id, after, limit));
+    }
+    return Stream.concat(
+            stored.stream().filter(entry -> entry.number() <= head.size()), // not a later owner's
+            appended.stream().filter(entry -> entry.number() > after))
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public void clear() {
+    appended.clear();
+    clears = head.size() > 0;
+  }
+
+  @Override
+  public void label(Optional<String> value) {
+    value.ifPresent(text -> checkLength("label", text, LONGEST_LABEL));
+    label = value;
+  }
+
+  @Override
+  public void markWork(boolean value) {
+    hasWork = value;
+  }
+
+  /// Whether the last step has left the mark.
+  boolean hasWork() {
+    return head.hasWork();
+  }
+
+  @Override
+  public void endStep(End end) {
+
+    boolean changes =
+        clears || !appended.isEmpty() || hasWork != head.hasWork() || !label.equals(head.label());
+    if (changes) {
+      end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
+      head = new JournalHead(size(), label, hasWork);
+      discardStep();
+    }
+  }
+
+  @Override
+  public void discardStep() {
+    appended.clear();
+    clears = false;
+    label = head.label();
+    hasWork = head.hasWork();
+  }
+}

@@ -1,0 +1,277 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StateNotStoredException;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// The state of a durable actor, and the decision when a step has to write it.
+///
+/// The program may change its state in place. So the store gets a copy, which is written later and
+/// in another thread. The copy also shows such a change, and takes it back after a crash.
+///
+/// *Threading*: only the actor.
+public final class StoredState implements StepPart {
+  /// A step that changes nothing renews the expiry after this part of it has passed.
+  private static final int RENEWALS = 100;
+
+  private final ActorType<?> type;
+  private final ActorId id;
+  private final Translator translator;
+  private final UnsavedTypes unsaved;
+
+  /// The snapshot of `state`; null if there is no state, or if its type cannot change in place.
+  private Translator.@Nullable Snapshot snapshot;
+
+  /// Whether a step that has crashed may have changed `state` in place.
+  private boolean isSpoiled;
+
+  /// The state after the last step; null if there is none.
+  private @Nullable Object state;
+
+  /// Whether the store lacks `state`, and has to get it before an output can show it.
+  private boolean isMissing;
+
+  /// Whether the state was deleted, and has not changed since.
+  private boolean isDeleted;
+
+  /// When the state was last written; null if it was only loaded.
+  private @Nullable Instant written;
+
+  /// The state with which the behaviour would begin if there were no stored state.
+  private @Nullable Object initial;
+
+  /// The state that the behaviour had at the end of the last step.
+  private @Nullable Object sampled;
+
+  /// The argument of the last `save` in the present step; null if there was none.
+  private @Nullable Object saved;
+
+  private boolean deletes;
+
+  /// Whether a state was loaded, and the program has not looked at it.
+  private boolean isUnread;
+
+  public StoredState(
+      ActorType<?> type,
+      ActorId id,
+      Translator translator,
+      UnsavedTypes unsaved,
+      @Nullable Object loaded) {
+    this.type = type;
+    this.id = id;
+    this.translator = translator;
+    this.unsaved = unsaved;
+    this.snapshot = loaded == null ? null : translator.snapshot(loaded, true).orElse(null);
+    this.state = snapshot == null ? loaded : snapshot.state();
+    this.isUnread = loaded != null;
+    if (loaded != null) {
+      unsaved.saves(type);
+    }
+  }
+
+  private void replace(@Nullable Object next) {
+    try {
+      if (next == null) {
+        snapshot = null;
+      } else {
+        snapshot =
+            snapshot == null ? translator.snapshot(next, false).orElse(null) : snapshot.next(next);
+      }
+    } catch (IllegalArgumentException refused) {
+      throw new StateNotStoredException(
+          id + " cannot store its state. " + refused.getMessage(), refused);
+    }
+    state = next;
+  }
+
+  private @Nullable Object copy() {
+    return snapshot == null ? state : snapshot.copy();
+  }
+
+  /// Whether an output may share a changeable part with the state.
+  public boolean canChangeInPlace() {
+    return state == null || copy() != state;
+  }
+
+  /// {@return a reply that later steps cannot change, even if it contains a list of the state}
+  public Object detached(Object request, Object reply) {
+    return canChangeInPlace()
+            && request instanceof Request<?, ?> typed
+            && !(reply instanceof AskFailure)
+        ? translator.copyReply(typed, reply)
+        : reply;
+  }
+
+  /// Whether the present step has changed the state in place.
+  public boolean hasChangedInPlace() {
+    return snapshot != null && !isSpoiled && snapshot.hasChanged();
+  }
+
+  /// Lets the present step store its changes in place, even if it has no output.
+  public void saveChangesInPlace() {
+    if (saved == null && !deletes && hasChangedInPlace()) {
+      saved = state;
+    }
+  }
+
+  public Optional<Object> get() {
+    unsaved.reads(type);
+    isUnread = false;
+    return Optional.ofNullable(saved != null || deletes ? saved : state);
+  }
+
+  public void save(Object value) {
+    unsaved.saves(type);
+    if (isUnread) {
+      unsaved.replacesUnread(id);
+    }
+    saved = checked(value);
+    deletes = false;
+  }
+
+  public void delete() {
+    isUnread = false;
+    saved = null;
+    deletes = true;
+  }
+
+  /// Called when a behaviour has made its initial state, and has not yet read the stored state.
+  public void beginsWith(Object value, InitialStates ofAllActors) {
+    initial = value;
+    sampled = state == null ? value : state;
+    if (state == null) {
+      replace(value);
+      initial = copy();
+      if (snapshot != null) {
+        try {
+          ofAllActors.check(id, snapshot);
+        } catch (IllegalStateException shared) {
+          replace(null); // or a restart would go on with it
+          throw shared;
+        }
+      }
+      isMissing = !type.hasConstantInitialState();
+    }
+    unsaved.saves(type);
+  }
+
+  private Object checked(Object value) {
+    Class<?> expected = type.state().orElseThrow();
+    if (expected.isInstance(value)) {
+      return value;
+    }
+    String advice =
+        value.getClass().getName().equals("dev.talma.otp.StateAndData")
+            ? "for a GenStateMachine, write withGenericState(StateAndData.class, State.class, Data.class)"
+            : "name its class in withState, or save another value";
+    throw new IllegalArgumentException(
+        "The type \"%s\" stores states of %s, and this is a %s; %s"
+            .formatted(type.name(), expected.getName(), value.getClass().getName(), advice));
+  }
+
+  /// Whether the behaviour has the state of the last step. If not, a handler has saved a state, has
+  /// stored it at an ask, and has crashed afterwards.
+  public boolean agreesWith(Object present) {
+    return present == state;
+  }
+
+  /// In the middle of a message, a saved state is newer than that of the behaviour, which gets its
+  /// next state only afterwards. If such a step confirms nothing, a change in place waits for the
+  /// end of the message, so that a handler that has only asked can run again.
+  ///
+  /// @throws IllegalArgumentException if the state has the wrong class; nothing has changed then
+  @Override
+  public void endStep(End end) {
+    Step step = end.step();
+    Object present = end.present();
+    boolean isComplete = end.isComplete();
+    boolean isShown = !step.outputs.isEmpty() || !end.finished().isEmpty();
+    boolean isSaved = saved != null;
+    Object next = saved;
+    if (present != null && (isComplete || present != sampled)) {
+      next = checked(present);
+      sampled = present;
+    }
+    boolean isInPlace =
+        (next == state || (next == null && !deletes))
+            && (isComplete || isShown)
+            && hasChangedInPlace();
+    next = isInPlace ? state : next;
+    boolean isNew = next != null && (next != state || isInPlace);
+    if (deletes || isNew || isSaved) {
+      replace(next);
+      // A handler that goes on with the deleted state, or with a constant one, shows nothing new.
+      isMissing =
+          deletes && isNew && !Objects.equals(next, initial) && !type.hasConstantInitialState();
+      isDeleted = deletes;
+      step.state = deletes ? Step.DELETED : copy();
+    }
+    discardStep();
+  }
+
+  /// Adds the unchanged state to a step, if the step can show a state that the store lacks, or that
+  /// may have expired there.
+  void secure(Step step, TimeSource time) {
+    Optional<Duration> expiry = type.stateExpiry();
+    if (step.state == null && state != null && (step.hasChange() || !step.outputs.isEmpty())) {
+      boolean isInitial = copy() == initial && type.hasConstantInitialState();
+      if (isMissing
+          || (expiry.isPresent()
+              && !isDeleted
+              && !isInitial
+              && (step.hasChange() || isOld(expiry.get(), time)))) {
+        step.state = copy();
+      }
+    }
+    if (step.state != null && step.state != Step.DELETED) {
+      isMissing = false;
+      isDeleted = false;
+      written = expiry.isPresent() ? time.now() : null;
+    }
+  }
+
+  private boolean isOld(Duration expiry, TimeSource time) {
+    return written == null
+        || Duration.between(written, time.now()).compareTo(expiry.dividedBy(RENEWALS)) > 0;
+  }
+
+  /// Called before a restart. The next run must not find a state that was deleted.
+  public void endRun() {
+    if (isDeleted) {
+      replace(null);
+      isMissing = false;
+    }
+    rollBack();
+  }
+
+  /// Called when a step has crashed. No change in place counts until [#rollBack()].
+  void spoil() {
+    isSpoiled = true;
+  }
+
+  /// Takes back the changes in place since the last step. The state is another object afterwards.
+  public void rollBack() {
+    isSpoiled = false;
+    if (snapshot != null && snapshot.hasChanged()) {
+      snapshot = snapshot.restored();
+      state = snapshot.state();
+      sampled = state;
+    }
+  }
+
+  @Override
+  public void discardStep() {
+    saved = null;
+    deletes = false;
+  }
+}

@@ -1,0 +1,96 @@
+package dev.talma.internal.durable.delivery;
+
+import dev.talma.internal.durable.commit.CommitState;
+import dev.talma.internal.durable.io.ActorHost;
+import dev.talma.internal.durable.io.StoreReader;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Work;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Tells an actor which messages and requests it has handled. The latest ids are in memory. For
+/// other ids, a durable actor asks its store, and waits: so no later message overtakes.
+///
+/// *Threading*: only the actor.
+public final class HandledIds {
+  /// At least the number of steps that can wait for the store, because the store does not know
+  /// their ids yet.
+  private static final int MOST_RECENT = CommitState.MOST_WAITING;
+
+  /// How many ids of waiting work share one question to the store.
+  private static final int MOST_ASKED = 250;
+
+  /// Null if the actor is not durable.
+  private final @Nullable Source source;
+
+  /// The last handled ids, the oldest first, with the replies of messages.
+  private final SequencedMap<String, String> recent = new LinkedHashMap<>();
+
+  /// The last answer of the store, without the ids that the actor has handled since.
+  private Map<String, Optional<StoreWriter.Found>> answer = new HashMap<>();
+
+  private record Source(ActorHost actor, StoreReader reader) {}
+
+  /// For an actor that is not durable.
+  HandledIds() {
+    this.source = null;
+  }
+
+  public HandledIds(ActorHost actor, StoreReader reader) {
+    this.source = new Source(actor, reader);
+  }
+
+  public void add(String id, String reply) {
+    answer.remove(id);
+    recent.putLast(id, reply);
+    if (recent.size() > MOST_RECENT) {
+      var _ = recent.pollFirstEntry();
+    }
+  }
+
+  /// {@return the reply that marks a message as handled; empty if the message is new}
+  ///
+  /// @param mayBeOld false if only the latest ids can contain this id
+  Optional<String> message(String id, boolean mayBeOld) {
+    String known = recent.get(id);
+    return known != null || !mayBeOld || source == null
+        ? Optional.ofNullable(known)
+        : stored(source, id).map(found -> found.reply().reply());
+  }
+
+  /// {@return what the store has on a request; empty if the request is new}
+  public Optional<StoreWriter.Found> request(Work.Request request) {
+    Source store = Objects.requireNonNull(source);
+    if (recent.containsKey(request.key())) {
+      store.actor.await(Need.SETTLED);
+    } else if (!request.isRepeated()) {
+      return Optional.empty();
+    }
+    return stored(store, request.key());
+  }
+
+  private Optional<StoreWriter.Found> stored(Source store, String id) {
+    Optional<StoreWriter.Found> known = answer.get(id);
+    if (known != null) {
+      return known;
+    }
+    Set<String> ids = new LinkedHashSet<>(List.of(id));
+    for (Work work : store.actor.waiting(MOST_ASKED)) {
+      String key = work instanceof Work.Request request ? request.key() : work.id();
+      if (work.isRepeated() && !(work instanceof Work.Reminder) && !recent.containsKey(key)) {
+        ids.add(key);
+      }
+    }
+    answer = store.reader.find(List.copyOf(ids));
+    return answer.getOrDefault(id, Optional.empty());
+  }
+}

@@ -1,0 +1,567 @@
+package dev.talma.internal.durable.delivery;
+
+import dev.talma.ActorType;
+import dev.talma.Cancellable;
+import dev.talma.Done;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.io.Committer;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.durable.io.MessageNumbers;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Output;
+import dev.talma.remote.AskFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Sends the stored messages of one name until their receivers have handled them, in their order.
+///
+/// An outbox outlives its actor while messages are on their way. The next actor of the name in this
+/// system takes the outbox over, so these messages are not sent twice. If a message fails while no
+/// actor holds the outbox, the outbox gives up and starts the actor, on whichever node it lives.
+///
+/// *Threading*: any thread. No thread sends, or calls [Committer], while it holds the lock.
+public final class Outbox {
+  /// The shortest time before an actor is started again for its messages. An actor that ends at
+  /// once would otherwise be started without a pause.
+  private static final Duration BEFORE_START = Duration.ofSeconds(1);
+
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final DurableLog log;
+  private final FailedWork failedWork;
+  private final Runnable forget;
+  private final ActorId id;
+
+  @GuardedBy("this")
+  private final Channels channels;
+
+  /// The last actor of the name, while it lives.
+  @GuardedBy("this")
+  private @Nullable Committer holder;
+
+  /// Stores the answers of the receivers; null while the holder loads its state.
+  @GuardedBy("this")
+  private @Nullable Committer committer;
+
+  /// Makes the couriers for messages that are read from the store; null before the first load.
+  @GuardedBy("this")
+  private @Nullable Function<ActorId, Courier> couriers;
+
+  /// How many messages are stored, and are about to join their channels.
+  @GuardedBy("this")
+  private int expected;
+
+  /// How many threads are sending.
+  private volatile int senders;
+
+  /// @param forget lets the system forget this outbox, if it is still unused
+  Outbox(
+      ActorId id,
+      StoreWriter writer,
+      SystemHost host,
+      DurableLog log,
+      FailedWork failedWork,
+      Channels.Budget budget,
+      Runnable forget) {
+    this.writer = writer;
+    this.host = host;
+    this.log = log;
+    this.failedWork = failedWork;
+    this.forget = forget;
+    this.id = id;
+    this.channels =
+        new Channels(
+            budget, (channel, end) -> pause(channel, Duration.between(host.time().now(), end)));
+  }
+
+  // --- the actors of the name
+
+  /// Called before an actor loads its state. Messages that the former actor stores from now on are
+  /// either refused, or loaded by the new actor.
+  synchronized void claim(Committer next) {
+    holder = next;
+    committer = null;
+    expected = 0;
+  }
+
+  /// Called when the holder has loaded its data.
+  public void begin(Committer next, Function<ActorId, Courier> ofNext) {
+    Step internal = new Step();
+    List<Channel> all;
+    synchronized (this) {
+      if (holder != next) {
+        return;
+      }
+      committer = next;
+      couriers = ofNext;
+      all = channels.load(next.loaded(), ofNext, internal);
+      channels.confirmed().forEach(number -> delete(number, internal));
+    }
+    if (internal.hasChange()) {
+      next.addInternal(internal);
+    }
+    all.forEach(this::sendSoon);
+    readMore();
+  }
+
+  /// Called when an actor has ended.
+  public void release(Committer former) {
+    synchronized (this) {
+      if (holder == former) {
+        holder = null;
+      }
+    }
+    readMore();
+    forgetIfUnused();
+  }
+
+  /// Whether the system may forget this outbox.
+  synchronized boolean isUnused() {
+    return holder == null && (committer == null || (channels.isEmpty() && expected == 0));
+  }
+
+  /// Whether the store has messages that are not confirmed.
+  public synchronized boolean hasStored() {
+    return expected > 0 || !channels.isEmpty() || committer == null;
+  }
+
+  /// See [Committer#needsLease()].
+  synchronized boolean needsLease() {
+    return committer == null || committer.needsLease(); // which takes no lock
+  }
+
+  public boolean isSending() {
+    return senders > 0;
+  }
+
+  // --- new entries
+
+  /// Called when messages are stored, before each of them is [added][#add].
+  public void expect(Committer from, int messages) {
+    if (messages > 0) {
+      synchronized (this) {
+        expected += committer == from ? messages : 0;
+      }
+    }
+  }
+
+  /// Sends a message that is stored now. May block.
+  void add(Committer from, OutboxEntry.Stored entry) {
+    Channel channel;
+    synchronized (this) {
+      if (committer != from) {
+        return;
+      }
+      expected--;
+      channel = channels.add(entry);
+    }
+    if (channel == null) {
+      readMore();
+    } else if (beginSending(channel)) {
+      send(channel);
+    }
+  }
+
+  /// Lets an unstored output wait behind the stored messages to its receiver.
+  ///
+  /// @return false if there are no such messages; the caller then releases the output
+  boolean addBehind(ActorId to, Output output) {
+    Channel channel;
+    synchronized (this) {
+      channel = channels.addBehind(to, output);
+    }
+    if (channel == null) {
+      return false;
+    }
+    sendSoon(channel);
+    readMore();
+    return true;
+  }
+
+  // --- pages
+
+  /// Reads the next page of messages, if there is room for it.
+  public void readMore() {
+    Committer from;
+    boolean isHeld;
+    synchronized (this) {
+      if (committer == null || !channels.hasUnread()) {
+        return;
+      }
+      from = committer;
+      isHeld = holder != null;
+    }
+    if (host.isClosing()) {
+      refuse(dropDeferred());
+    } else if (!from.isOver()) {
+      read(from);
+    } else if (!isHeld) {
+      boolean _ = giveUp(() -> isLeftBy(from)); // a search finds the actor
+    }
+  }
+
+  private synchronized List<Output> dropDeferred() {
+    return channels.dropDeferred();
+  }
+
+  private synchronized List<Channel> take(Channels.Page page, List<StoredMessage> messages) {
+    return channels.read(page, messages, Objects.requireNonNull(couriers));
+  }
+
+  private synchronized boolean isLeftBy(Committer former) {
+    return committer == former && holder == null;
+  }
+
+  private synchronized boolean isStranded(Channel channel) {
+    return (holder == null || host.isClosing()) && !channel.isEmpty();
+  }
+
+  private void forgetIfUnused() {
+    if (isUnused()) {
+      forget.run();
+    }
+  }
+
+  private void read(Committer from) {
+    Channels.Page page;
+    synchronized (this) {
+      page = committer == from ? channels.nextPage() : null;
+    }
+    if (page != null) {
+      // The thread of the store takes the page, so that no later change of the actor comes first.
+      writer.inOrder(
+          id,
+          store -> store.messages(id, page.receiver(), page.first(), page.last(), page.limit()),
+          messages -> {
+            take(page, messages).forEach(this::sendSoon);
+            readMore();
+            forgetIfUnused();
+          },
+          failure -> notRead(page, failure));
+    }
+  }
+
+  private void notRead(Channels.Page page, Throwable failure) {
+    if (host.isClosing()) {
+      readMore();
+      return;
+    }
+    log.messagesNotRead(id, failure);
+    Runnable again =
+        () -> {
+          synchronized (this) {
+            channels.notRead(page);
+          }
+          readMore();
+        };
+    Cancellable _ = host.time().schedule(WakeUpTimes.PERIOD, again);
+  }
+
+  // --- sending
+
+  private void sendSoon(Channel channel) {
+    if (beginSending(channel)) {
+      host.inBackground("talma-outbox", () -> send(channel));
+    }
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock
+  private synchronized boolean beginSending(Channel channel) {
+    if (channel.isSending || channel.isEmpty()) {
+      return false;
+    }
+    channel.isSending = true;
+    senders++;
+    return true;
+  }
+
+  private void send(Channel channel) {
+    for (Channel.Action action = next(channel); action != null; action = next(channel)) {
+      switch (action) {
+        case Channel.Action.Release(Output output) -> output.release();
+        case Channel.Action.Send send -> send(channel, send);
+        case Channel.Action.Probe(OutboxEntry.Unstored entry, OutboxEntry.Stored before) ->
+            before.courier.probe(
+                new MessageId(id, before.stored.number()),
+                answer -> probed(channel, entry, answer));
+      }
+    }
+    readMore();
+    forgetIfUnused();
+  }
+
+  @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock
+  private synchronized Channel.@Nullable Action next(Channel channel) {
+    Channel.Action action = channel.next();
+    if (action == null) {
+      channel.isSending = false;
+      senders--;
+      channels.dropIfUnused(channel);
+    }
+    return action;
+  }
+
+  private void send(Channel channel, Channel.Action.Send action) {
+    OutboxEntry.Stored entry = action.entry();
+    Object message = entry.message;
+    if (message == null) {
+      ActorType<?> type = host.type(entry.to.type());
+      if (type == null) {
+        awaitType(channel, entry);
+        return;
+      }
+      if (action.retries() == 0 && failedWork.mayBeForgotten(entry.stored)) {
+        String error = "It is so old that its receiver may have handled it, and does not remember";
+        failed(channel, entry, new RetryDecision.Parked(StoredFailure.Status.PARKED, 0), error);
+        return;
+      }
+      try {
+        message = writer.translator(type).join().readMessage(entry.stored.message());
+      } catch (CompletionException noTranslator) {
+        answered(channel, entry, new AskFailure.NotSent(entry.to, ErrorTexts.text(noTranslator)));
+        return;
+      } catch (RuntimeException unreadable) {
+        answered(channel, entry, new AskFailure.Failed(unreadable));
+        return;
+      }
+    }
+    var header =
+        new Courier.Header(
+            new MessageId(id, entry.stored.number()),
+            action.after(),
+            action.repeated(),
+            action.retries());
+    entry.courier.send(
+        header,
+        message,
+        MessageNumbers.isCast(entry.stored.number()),
+        answer -> answered(channel, entry, answer));
+  }
+
+  private void awaitType(Channel channel, OutboxEntry.Stored entry) {
+    Object pause = new Object();
+    synchronized (this) {
+      if (channel.contains(entry)) {
+        boolean _ = channel.takeBack(entry);
+      }
+      channel.pause = pause;
+    }
+    log.typeUnknown(id, entry.to);
+    host.whenKnown(entry.to.type(), () -> resume(channel, pause));
+  }
+
+  // --- answers
+
+  private void probed(Channel channel, OutboxEntry.Unstored entry, Object answer) {
+    synchronized (this) {
+      entry.isProbing = false;
+      entry.isCleared = answer instanceof Done;
+      if (!entry.isCleared && channel.contains(entry) && channel.takeBack(entry)) {
+        pause(channel, RetryDecision.pauseAfter(++channel.interruptions));
+      }
+    }
+    sendSoon(channel);
+  }
+
+  private void answered(Channel channel, OutboxEntry.Stored entry, Object answer) {
+    switch (answer) {
+      case Done _ -> confirm(channel, entry);
+      case AskFailure.Failed(Throwable cause) ->
+          failed(channel, entry, RetryDecision.Cause.PROGRAM, ErrorTexts.withTrace(cause));
+      case AskFailure.HandledBefore(Object error) ->
+          failed(channel, entry, RetryDecision.Cause.PARTLY_DONE, error.toString());
+      default -> interrupted(channel, entry);
+    }
+  }
+
+  private void confirm(Channel channel, OutboxEntry.Stored entry) {
+    Step internal = new Step();
+    Committer to;
+    boolean hasWaiting;
+    synchronized (this) {
+      if (!channels.confirm(channel, entry)) {
+        return;
+      }
+      channel.interruptions = 0;
+      hasWaiting = channel.hasWaiting();
+      delete(entry.stored.number(), internal);
+      if (entry.failure != null) {
+        internal.end(entry.failure);
+      }
+      to = committer;
+    }
+    if (to != null && entry.message == null) { // a loaded message: no step may follow
+      to.addInternal(internal);
+    } else if (to != null) {
+      to.addConfirmation(internal);
+    }
+    readMore();
+    if (hasWaiting) {
+      sendSoon(channel);
+    } else {
+      forgetIfUnused();
+    }
+  }
+
+  private void delete(long number, Step internal) {
+    internal.confirmed.add(number);
+    internal.outputs.add(() -> deleted(number));
+  }
+
+  private synchronized void deleted(long number) {
+    channels.deleted(number);
+  }
+
+  /// The messages behind a failed message come back, too. They wait for it without a pause of their
+  /// own.
+  private void interrupted(Channel channel, OutboxEntry.Stored entry) {
+    synchronized (this) {
+      if (channel.contains(entry) && channel.takeBack(entry) && channel.pause == null) {
+        pause(channel, RetryDecision.pauseAfter(channel.interruptions++));
+      }
+    }
+    sendSoon(channel);
+  }
+
+  private synchronized RetryDecision decide(RetryDecision.Cause cause, OutboxEntry.Stored entry) {
+    int attempts = entry.failure == null ? 0 : entry.failure.attempts();
+    return FailedWork.decide(cause, attempts, 0, host.type(entry.to.type()));
+  }
+
+  private void failed(
+      Channel channel, OutboxEntry.Stored entry, RetryDecision.Cause cause, String error) {
+    failed(channel, entry, decide(cause, entry), error);
+  }
+
+  private void failed(
+      Channel channel, OutboxEntry.Stored entry, RetryDecision decision, String error) {
+    Step internal = new Step();
+    Committer to;
+    synchronized (this) {
+      if (!channel.contains(entry)) {
+        return;
+      }
+      boolean _ = channel.takeBack(entry);
+      StoredFailure before = entry.failure == null ? Failures.of(id, entry.stored) : entry.failure;
+      StoredFailure after = Failures.after(before, decision, host.time().now(), error);
+      internal.put(after);
+      if (decision instanceof RetryDecision.Again again) {
+        entry.failure = after;
+        pause(channel, again.pause());
+      } else if (committer == null) { // nobody can store the parking now
+        pause(channel, BEFORE_START);
+      } else {
+        entry.isParking = true; // later messages go on only when this message has left the store
+        internal.confirmed.add(entry.stored.number());
+        internal.outputs.add(new Parking(channel, entry, after));
+      }
+      to = committer;
+    }
+    if (to != null) {
+      to.addInternal(internal);
+    }
+    sendSoon(channel);
+  }
+
+  /// Takes a message out of its channel when the store has parked it.
+  private final class Parking implements Output {
+    private final Channel channel;
+    private final OutboxEntry.Stored entry;
+    private final StoredFailure parked;
+
+    Parking(Channel channel, OutboxEntry.Stored entry, StoredFailure parked) {
+      this.channel = channel;
+      this.entry = entry;
+      this.parked = parked;
+    }
+
+    @Override
+    public void release() {
+      failedWork.reportParked(parked);
+      Committer to;
+      synchronized (Outbox.this) {
+        boolean _ = channels.remove(channel, entry);
+        to = committer;
+      }
+      if (to != null && !hasStored()) {
+        Step wakeUpTime = new Step();
+        wakeUpTime.isForced = true;
+        to.addInternal(wakeUpTime);
+      }
+      sendSoon(channel);
+      readMore();
+      forgetIfUnused();
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      synchronized (Outbox.this) {
+        entry.isParking = false;
+        pause(channel, BEFORE_START);
+      }
+    }
+  }
+
+  // --- pauses
+
+  private synchronized void pause(Channel channel, Duration length) {
+    Duration real = holder == null && length.compareTo(BEFORE_START) < 0 ? BEFORE_START : length;
+    if (real.isPositive()) {
+      Object pause = new Object();
+      channel.pause = pause;
+      Cancellable _ = host.time().schedule(real, () -> resume(channel, pause));
+    }
+  }
+
+  private void resume(Channel channel, Object pause) {
+    synchronized (this) {
+      if (channel.pause != pause) {
+        return;
+      }
+      channel.pause = null;
+    }
+    if (giveUp(() -> isStranded(channel))) {
+      host.inBackground("talma-outbox", () -> host.wake(id));
+    } else {
+      sendSoon(channel);
+    }
+  }
+
+  /// Leaves the messages to the next actor of the name. {@return whether the condition was true}
+  ///
+  /// @param condition checked with the lock
+  private boolean giveUp(BooleanSupplier condition) {
+    List<Output> unstored;
+    synchronized (this) {
+      if (!condition.getAsBoolean()) {
+        return false;
+      }
+      committer = null;
+      unstored = channels.clear();
+    }
+    forgetIfUnused();
+    refuse(unstored);
+    return true;
+  }
+
+  private void refuse(List<Output> unstored) {
+    if (!unstored.isEmpty()) {
+      var why = new AskFailure.NotSent(id, "an earlier stored message of its sender is stuck");
+      host.inBackground("talma-outbox", () -> unstored.forEach(each -> each.refuse(why)));
+    }
+  }
+}

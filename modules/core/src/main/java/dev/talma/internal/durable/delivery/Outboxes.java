@@ -1,0 +1,69 @@
+package dev.talma.internal.durable.delivery;
+
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.io.Committer;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.SystemHost;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The [outboxes][Outbox] of one system, and the memory that they share.
+///
+/// *Threading*: any thread.
+public final class Outboxes {
+
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final DurableLog log;
+  private final FailedWork failedWork;
+
+  private final Channels.Budget budget;
+  private final Map<ActorId, Outbox> outboxes = new ConcurrentHashMap<>();
+
+  public Outboxes(StoreWriter writer, SystemHost host, DurableLog log, FailedWork failedWork) {
+    this.writer = writer;
+    this.host = host;
+    this.log = log;
+    this.failedWork = failedWork;
+    this.budget =
+        writer.adapter.readsPages() ? Channels.Budget.standard() : Channels.Budget.unlimited();
+  }
+
+  /// See [Outbox#claim].
+  public Outbox claim(ActorId actor, Committer holder) {
+    return outboxes.compute(
+        actor,
+        (_, former) -> {
+          Outbox outbox =
+              former == null
+                  ? new Outbox(
+                      actor, writer, host, log, failedWork, budget, () -> forgetIfUnused(actor))
+                  : former;
+          outbox.claim(holder);
+          return outbox;
+        });
+  }
+
+  /// {@return the actors that may still write, and may have no stored state}
+  public List<ActorId> actorsWithLease() {
+    return outboxes.entrySet().stream()
+        .filter(each -> each.getValue().needsLease())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void forgetIfUnused(ActorId actor) {
+    outboxes.computeIfPresent(actor, (_, there) -> there.isUnused() ? null : there);
+  }
+
+  /// {@return about how many kilobytes the stored messages take in memory}
+  public long weight() {
+    return budget.used().get();
+  }
+
+  public boolean areFull() {
+    return budget.isExceeded();
+  }
+}

@@ -1,0 +1,207 @@
+package dev.talma.internal.durable.delivery;
+
+import dev.talma.ActorStoppingException;
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.durable.io.ActorHost;
+import dev.talma.internal.durable.io.Committer;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.MessageNumbers;
+import dev.talma.internal.durable.io.StoreReader;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.UnnamedActorException;
+import dev.talma.internal.work.Work;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.PlainText;
+import dev.talma.spi.TimeSource;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the outputs of the present step of an actor, and its messages for the [Outbox].
+///
+/// *Threading*: only the actor.
+public final class OutputBuffer {
+  /// How many messages of the inbox share one commit.
+  private static final int MOST_TAKEN = 500;
+
+  private final ActorId id;
+  private final ActorHost actor;
+  private final Committer committer;
+  private final Outbox outbox;
+  private final StoreReader reader;
+  private final TimeSource time;
+  private final DurableLog log;
+
+  private Step step = new Step();
+
+  public OutputBuffer(
+      ActorId id,
+      ActorHost actor,
+      Committer committer,
+      Outbox outbox,
+      StoreReader reader,
+      TimeSource time,
+      DurableLog log) {
+    this.id = id;
+    this.actor = actor;
+    this.committer = committer;
+    this.outbox = outbox;
+    this.reader = reader;
+    this.time = time;
+    this.log = log;
+  }
+
+  /// {@return the present step}
+  public Step step() {
+    return step;
+  }
+
+  /// Begins the next step. {@return the former one}
+  public Step take() {
+    Step former = step;
+    step = new Step();
+    return former;
+  }
+
+  /// Ends a step that has only a reply of the runtime. Such a reply shows nothing of the state, so
+  /// an actor that has deleted its state does not store a new one for it.
+  public void endInternalStep() {
+    committer.addInternal(take());
+  }
+
+  /// Adds an output to the present step.
+  ///
+  /// @param behind the output must not overtake the stored messages to this actor; null for none
+  public void buffer(@Nullable ActorId behind, Output output) {
+    step.outputs.add(behind == null ? output : new InOrder(outbox, behind, output));
+  }
+
+  /// Lets an output wait behind the stored messages to a named actor. {@return false if there are
+  /// none; the caller then sends the output}
+  public boolean sendBehind(ActorId to, Output output) {
+    return outbox.addBehind(to, output);
+  }
+
+  private record InOrder(Outbox outbox, ActorId to, Output output) implements Output {
+    @Override
+    public void release() {
+      if (!outbox.addBehind(to, output)) {
+        output.release();
+      }
+    }
+
+    @Override
+    public void discard(AskFailure failure) {
+      output.discard(failure);
+    }
+
+    @Override
+    public boolean isRepeatable() {
+      return output.isRepeatable();
+    }
+  }
+
+  /// Stores a message to a named actor with the present step.
+  ///
+  /// @param needsCopy whether a later step can change a part of the message in place
+  /// @return false if the message belongs to this process, and so is not stored: it contains a
+  ///   reference to an actor without a name, or the receiver's protocol has no text
+  /// @throws IllegalArgumentException if a value in the message cannot be stored
+  public boolean send(
+      ActorId to,
+      ActorType<?> receiver,
+      Object message,
+      boolean isCast,
+      Courier courier,
+      boolean needsCopy) {
+    Optional<String> text = write(to, receiver, message);
+    if (text.isPresent()) {
+      Instant now = time.now();
+      store(
+          new OutboxEntry.Stored(
+              new StoredMessage(MessageNumbers.next(isCast), to, now, text.get()),
+              courier,
+              needsCopy ? reader.translator(receiver).copyMessage(message) : message),
+          step);
+    }
+    return text.isPresent();
+  }
+
+  /// Writes a message at once. So the `send` itself fails if a message cannot be stored, and the
+  /// step stays whole. The first message to a type waits for the store.
+  private Optional<String> write(ActorId to, ActorType<?> receiver, Object message) {
+    Translator writes;
+    try {
+      writes = reader.translator(receiver);
+    } catch (CompletionException failed) {
+      Throwable cause = Objects.requireNonNull(failed.getCause());
+      if (cause instanceof IllegalArgumentException && !receiver.isDurable()) {
+        log.notTranslated(receiver, cause);
+        return Optional.empty();
+      }
+      actor.inHand().forEach(Work::disturb); // the receiver cannot start
+      throw cause instanceof RuntimeException known ? known : failed;
+    }
+    try {
+      return Optional.of(writes.writeMessage(message));
+    } catch (IllegalArgumentException unwritable) {
+      for (Throwable each = unwritable; each != null; each = each.getCause()) {
+        if (each instanceof UnnamedActorException) {
+          return Optional.empty();
+        }
+      }
+      throw new IllegalArgumentException(
+          "%s cannot send %s to %s; nothing was sent. %s"
+              .formatted(actor, message.getClass().getName(), to, unwritable.getMessage())
+              .transform(PlainText::of),
+          unwritable);
+    }
+  }
+
+  /// Adds a parked message to a step, so that it comes again.
+  public void retry(StoredFailure again, Step with) {
+    var message =
+        new StoredMessage(again.number(), again.receiver(), again.origin(), again.message());
+    var entry = new OutboxEntry.Stored(message, actor.courier(again.receiver()), null);
+    entry.failure = again;
+    store(entry, with);
+  }
+
+  /// Moves the messages of transactions from the inbox into this actor's outbox, in one commit.
+  /// From there, they come with the order, the retries and the parking of all stored messages.
+  public void takeInbox() {
+
+    List<StoredMessage> page;
+    try {
+      // after the commits, or the messages of the last call could be read again
+      page = reader.afterCommits(store -> store.inbox().messages(id, MOST_TAKEN));
+    } catch (ActorStoppingException | CompletionException noAnswer) {
+      return; // the messages stay in the inbox
+    }
+    if (!page.isEmpty()) {
+      Step internal = new Step();
+      internal.taken = page.stream().map(StoredMessage::number).toList();
+      Instant now = time.now();
+      for (StoredMessage each : page) {
+        var message = new StoredMessage(MessageNumbers.next(false), id, now, each.message());
+        store(new OutboxEntry.Stored(message, actor.courier(id), null), internal);
+      }
+      committer.addInternal(internal);
+    }
+  }
+
+  private void store(OutboxEntry.Stored entry, Step with) {
+
+    with.sent.add(entry.stored);
+    with.outputs.add(() -> outbox.add(committer, entry));
+  }
+}

@@ -1,0 +1,47 @@
+package dev.talma.internal.durable.io;
+
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Work;
+import java.util.List;
+import java.util.Optional;
+
+/// What the packages of durability need of one actor. `toString` names the actor for errors.
+///
+/// *Threading*: only the actor calls a method, unless its comment says otherwise.
+public interface ActorHost {
+  /// Any thread may call this.
+  boolean isKilled();
+
+  /// {@return why the actor has ended; empty while it lives} Any thread may call this.
+  Optional<ExitReason> exitReason();
+
+  /// Lets the actor call `DurableActor.requireStored()` soon. Any thread may call this.
+  void nudge();
+
+  /// Lets the actor take no more messages.
+  void endRun(ExitReason reason);
+
+  /// Whether the actor is handling a message of any kind.
+  boolean isHandling();
+
+  /// {@return the work that the actor is handling}
+  List<Work> inHand();
+
+  /// {@return work from the front of the mailbox}
+  List<Work> waiting(int most);
+
+  /// Puts a due reminder into the mailbox. Any thread may call this.
+  void deliver(Work.Reminder reminder);
+
+  /// Puts a due reminder before all waiting messages.
+  void deliverFirst(Work.Reminder reminder);
+
+  /// Blocks until `DurableActor.has` is true. An interrupt does not end the wait.
+  void await(Need need);
+
+  /// {@return a courier for a message that was loaded from the store} Any thread may call this.
+  Courier courier(ActorId to);
+}

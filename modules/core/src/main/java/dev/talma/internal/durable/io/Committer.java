@@ -1,0 +1,352 @@
+package dev.talma.internal.durable.io;
+
+import dev.talma.ActorStoppingException;
+import dev.talma.ActorType;
+import dev.talma.Cancellable;
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StateNotStoredException;
+import dev.talma.durable.Store;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.commit.CommitCommand;
+import dev.talma.internal.durable.commit.CommitEvent;
+import dev.talma.internal.durable.commit.CommitState;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.work.Need;
+import dev.talma.internal.work.Output;
+import dev.talma.internal.work.Work;
+import dev.talma.remote.AskFailure;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the commands of one [CommitState]: this class has the lock, the timer and the threads, and
+/// calls the store.
+///
+/// *Threading*: any thread adds steps. A thread of the [StoreWriter] reports the results. A virtual
+/// thread sends the outputs, because a send may have to wait for room in a mailbox.
+public final class Committer {
+  /// How long a step may wait for a later step whose commit it can share. This is real time, as the
+  /// time of a commit is.
+  private static final Duration SHARING = Duration.ofMillis(100);
+
+  private static final String TAKEN_OVER =
+      "another actor with its type and name has loaded its state";
+
+  @GuardedBy("this")
+  private final CommitState state;
+
+  private volatile StoreWriter.@Nullable Data loaded;
+
+  /// Null before [#begin]. Afterwards, only the one batch that is being stored replaces it.
+  private volatile @Nullable StoredHead head;
+
+  private final ActorHost actor;
+  private final ActorType<?> type;
+  private final ActorId id;
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final Owner owner;
+
+  /// The stored work of the actor, as far as a commit depends on it. Any thread calls the methods.
+  public interface Owner {
+    /// Whether the store has messages of the actor that are not confirmed.
+    boolean hasUnconfirmed();
+
+    /// Called when new messages are stored, before the outputs of their batch are released.
+    void stored(int messages);
+
+    /// Counts a failed attempt of work whose step the store has refused.
+    ///
+    /// @param attempts the step that is stored instead
+    void blame(Work work, Throwable refusal, Step attempts);
+  }
+
+  public Committer(
+      ActorHost actor,
+      ActorType<?> type,
+      ActorId id,
+      StoreWriter writer,
+      SystemHost host,
+      Owner owner) {
+    this.actor = actor;
+    this.type = type;
+    this.id = id;
+    this.writer = writer;
+    this.host = host;
+    this.owner = owner;
+    this.state = new CommitState(writer.isShared());
+  }
+
+  /// Begins to load the stored data.
+  public void load() {
+    var _ =
+        writer
+            .load(id, type)
+            .whenComplete(
+                (data, failure) -> {
+                  loaded = data;
+                  report(new CommitEvent.Loaded(failure));
+                });
+  }
+
+  /// Call this only when the condition [Need#LOADED] is true, and the load has not failed.
+  public StoreWriter.Data loaded() {
+    return Objects.requireNonNull(loaded);
+  }
+
+  /// Called when the actor has read the loaded state and reminders, before its first step.
+  public void begin(Step.Wake reminder, Translator.@Nullable StateWriter stateWriter) {
+    StoreWriter.Data data = loaded();
+    head =
+        new StoredHead(
+            data.stored().revision(),
+            reminder,
+            stateWriter,
+            data.stored().state().isPresent(),
+            data.journal().hasWork(),
+            Map.of());
+  }
+
+  /// Whether the store may take this actor for one that has ended: see [Store#deleteEmpty].
+  public boolean needsLease() {
+    StoredHead stored = head;
+    return stored == null || !stored.hasState() || type.stateExpiry().isPresent();
+  }
+
+  // --- waiting
+
+  /// Also true if the actor must not wait any more, for example after a kill.
+  public synchronized boolean has(Need need) {
+    return state.has(need) || actor.isKilled();
+  }
+
+  public synchronized boolean isOver() {
+    return state.isOver();
+  }
+
+  public synchronized boolean hasFailed() {
+    return state.failure() != null;
+  }
+
+  public synchronized boolean isBehind() {
+    return state.isBehind();
+  }
+
+  public synchronized boolean isBusy() {
+    return !state.isSettled() || state.isBehind();
+  }
+
+  /// Calls a function when [#has] is true; perhaps at once, in the calling thread.
+  public void await(Need need, Runnable callback) {
+    report(new CommitEvent.Awaited(need, callback));
+    if (actor.isKilled()) { // the kill may have come before the wait
+      killed();
+    }
+  }
+
+  public void killed() {
+    report(new CommitEvent.Killed());
+  }
+
+  /// Blocks the actor until the store has answered a question.
+  ///
+  /// @throws ActorStoppingException if the actor cannot go on
+  /// @throws CompletionException if the store has no answer
+  public <T> T answerTo(CompletableFuture<T> question) {
+    if (!question.isDone()) {
+      report(new CommitEvent.ReadBegun());
+      var _ = question.whenComplete((_, _) -> report(new CommitEvent.ReadEnded()));
+      actor.await(Need.ANSWERED);
+    }
+    if (!question.isDone()) {
+      throw new ActorStoppingException(actor + " ends while it waits for its store");
+    }
+    return question.join();
+  }
+
+  /// Throws an exception if the store has refused a change. If another actor owns the state now,
+  /// ends the run with the reason `Shutdown` instead.
+  public synchronized void requireStored() {
+    if (state.isLost()) {
+      actor.endRun(ExitReason.shutdown(TAKEN_OVER));
+    }
+    Throwable why = state.failure();
+    if (why != null) {
+      throw why instanceof RuntimeException known
+          ? known
+          : new StateNotStoredException(id + " cannot store its state", why);
+    }
+  }
+
+  // --- steps
+
+  /// Adds a step of the actor's code. In a crowded store, it may wait for the next step.
+  public void add(Step step) {
+    boolean mayWait = step.onlyConfirms() && writer.isCrowded();
+    boolean _ = run(new CommitEvent.StepEnded(step, mayWait), true);
+  }
+
+  /// Adds an internal step. The calling thread runs no code of the program.
+  public void addInternal(Step step) {
+    report(new CommitEvent.StepEnded(step, false));
+  }
+
+  /// Adds the confirmation of a message. It has no commit of its own, if a step follows soon.
+  public void addConfirmation(Step step) {
+    report(new CommitEvent.StepEnded(step, true));
+  }
+
+  /// Lets a shared store confirm that the actor still owns its state, before [Need#SETTLED] is
+  /// true. An earlier batch is not enough: the store may have accepted it before another actor
+  /// loaded the state.
+  public void checkOwner() {
+    if (writer.isShared()) {
+      addInternal(new Step());
+    }
+  }
+
+  /// Called when a step has crashed. Its outputs are never sent.
+  public void drop(List<Output> outputs) {
+    report(new CommitEvent.StepCrashed(outputs));
+  }
+
+  /// Fails the asks whose replies were dropped.
+  ///
+  /// @param reason why the run has ended
+  public void tellDropped(ExitReason reason) {
+    report(new CommitEvent.RunEnded(reason));
+  }
+
+  // --- commands
+
+  private void report(CommitEvent event) {
+    boolean _ = run(event, false);
+  }
+
+  /// Keeps the store open while the state is not settled. That needs the lock, or another thread
+  /// could end the work before it has begun.
+  private synchronized List<CommitCommand> decide(CommitEvent event) {
+    boolean wasSettled = state.isSettled();
+    List<CommitCommand> commands = state.on(event);
+    if (wasSettled && !state.isSettled()) {
+      writer.beginWork();
+    } else if (!wasSettled && state.isSettled()) {
+      writer.endWork();
+    }
+    return commands;
+  }
+
+  /// {@return false if the sender has to end}
+  ///
+  /// @param mayRunProgram whether this thread may call the accessors of the program's state
+  private boolean run(CommitEvent event, boolean mayRunProgram) {
+    boolean goesOn = true;
+    for (CommitCommand command : decide(event)) {
+      switch (command) {
+        case CommitCommand.Write(Step batch) -> {
+          if (mayRunProgram || batch.state == null) {
+            write(batch);
+          } else {
+            host.inBackground("talma-output", () -> write(batch));
+          }
+        }
+        case CommitCommand.StartSender() -> host.inBackground("talma-output", this::send);
+        case CommitCommand.StopSender() -> goesOn = false;
+        case CommitCommand.Release(Step batch) -> {
+          batch.outputs.forEach(Output::release);
+          report(new CommitEvent.Released(batch));
+        }
+        case CommitCommand.Bypass(Step step) -> step.outputs.forEach(Output::release);
+        case CommitCommand.Wake(Runnable waiter) -> waiter.run();
+        case CommitCommand.StartTimer() -> {
+          Cancellable _ =
+              TimeSource.system().schedule(SHARING, () -> report(new CommitEvent.TimerFired()));
+        }
+        case CommitCommand.Blame(Step refused, Throwable why) -> {
+          Step attempts = new Step();
+          refused.works.forEach(work -> owner.blame(work, why, attempts));
+          report(new CommitEvent.Blamed(attempts, why));
+        }
+        case CommitCommand.Abandon(Step step) ->
+            discard(
+                step.outputs, new AskFailure.NotSent(actor, "its last changes were not stored"));
+        case CommitCommand.Discard(List<Output> outputs, ExitReason reason, boolean isLost) ->
+            discard(
+                outputs,
+                isLost && !actor.isKilled()
+                    ? new AskFailure.NodeLost(actor, TAKEN_OVER)
+                    : new AskFailure.Stopped(actor, reason));
+        case CommitCommand.EndRun() ->
+            actor.exitReason().ifPresentOrElse(this::tellDropped, actor::nudge);
+      }
+    }
+    return goesOn;
+  }
+
+  private void send() {
+    while (run(new CommitEvent.SenderFree(), true)) {
+      // the store may have answered again meanwhile
+    }
+  }
+
+  private static void discard(List<Output> outputs, AskFailure why) {
+    outputs.forEach(output -> output.discard(why));
+  }
+
+  private void write(Step batch) {
+    StoreWriter.Data data = loaded();
+    StoredHead before = Objects.requireNonNull(head);
+    var owned = new Store.Owned(id, data.stored().epoch());
+    if (!batch.hasChange()) {
+      reportAnswer(writer.check(owned, before.revision()), batch, before);
+      return;
+    }
+    var timing =
+        new StoredHead.Timing(host.time().now(), owner.hasUnconfirmed(), writer.adapter.lease());
+    StoredHead.Commit commit;
+    try {
+      commit = before.commit(batch, owned, type, data.translator(), timing);
+    } catch (Throwable unwritable) {
+      report(
+          new CommitEvent.Refused(
+              notStored(
+                  unwritable instanceof Exception
+                      ? unwritable
+                      : new IllegalStateException(unwritable))));
+      return;
+    }
+    reportAnswer(writer.save(commit.change(), commit.remarks()), batch, commit.next());
+  }
+
+  private void reportAnswer(CompletableFuture<Store.Outcome> call, Step batch, StoredHead next) {
+    var _ =
+        call.whenComplete(
+            (outcome, failure) -> {
+              switch (outcome) {
+                case Store.Outcome.Stored() -> { // the next batch needs the head and the outbox
+                  head = next;
+                  owner.stored(batch.sent.size());
+                  report(new CommitEvent.Stored());
+                }
+                case Store.Outcome.NotOwner() -> report(new CommitEvent.Lost());
+                // in the background, because the text of an exception may come from code of the
+                // program
+                case Store.Outcome.Rejected(Exception cause) ->
+                    host.inBackground(
+                        "talma-output", () -> report(new CommitEvent.Refused(notStored(cause))));
+                case null -> report(new CommitEvent.Failed(notStored(failure)));
+              }
+            });
+  }
+
+  private StateNotStoredException notStored(Throwable cause) {
+    return new StateNotStoredException(
+        "The store has refused a change of " + id + ": " + ErrorTexts.text(cause), cause);
+  }
+}

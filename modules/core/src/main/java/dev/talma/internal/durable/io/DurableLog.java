@@ -1,0 +1,192 @@
+package dev.talma.internal.durable.io;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Index;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredFailure;
+import dev.talma.spi.PlainText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The log lines of this package.
+public final class DurableLog {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int MOST_NAMED = 10;
+
+  private final SystemHost host;
+  private final Set<String> untranslatable = ConcurrentHashMap.newKeySet();
+
+  public DurableLog(SystemHost host) {
+    this.host = host;
+  }
+
+  void storeTaskFailed(Store store, Throwable cause) {
+    host.log(() -> LOG.error("A call to the store {} failed", store, cause));
+  }
+
+  void storeFailsActor(Store store, ActorId actor, Throwable cause) {
+    host.log(() -> LOG.error("A call to the store {} failed for {}", store, plain(actor), cause));
+  }
+
+  void storeWasSlow(Store store, Duration time, List<ActorId> actors) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store {} has taken {} ms for one call{}",
+                store,
+                time.toMillis(),
+                actors.isEmpty() ? "" : ", for " + named(actors)));
+  }
+
+  void actorsBlocked(List<ActorId> actors, Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store cannot serve {} now. Other actors go on. {}",
+                named(actors),
+                plain(cause.getMessage())));
+  }
+
+  void actorsGoOn(List<ActorId> actors) {
+    host.log(() -> LOG.info("The store serves {} again", named(actors)));
+  }
+
+  /// The names of actors, and the texts of exceptions, may have line breaks and escape codes.
+  private static String plain(@Nullable Object text) {
+    return PlainText.of(String.valueOf(text));
+  }
+
+  private static String named(List<ActorId> actors) {
+    String first = actors.stream().limit(MOST_NAMED).map(DurableLog::plain).collect(joining(", "));
+    int more = actors.size() - MOST_NAMED;
+    return more > 0 ? first + " and " + more + " more actors" : first;
+  }
+
+  public void typeRefused(ActorType<?> type, @Nullable Throwable cause) {
+    host.log(() -> LOG.error("No actor of the type {} can start", type.name(), cause));
+  }
+
+  public void notCleaned(@Nullable Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "The store could not delete old data, so its tables grow. It tries again every minute",
+                cause));
+  }
+
+  public void dueActorsUnknown(@Nullable Throwable cause) {
+    host.log(() -> LOG.error("The search for due reminders and stored messages failed", cause));
+  }
+
+  public void messagesNotRead(ActorId sender, Throwable cause) {
+    host.log(
+        () -> LOG.error("The next stored messages of {} cannot be read", plain(sender), cause));
+  }
+
+  public void storeNotClosed(Store store, Throwable cause) {
+    host.log(() -> LOG.error("The store {} could not be closed", store, cause));
+  }
+
+  /// Logs each type once.
+  public void notTranslated(ActorType<?> type, Throwable cause) {
+    if (untranslatable.add(type.name())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Messages to actors of the type {} cannot be stored. Durable actors send them without"
+                      + " storing them, so a crash can lose them",
+                  type.name(),
+                  cause));
+    }
+  }
+
+  public void replyNotStored(ActorId actor, Throwable cause) {
+    host.log(
+        () ->
+            LOG.warn(
+                "A reply of {} cannot be stored. If the request comes again, its asker gets no reply",
+                plain(actor),
+                cause));
+  }
+
+  public void typeUnknown(ActorId sender, ActorId target) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} has a stored message to {}, whose type this system does not know yet. The message"
+                    + " is sent once it does. Name the type in SystemSettings.withTypes",
+                plain(sender),
+                plain(target)));
+  }
+
+  public void notStored(ActorId actor, Throwable cause) {
+    host.log(() -> LOG.error("The last changes of {} are not stored", plain(actor), cause));
+  }
+
+  public void neverSaved(ActorId actor) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} is durable and has handled messages, but no actor of its type has called"
+                    + " ctx.save. Local variables and fields are not stored: begin with ctx.saved,"
+                    + " and call ctx.save after each change. If the type needs no state, declare"
+                    + " withConstantInitialState()",
+                plain(actor)));
+  }
+
+  public void neverRead(ActorId actor) {
+    host.log(
+        () ->
+            LOG.warn(
+                "{} replaces a stored state that it has not read. Begin with ctx.saved, or each"
+                    + " start of the actor loses its state",
+                plain(actor)));
+  }
+
+  /// @param advice how the work can come again
+  public void parked(StoredFailure work, String advice) {
+    String what =
+        work.reminder()
+            .map(key -> "The reminder \"" + key + "\"")
+            .orElse("A message from " + work.owner());
+    host.log(
+        () ->
+            LOG.error(
+                "{} is parked with the id {}, because {} has not finished it: {}. {}",
+                plain(what),
+                work.id(),
+                plain(work.receiver()),
+                plain(work.summary()),
+                advice));
+  }
+
+  public void periodMissed(StoredFailure work, int parked) {
+    host.log(
+        () ->
+            LOG.error(
+                "The reminder {} of {} keeps failing, and misses its period of {}: {}. Its first {} failed periods were parked. Mend the cause, and retry these",
+                plain(work.reminder().orElseThrow()),
+                plain(work.receiver()),
+                work.origin(),
+                plain(work.summary()),
+                parked));
+  }
+
+  public void notIndexed(ActorId actor, Index<?> index, Throwable failure) {
+    host.log(
+        () ->
+            LOG.error(
+                "The state of {} gets no keys in the {}, so find does not return it",
+                plain(actor),
+                index,
+                failure));
+  }
+}

@@ -1,0 +1,222 @@
+package dev.talma.internal.durable.io;
+
+import dev.talma.durable.ActorId;
+import dev.talma.internal.support.GuardedBy;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The tasks that wait for the store. Any free thread takes the next group, so a slow call delays
+/// only the actors of its group. The tasks of an actor keep their order, and only one thread at a
+/// time has any of them. Blocked actors are tried again in groups of their own, by one thread.
+///
+/// *Threading*: any thread.
+public final class StoreQueue {
+  /// The greatest number of actors in one call of the store.
+  public static final int MOST_ACTORS = 1_000;
+
+  private static final long FIRST_PAUSE = Duration.ofMillis(50).toNanos();
+  private static final long LONGEST_PAUSE = Duration.ofSeconds(2).toNanos();
+
+  /// A statement for journals costs the server as much as 20 of its rows. So while this many groups
+  /// are being served, tasks for journals gather, instead of forming small groups.
+  private static final int ENOUGH_GROUPS = 2;
+
+  /// How long they gather at most after the last group began, because its call may hang.
+  private static final long LONGEST_GATHERING = Duration.ofMillis(20).toNanos();
+
+  /// The actors whose tasks wait or are being served.
+  @GuardedBy("this")
+  private final Map<ActorId, Line> lines = new HashMap<>();
+
+  @GuardedBy("this")
+  private final Deque<Line> ready = new ArrayDeque<>();
+
+  @GuardedBy("this")
+  private final Deque<Line> blocked = new ArrayDeque<>();
+
+  /// How many groups are being served.
+  @GuardedBy("this")
+  private int serving;
+
+  @GuardedBy("this")
+  private long lastGroupBegan;
+
+  @GuardedBy("this")
+  private boolean isServingBlocked;
+
+  @GuardedBy("this")
+  private long pause = FIRST_PAUSE;
+
+  @GuardedBy("this")
+  private long nextAttempt;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  /// The tasks of one actor, or a single task that belongs to no actor.
+  private record Line(@Nullable ActorId actor, Deque<StoreTask> tasks) {}
+
+  /// The tasks that one thread serves: tasks that can share their calls, or a single other one.
+  static final class Group {
+    final List<StoreTask> tasks = new ArrayList<>();
+
+    /// Whether the actors were blocked at their last attempt.
+    final boolean isRepeated;
+
+    private final List<Line> lines = new ArrayList<>();
+
+    private Group(boolean isRepeated) {
+      this.isRepeated = isRepeated;
+    }
+  }
+
+  /// {@return false if the queue is closed}
+  ///
+  /// @param actor the task comes after the earlier tasks of this actor; null for no actor
+  synchronized boolean add(@Nullable ActorId actor, StoreTask task) {
+    if (isClosed) {
+      return false;
+    }
+    Line line = actor == null ? null : lines.get(actor);
+    if (line == null) {
+      line = new Line(actor, new ArrayDeque<>(1));
+      if (actor != null) {
+        lines.put(actor, line);
+      }
+      ready.add(line);
+      if (ready.size() == 1) {
+        notify();
+      }
+    }
+    line.tasks.add(task);
+    return true;
+  }
+
+  /// {@return the next group; null if the queue is closed, and all tasks are done}
+  synchronized @Nullable Group take() {
+    while (true) {
+      boolean mayRepeat = !blocked.isEmpty() && !isServingBlocked;
+      long rest = nextAttempt - System.nanoTime();
+      if (mayRepeat && (rest <= 0 || isClosed)) {
+        isServingBlocked = true;
+        return take(blocked, new Group(true));
+      }
+      long wait = mayRepeat ? rest : Long.MAX_VALUE;
+      if (!ready.isEmpty()) {
+        long gathering = timeToGather();
+        if (gathering <= 0) {
+          return take(ready, new Group(false));
+        }
+        wait = Math.min(wait, gathering);
+      }
+      if (isClosed && serving == 0) {
+        notifyAll();
+        return null;
+      }
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, wait);
+      } catch (InterruptedException e) {
+        // no part of the runtime interrupts this thread
+      }
+    }
+  }
+
+  @GuardedBy("this")
+  private long timeToGather() {
+    return serving >= ENOUGH_GROUPS && ready.getFirst().tasks.getFirst().isOfJournal()
+        ? lastGroupBegan + LONGEST_GATHERING - System.nanoTime()
+        : 0;
+  }
+
+  @GuardedBy("this")
+  private Group take(Deque<Line> from, Group group) {
+    if (isShared(from.getFirst())) {
+      while (!from.isEmpty() && isShared(from.getFirst()) && group.lines.size() < MOST_ACTORS) {
+        Line line = from.remove();
+        group.lines.add(line);
+        takeShared(line, group.tasks);
+      }
+    } else {
+      group.lines.add(from.remove());
+      group.tasks.add(group.lines.getFirst().tasks.remove());
+    }
+    serving++;
+    lastGroupBegan = System.nanoTime();
+    if (!ready.isEmpty() || !blocked.isEmpty()) {
+      notify();
+    }
+    return group;
+  }
+
+  private static boolean isShared(Line line) {
+    return line.tasks.peekFirst() instanceof StoreTask.Shared;
+  }
+
+  /// A search for ids may share the group of its actor's change, because the actor remembers the
+  /// ids of that change.
+  private static void takeShared(Line line, List<StoreTask> tasks) {
+    boolean hasOther = false;
+    while (isShared(line)) {
+      boolean isOther = !(line.tasks.getFirst() instanceof StoreTask.Find);
+      if (isOther && hasOther) {
+        return;
+      }
+      hasOther |= isOther;
+      tasks.add(line.tasks.remove());
+    }
+  }
+
+  /// Called when a group has been served. The calling thread takes its next group afterwards.
+  ///
+  /// @param later the tasks that were blocked
+  synchronized void done(Group group, List<StoreTask.Shared> later) {
+    Set<ActorId> actors = new HashSet<>();
+    for (StoreTask.Shared task : later.reversed()) {
+      actors.add(task.actor());
+      lines.computeIfAbsent(task.actor(), StoreQueue::missing).tasks.addFirst(task);
+    }
+    boolean isFirstBlock = blocked.isEmpty() && !isServingBlocked;
+    if (group.isRepeated || isFirstBlock) {
+      pause = isFirstBlock ? FIRST_PAUSE : Math.min(2 * pause, LONGEST_PAUSE);
+      nextAttempt = System.nanoTime() + (later.isEmpty() ? 0 : pause);
+    }
+    for (Line line : group.lines) {
+      if (line.tasks.isEmpty()) {
+        lines.remove(line.actor);
+      } else {
+        (actors.contains(line.actor) ? blocked : ready).add(line);
+      }
+    }
+    serving--;
+    isServingBlocked &= !group.isRepeated;
+  }
+
+  private static Line missing(ActorId actor) {
+    throw new AssertionError("a blocked task of " + actor + " was not in the group");
+  }
+
+  /// {@return how many actors wait for a free thread}
+  synchronized int waiting() {
+    return ready.size();
+  }
+
+  /// {@return how many actors wait or are being served}
+  synchronized int actors() {
+    return lines.size();
+  }
+
+  /// Refuses further tasks.
+  synchronized void close() {
+    isClosed = true;
+    notifyAll();
+  }
+}

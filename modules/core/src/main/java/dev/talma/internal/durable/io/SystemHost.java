@@ -1,0 +1,66 @@
+package dev.talma.internal.durable.io;
+
+import dev.talma.ActorType;
+import dev.talma.SystemSettings;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.References;
+import dev.talma.observation.Problems;
+import dev.talma.spi.TimeSource;
+import org.jspecify.annotations.Nullable;
+
+/// What the packages of durability need of an actor system.
+///
+/// *Threading*: any thread.
+public interface SystemHost {
+  SystemSettings settings();
+
+  TimeSource time();
+
+  References references();
+
+  /// {@return the type with a name; null if the system does not know it}
+  @Nullable ActorType<?> type(String name);
+
+  /// Runs a task as soon as the system knows a type. The task must not wait.
+  void whenKnown(String type, Runnable task);
+
+  /// Starts an actor whose wake-up time has come, and lets it call `DurableActor.woken()`. May
+  /// block, and may call code of the program.
+  void wake(ActorId actor);
+
+  /// Starts an actor, and lets it call `OutputBuffer.takeInbox()`. May block, as [#wake] may.
+  void tellOfInbox(ActorId actor);
+
+  /// Calls [dev.talma.durable.Companion#search], if the type has a companion. May block.
+  void searchWithCompanion(ActorType<?> type, boolean hasNewActors);
+
+  /// Lets an actor call `DurableActor.retry`, and waits. {@return the result of that call}
+  boolean retry(ActorId owner, String id);
+
+  /// Carries out the intervention of an operator, and waits. Logs a failure, and does not throw it.
+  ///
+  /// @return why it is not done; the empty text if it is
+  String carryOut(Intervention intervention);
+
+  Problems problems();
+
+  /// Whether the system has begun to stop its actors.
+  boolean isClosing();
+
+  /// Runs a task in a new virtual thread, as soon as there is memory for the thread. The task may
+  /// block, and may call code of the program.
+  void inBackground(String name, Runnable task);
+
+  /// {@return a new platform thread that runs no code of the program, not started}
+  Thread sharedThread(String name, Runnable task);
+
+  /// Writes a line of the log. A shared thread does not wait for it.
+  void log(Runnable line);
+
+  /// See [dev.talma.spi.Metrics.Recorder#committed].
+  void committed(int changes, boolean succeeded, long nanos);
+
+  /// See [dev.talma.spi.Metrics.Recorder#parked].
+  void parked(String type);
+}

@@ -1,0 +1,9 @@
+/// Calls the store; not exported.
+///
+/// A [Committer] runs the commands for one actor. The [StoreWriter] has the threads that call the
+/// store, [StoreQueue] forms their groups, and [StoreCalls] splits a group that fails. Only the
+/// [StoreAdapter] knows the formats of stores.
+@NullMarked
+package dev.talma.internal.durable.io;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,149 @@
+package dev.talma.internal.durable.jobs;
+
+import dev.talma.ActorType;
+import dev.talma.durable.Index;
+import dev.talma.durable.IndexStore;
+import dev.talma.durable.Translator;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.SystemHost;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Gives their keys to the states of a type that were stored without an index: before the index
+/// existed, or by a node that runs older code. An edit by hand leaves no trace in a row, so this
+/// class also compares all states with their stored keys.
+///
+/// *Threading*: one background thread at a time, because the keys come from code of the program.
+final class IndexFiller {
+  /// Another process may share the store, and be no member of this system's cluster.
+  private static final Duration BETWEEN_PASSES = Duration.ofHours(1);
+
+  /// How often a step is repeated while its rows change.
+  private static final int TRIES = 5;
+
+  /// The pause after a comparison, as a multiple of the real time that it has taken.
+  private static final int REST = 50;
+
+  private final ActorType<?> type;
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final DurableLog log;
+
+  private Instant next = Instant.MIN;
+  private int knownChanges;
+  private long nextComparison = System.nanoTime();
+
+  IndexFiller(ActorType<?> type, StoreWriter writer, SystemHost host, DurableLog log) {
+    this.type = type;
+    this.writer = writer;
+    this.host = host;
+    this.log = log;
+  }
+
+  /// Goes through all states, unless that was done a short time ago.
+  ///
+  /// @param changes grows whenever a node may have left
+  /// @throws CompletionException if the store fails
+  void run(int changes) {
+    boolean isDue = changes != knownChanges || !host.time().now().isBefore(next);
+    if (isDue) {
+      fillAll(changes);
+    }
+    long begin = System.nanoTime();
+    if (begin - nextComparison >= 0 || (isDue && next.isAfter(Instant.MIN))) {
+      compare();
+      long end = System.nanoTime();
+      nextComparison = end + REST * (end - begin);
+    }
+  }
+
+  private void compare() {
+    Translator reads = writer.translator(type).join();
+    List<IndexStore.Indexed> page = call(store -> store.indexed(type.name(), ""));
+    while (!page.isEmpty() && !host.isClosing()) {
+      Map<String, Map<IndexStore.Stale, Set<String>>> wrong = new HashMap<>();
+      page.forEach(each -> addWrongKeys(each, reads, wrong));
+      wrong.forEach((index, keys) -> call(store -> store.repair(index, keys)));
+      String after = page.getLast().state().actor().name();
+      page = call(store -> store.indexed(type.name(), after));
+    }
+  }
+
+  /// @param wrong gets the right keys, by the names of their indexes
+  private void addWrongKeys(
+      IndexStore.Indexed stored,
+      Translator reads,
+      Map<String, Map<IndexStore.Stale, Set<String>>> wrong) {
+    try {
+      Object state = reads.readState(stored.state().state());
+      for (Index<?> index : type.indexes()) {
+        Set<String> keys = index.keysOf(state);
+        if (!keys.equals(stored.keys().getOrDefault(index.name(), Set.of()))) {
+          wrong.computeIfAbsent(index.name(), _ -> new HashMap<>()).put(stored.state(), keys);
+        }
+      }
+    } catch (RuntimeException _) {
+      // The keys stay, because a node with newer classes may have written the state. If the state
+      // is damaged, its actor reports that.
+    }
+  }
+
+  private void fillAll(int changes) {
+    boolean areFilled = true;
+    for (Index<?> index : type.indexes()) {
+      areFilled &= fill(index);
+    }
+    knownChanges = changes;
+    next = areFilled ? host.time().now().plus(BETWEEN_PASSES) : Instant.MIN;
+  }
+
+  /// {@return whether the index was complete at some time}
+  private boolean fill(Index<?> index) {
+    Translator reads = writer.translator(type).join();
+    boolean isComplete = true;
+    int tries = 0;
+    for (Optional<String> at = Optional.of(""); at.isPresent(); ) {
+      String after = at.get();
+      IndexStore.Scan scan = call(store -> store.scan(type.name(), index.name(), after));
+      Map<IndexStore.Stale, Set<String>> keys = new HashMap<>();
+      scan.stale().forEach(stale -> keys.put(stale, keysOf(stale, index, reads)));
+      boolean isRepaired = keys.isEmpty() || call(store -> store.repair(index.name(), keys));
+      if (host.isClosing()) {
+        return false;
+      }
+      if (isRepaired || ++tries == TRIES) {
+        isComplete &= isRepaired;
+        tries = 0;
+        at = scan.last();
+      }
+    }
+    boolean marks = isComplete;
+    return call(
+        store -> {
+          if (marks) {
+            store.markFilled(type.name(), index.name());
+          }
+          return marks || store.isFilled(type.name(), index.name());
+        });
+  }
+
+  private Set<String> keysOf(IndexStore.Stale stale, Index<?> index, Translator reads) {
+    try {
+      return index.keysOf(reads.readState(stale.state()));
+    } catch (RuntimeException failure) {
+      log.notIndexed(stale.actor(), index, failure);
+      return Set.of();
+    }
+  }
+
+  private <T> T call(Function<IndexStore, T> call) {
+    return writer.insist(null, store -> call.apply(store.indexes())).join();
+  }
+}

@@ -1,0 +1,191 @@
+package dev.talma.internal.durable.jobs;
+
+import dev.talma.ActorType;
+import dev.talma.Cancellable;
+import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.delivery.Outboxes;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.support.GuardedBy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/// Regularly runs a [DueSearch] for each durable type, the [CleanUp] and the [StoreMonitor]. The
+/// search starts the actors that have to run even if they get no message: those with a due
+/// reminder, and those whose messages are not confirmed. The [InboxPoll] and each [IndexFiller] run
+/// at the same times.
+///
+/// *Threading*: any thread.
+public final class JobScheduler {
+
+  /// The shortest time before an ended actor is started for a reminder. An actor that ends at once
+  /// would otherwise be started without a pause.
+  private static final Duration BEFORE_START = Duration.ofMillis(100);
+
+  private static final Duration SOON = Duration.ofSeconds(1);
+
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final DurableLog log;
+  private final Outboxes outboxes;
+  private final Map<String, Job> searches = new ConcurrentHashMap<>();
+  private final Map<String, Job> fillers = new ConcurrentHashMap<>();
+  private final Job cleanUp;
+  private final StoreMonitor monitor;
+  private final Job check;
+  private final Job poll = new Job("talma-inbox", this::poll);
+  private final InboxPoll inbox;
+
+  /// How often a process with actors of the store may have crashed.
+  private final AtomicInteger crashes = new AtomicInteger();
+
+  /// The timer for the next search.
+  @GuardedBy("this")
+  private @Nullable Cancellable next;
+
+  @GuardedBy("this")
+  private boolean isClosed;
+
+  /// @param types the names of the types that the store serves; the set may grow
+  public JobScheduler(
+      StoreWriter writer, SystemHost host, DurableLog log, Outboxes outboxes, Set<String> types) {
+    this.writer = writer;
+    this.host = host;
+    this.log = log;
+    this.outboxes = outboxes;
+    this.cleanUp = new Job("talma-clean-up", new CleanUp(writer, host, log, outboxes, types)::run);
+    this.monitor = new StoreMonitor(writer, host);
+    this.check = new Job("talma-checkup", monitor::run);
+    this.inbox = new InboxPoll(writer, host, poll::request);
+  }
+
+  /// Called when a transaction of the program has added a message to the inbox.
+  public void expectInbox() {
+    inbox.expect();
+  }
+
+  /// Starts an ended actor at a time, if the searches of the store would find it too late.
+  ///
+  /// @param mayBeAtOnce false if the next actor may end at once, too
+  public void wakeIfSoon(ActorId actor, Instant due, boolean mayBeAtOnce) {
+    Duration delay = Duration.between(host.time().now(), due);
+    Runnable wake = () -> host.inBackground("talma-reminders", () -> host.wake(actor));
+    if (mayBeAtOnce && !delay.isPositive()) {
+      wake.run();
+    } else if (delay.compareTo(WakeUpTimes.PERIOD) <= 0 && !host.isClosing()) {
+      Cancellable _ =
+          host.time().schedule(delay.compareTo(BEFORE_START) < 0 ? BEFORE_START : delay, wake);
+    }
+  }
+
+  private void poll() {
+    inbox.run();
+  }
+
+  /// Code that runs in the background, in one thread at a time.
+  private final class Job {
+    private final String name;
+    private final Runnable code;
+    private final AtomicInteger requests = new AtomicInteger();
+
+    Job(String name, Runnable code) {
+      this.name = name;
+      this.code = code;
+    }
+
+    /// Runs the code; if it runs now, once more afterwards.
+    void request() {
+      if (requests.getAndIncrement() == 0) {
+        host.inBackground(name, this::run);
+      }
+    }
+
+    private void run() {
+      for (int taken = requests.get(); taken > 0; taken = requests.addAndGet(-taken)) {
+        try {
+          code.run();
+        } catch (Throwable failure) { // the next request must still run the code
+          if (!host.isClosing()) {
+            log.dueActorsUnknown(
+                failure instanceof CompletionException ? failure.getCause() : failure);
+          }
+        }
+      }
+    }
+  }
+
+  /// Called when the system gets to know an actor type. Starts the actors of this type that have to
+  /// run, at once and then regularly.
+  public void add(ActorType<?> type) {
+    monitor.add(type.name());
+    var search = new DueSearch(type, writer, host, log, outboxes);
+    if (!type.indexes().isEmpty()) {
+      var filler = new IndexFiller(type, writer, host, log);
+      fillers.putIfAbsent(type.name(), new Job("talma-index", () -> filler.run(crashes.get())));
+    }
+    if (searches.putIfAbsent(type.name(), new Job("talma-reminders", () -> run(search))) == null) {
+      requestAll();
+    }
+  }
+
+  /// Searches at once, and also finds the actors that a crashed process has left unfinished.
+  public void searchAfterCrash() {
+    crashes.incrementAndGet();
+    requestSearches();
+  }
+
+  private void requestSearches() {
+    searches.values().forEach(Job::request);
+    fillers.values().forEach(Job::request);
+    if (writer.adapter.hasInbox() && !searches.isEmpty()) {
+      poll.request();
+    }
+  }
+
+  /// Sets the timer first. So if a test moves its clock meanwhile, the searches see the new time.
+  private void requestAll() {
+    if (requestAfter(WakeUpTimes.PERIOD)) {
+      requestJobs();
+    }
+  }
+
+  private void requestJobs() {
+    requestSearches();
+    cleanUp.request();
+    writer.storeHealth.look(writer.health());
+    check.request();
+  }
+
+  private void run(DueSearch search) {
+    Instant begin = host.time().now();
+    boolean hasMore = search.run(crashes.get());
+    if (hasMore && requestAfter(SOON) && !host.time().now().isBefore(begin.plus(SOON))) {
+      requestJobs();
+    }
+  }
+
+  /// {@return false if the system has closed}
+  private synchronized boolean requestAfter(Duration pause) {
+    if (next != null) {
+      next.cancel();
+    }
+    // In the background, or a test that moves its clock by a year would wait for each period.
+    Runnable later = () -> host.inBackground("talma-reminders", this::requestAll);
+    next = isClosed ? null : host.time().schedule(pause, later);
+    return !isClosed;
+  }
+
+  /// Ends the searches. Without the timer, nothing refers to the closed system.
+  public synchronized void close() {
+    isClosed = true;
+    boolean _ = requestAfter(WakeUpTimes.PERIOD);
+  }
+}

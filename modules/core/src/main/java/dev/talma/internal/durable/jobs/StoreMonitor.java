@@ -1,0 +1,144 @@
+package dev.talma.internal.durable.jobs;
+
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoreException;
+import dev.talma.internal.durable.io.StoreHealth;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.observation.Gauge;
+import dev.talma.observation.Problem.Kind;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/// Asks the store regularly for the work that needs attention, and reports it as problems and
+/// gauges. The numbers come from the store, so they are right after a restart, and on each node.
+/// Also carries out the interventions that operators have left in the store.
+///
+/// *Threading*: [#add] on any thread; [#run] on one background thread at a time.
+final class StoreMonitor {
+  private static final Duration OVERDUE = Duration.ofSeconds(30);
+
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final Set<String> types = ConcurrentHashMap.newKeySet();
+
+  private final Count parked =
+      new Count(
+          Kind.PARKED_WORK,
+          new Gauge("talma.work.parked.now", "type", "Messages and reminders that are parked"),
+          "Messages or reminders for the type %s are parked: %d",
+          Duration.ZERO);
+
+  /// After a downtime, reminders are overdue for a moment. That is no problem.
+  private final Count overdue =
+      new Count(
+          Kind.OVERDUE_REMINDERS,
+          new Gauge("talma.reminders.overdue", "type", "Reminders that are more than 30 s late"),
+          "Reminders of the type %s are more than 30 s late: %d",
+          StoreHealth.BETWEEN_LOOKS);
+
+  private final Count stuck =
+      new Count(
+          Kind.STUCK_WORKFLOWS,
+          new Gauge("talma.workflows.stuck", "type", "Workflows that are stuck"),
+          "Workflows of the type %s are stuck: %d",
+          Duration.ZERO);
+
+  private record Findings(StoreAdmin.Backlog backlog, List<Intervention> requested) {}
+
+  /// One kind of work. It is a problem if some of it is there for the time `patience`.
+  private final class Count {
+    private final Kind kind;
+    private final Gauge gauge;
+    private final String sentence;
+    private final Duration patience;
+    private final Map<String, Instant> firstSeen = new HashMap<>();
+
+    Count(Kind kind, Gauge gauge, String sentence, Duration patience) {
+      this.kind = kind;
+      this.gauge = gauge;
+      this.sentence = sentence;
+      this.patience = patience;
+    }
+
+    void update(Map<String, Long> counts, Instant now) {
+      Set<String> all = new HashSet<>(types);
+      all.addAll(counts.keySet());
+      all.addAll(firstSeen.keySet());
+      for (String type : all) {
+        long count = counts.getOrDefault(type, 0L);
+        host.problems().publish(gauge, type, (double) count);
+        if (count == 0) {
+          firstSeen.remove(type);
+          host.problems().clear(kind, type);
+        } else if (!firstSeen.computeIfAbsent(type, _ -> now).plus(patience).isAfter(now)) {
+          host.problems().report(kind, type, sentence.formatted(type, count));
+        }
+      }
+    }
+  }
+
+  StoreMonitor(StoreWriter writer, SystemHost host) {
+    this.writer = writer;
+    this.host = host;
+  }
+
+  void add(String type) {
+    types.add(type);
+  }
+
+  void run() {
+    Instant now = host.time().now();
+    Set<String> own = Set.copyOf(types);
+    try {
+      Optional<Findings> found =
+          call(admin -> new Findings(admin.backlog(own, now.minus(OVERDUE)), admin.requested()));
+      writer.storeHealth.answered();
+      if (found.isPresent() && !host.isClosing()) {
+        parked.update(found.get().backlog.parked(), now);
+        overdue.update(found.get().backlog.overdue(), now);
+        stuck.update(found.get().backlog.stuck(), now);
+        found.get().requested.stream()
+            .filter(it -> own.contains(it.type()) || isForProjection(it))
+            .forEach(this::take);
+      }
+    } catch (CompletionException failure) {
+      // The search for due actors reports an outage. The numbers stay until the store is back.
+      if (!(failure.getCause() instanceof StoreException)) {
+        throw failure;
+      }
+    }
+  }
+
+  /// The type of a projection into tables is not durable.
+  private boolean isForProjection(Intervention wanted) {
+    return wanted.type().startsWith("projection-") && host.type(wanted.type()) != null;
+  }
+
+  /// All nodes see an intervention, and the node that removes it carries it out.
+  private void take(Intervention wanted) {
+    if (!host.isClosing() && call(admin -> admin.remove(wanted)).orElse(false)) {
+      String refusal = host.carryOut(wanted);
+      var _ =
+          call(
+              admin -> {
+                admin.answer(wanted, refusal);
+                return true;
+              });
+    }
+  }
+
+  private <T> Optional<T> call(Function<StoreAdmin, T> call) {
+    return writer.attempt(store -> store.admin().map(call)).join();
+  }
+}

@@ -1,0 +1,5 @@
+/// The background work on a store; not exported. The [JobScheduler] runs all of it.
+@NullMarked
+package dev.talma.internal.durable.jobs;
+
+import org.jspecify.annotations.NullMarked;
