@@ -22,11 +22,11 @@ export const search = {
       },
       searchOptions: {
         boost: { title: 6, text: 2, titles: 1 },
-        /** Shows guides before promises, and promises before the history of the project. */
+        /** Shows the manual before the reference, and promises before the history of the project. */
         boostDocument(id) {
           if (/\/(adr|benchmarks|CHANGELOG|CONTRIBUTING)/.test(id)) return 0.2
-          if (/promises|coming-from|performance|contributors/.test(id)) return 0.4
-          return 1
+          if (/promises|coming-from|performance|upgrading|contributors/.test(id)) return 0.4
+          return id.includes('/manual/') ? 1.5 : 1
         },
       },
     },
