@@ -2,13 +2,11 @@ package dev.talma;
 
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
-
 import dev.talma.durable.Retries;
-import java.util.stream.Stream;
+import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import java.lang.reflect.Type;
-import dev.talma.internal.support.GenericType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -16,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// A type of *named actors*: [ActorSystem#actor(ActorType, String)] finds such an actor by type and
 /// name, and starts it if there is none.
@@ -23,6 +22,8 @@ import java.util.function.Supplier;
 /// {@snippet :
 /// static final ActorType<Device> DEVICE =
 ///     ActorType.of("device", Device.class, name -> device(name));
+///
+///
 ///
 /// ActorRef<Device> door = system.actor(DEVICE, "00:1A:2B:3C:4D:5E");
 /// }
@@ -54,8 +55,8 @@ public final class ActorType<M> {
   ///
   /// @param name the name of the type, unique in a system; letters, digits and `-_.+@$~`
   /// @param protocol the class of the messages
-  /// @param factory returns the code for each actor that starts. The factory must not wait: it
-  ///   can run on the thread of a sender. Do slow work in the actor
+  /// @param factory returns the code for each actor that starts. The factory must not wait: it can
+  ///   run on the thread of a sender. Do slow work in the actor
   /// @param <M> the type of the messages
   /// @throws IllegalArgumentException if the name is not legal
   public static <M> ActorType<M> of(String name, Class<M> protocol, Supplier<Actor<M>> factory) {
@@ -201,7 +202,9 @@ public final class ActorType<M> {
   public ActorType<M> durable() {
     if (options.state.isEmpty()) {
       throw new IllegalStateException(
-          "The type " + name + " has no state to store; call withState(State.class) before durable()");
+          "The type "
+              + name
+              + " has no state to store; call withState(State.class) before durable()");
     }
     return with(copy -> copy.durable = true);
   }
@@ -211,8 +214,8 @@ public final class ActorType<M> {
     return options.hasJournal;
   }
 
-  /// {@return a copy of this type whose actors have a [journal][Context#journal()]} It needs a store
-  /// of [format][dev.talma.durable.Store#format()] 3.
+  /// {@return a copy of this type whose actors have a [journal][Context#journal()]} It needs a
+  /// store of [format][dev.talma.durable.Store#format()] 3.
   ///
   /// @throws IllegalStateException if the type is not [durable][#durable()]
   public ActorType<M> withJournal() {
@@ -278,7 +281,10 @@ public final class ActorType<M> {
     if (options.indexes.stream().anyMatch(each -> each.name().equals(index.name()))) {
       throw new IllegalArgumentException("The type " + name + " has the " + index + " already");
     }
-    return with(copy -> copy.indexes = Stream.<Index<?>>concat(copy.indexes.stream(), Stream.of(index)).toList());
+    return with(
+        copy ->
+            copy.indexes =
+                Stream.<Index<?>>concat(copy.indexes.stream(), Stream.of(index)).toList());
   }
 
   /// {@return the class of the events that the actors emit; empty by default}
@@ -286,8 +292,8 @@ public final class ActorType<M> {
     return options.events;
   }
 
-  /// {@return a copy of this type whose actors can [emit][Context#emit] events} The class may change
-  /// as the class of a state may.
+  /// {@return a copy of this type whose actors can [emit][Context#emit] events} The class may
+  /// change as the class of a state may.
   ///
   /// @param value the class of the events, usually a sealed interface of records
   /// @throws IllegalStateException if the type is not [durable][#durable()]
@@ -309,7 +315,8 @@ public final class ActorType<M> {
   /// @throws IllegalArgumentException if the duration is not positive
   public ActorType<M> withEventRetention(Duration value) {
     if (options.events.isEmpty()) {
-      throw new IllegalStateException("The type " + name + " has no events; call withEvents before withEventRetention");
+      throw new IllegalStateException(
+          "The type " + name + " has no events; call withEvents before withEventRetention");
     }
     Duration limited = Duration.ofNanos(Nanos.positive(value, "The event retention of " + name));
     return with(copy -> copy.eventRetention = Optional.of(limited));
@@ -347,9 +354,10 @@ public final class ActorType<M> {
     return options.comparesRequests;
   }
 
-  /// {@return a copy of this type whose actors refuse a repeated id of [askOnce][ActorRef#askOnce(String,
-  /// Request)] unless the request equals the first one} The store then keeps each such request
-  /// beside its reply. By default, only the classes of the requests are compared.
+  /// {@return a copy of this type whose actors refuse a repeated id of
+  /// [askOnce][ActorRef#askOnce(String, Request)] unless the request equals the first one} The
+  /// store then keeps each such request beside its reply. By default, only the classes of the
+  /// requests are compared.
   public ActorType<M> withRequestComparison() {
     return with(copy -> copy.comparesRequests = true);
   }
@@ -364,8 +372,9 @@ public final class ActorType<M> {
   /// example. The next actor with the same name begins without a saved state.
   ///
   /// The time begins again with each new state, sent message, reply and reminder. After a message
-  /// or reply that changes nothing, the state may expire up to 1% early. The expiry does not end a running actor, which still has its state in memory. To end
-  /// the actor as well, use [#withIdleTimeout(Duration)].
+  /// or reply that changes nothing, the state may expire up to 1% early. The expiry does not end a
+  /// running actor, which still has its state in memory. To end the actor as well, use
+  /// [#withIdleTimeout(Duration)].
   ///
   /// @param value a positive duration
   /// @throws IllegalArgumentException if the duration is not positive

@@ -49,8 +49,8 @@ public final class OwnTransaction {
 
   private OwnTransaction() {}
 
-  /// Runs code in a new transaction, and commits it. PostgreSQL and MariaDB end the transaction if no
-  /// statement comes for a minute, so that a frozen process cannot keep its locks.
+  /// Runs code in a new transaction, and commits it. PostgreSQL and MariaDB end the transaction if
+  /// no statement comes for a minute, so that a frozen process cannot keep its locks.
   ///
   /// @param source gives the connection
   /// @param work the code
@@ -70,11 +70,13 @@ public final class OwnTransaction {
   /// @return the result of the code
   /// @throws Exception of the code or the database
   public static <T> T run(Manager manager, DataSource source, Work<T> work) throws Exception {
-    return manager.run(source, connection -> {
-      try (AutoCloseable _ = limitPauses(connection)) {
-        return work.run(guarded(connection));
-      }
-    });
+    return manager.run(
+        source,
+        connection -> {
+          try (AutoCloseable _ = limitPauses(connection)) {
+            return work.run(guarded(connection));
+          }
+        });
   }
 
   private static <T> T withJdbc(DataSource source, Work<T> work) throws Exception {
@@ -82,7 +84,7 @@ public final class OwnTransaction {
       boolean hadAutoCommit = connection.getAutoCommit();
       connection.setAutoCommit(false);
       try {
-T result = work.run(connection);
+        T result = work.run(connection);
         connection.commit();
         connection.setAutoCommit(hadAutoCommit);
         return result;
@@ -109,14 +111,18 @@ T result = work.run(connection);
   /// @throws Exception of the code or the database
   public static <T> T runWithTable(DataSource source, String create, Work<T> work)
       throws Exception {
-    return RecordTable.createIfMissing(Manager.JDBC, source, connection -> execute(connection, create), work);
+    return RecordTable.createIfMissing(
+        Manager.JDBC, source, connection -> execute(connection, create), work);
   }
 
   /// {@return gives the session its own limit back}
   private static AutoCloseable limitPauses(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
     if (product.equals("MariaDB")) {
-      boolean _ = execute(connection, "set @talma_idle = @@idle_transaction_timeout, idle_transaction_timeout = 60");
+      boolean _ =
+          execute(
+              connection,
+              "set @talma_idle = @@idle_transaction_timeout, idle_transaction_timeout = 60");
       return () -> execute(connection, "set idle_transaction_timeout = @talma_idle");
     }
     if (product.equals("PostgreSQL")) {

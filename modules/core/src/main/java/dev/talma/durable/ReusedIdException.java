@@ -1,9 +1,8 @@
 package dev.talma.durable;
 
-
 /// The cause of a [dev.talma.RequestFailedException] if the id of an
-/// [askOnce][dev.talma.ActorRef#askOnce(String, dev.talma.Request)] belongs to another request. That
-/// request had another class, or [other values][dev.talma.ActorType#withRequestComparison()].
+/// [askOnce][dev.talma.ActorRef#askOnce(String, dev.talma.Request)] belongs to another request.
+/// That request had another class, or [other values][dev.talma.ActorType#withRequestComparison()].
 public final class ReusedIdException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

@@ -1,17 +1,18 @@
 package dev.talma.jdbc;
 
-import java.sql.Connection;
-import javax.sql.DataSource;
 import dev.talma.durable.OwnTransaction;
+import dev.talma.durable.OwnTransaction.Manager;
+import dev.talma.durable.OwnTransaction.Work;
+import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
-import dev.talma.durable.OwnTransaction.Manager;
-import dev.talma.durable.OwnTransaction.Work;
+import javax.sql.DataSource;
 
-/// A table of Talma in the program's database. It records which SQL of the program has taken effect.
+/// A table of Talma in the program's database. It records which SQL of the program has taken
+/// effect.
 public enum RecordTable {
   /// The positions of projections.
   PROJECTION("talma_projection", "name varchar(600) primary key, applied bigint not null"),
@@ -35,10 +36,14 @@ public enum RecordTable {
   /// @param <T> the type of the result
   /// @throws Exception of the code or the database; also if the table has no transactions
   public <T> T read(Manager manager, DataSource source, Work<T> work) throws Exception {
-    return createIfMissing(manager, source, this::create, connection -> {
-      requireTransactions(connection);
-      return work.run(connection);
-    });
+    return createIfMissing(
+        manager,
+        source,
+        this::create,
+        connection -> {
+          requireTransactions(connection);
+          return work.run(connection);
+        });
   }
 
   /// {@return as [OwnTransaction#runWithTable]}
@@ -49,7 +54,8 @@ public enum RecordTable {
   /// @param work the code, which may run twice
   /// @param <T> the type of the result
   /// @throws Exception of the code or the database
-  public static <T> T createIfMissing(Manager manager, DataSource source, Work<Boolean> create, Work<T> work) throws Exception {
+  public static <T> T createIfMissing(
+      Manager manager, DataSource source, Work<Boolean> create, Work<T> work) throws Exception {
     try {
       return OwnTransaction.run(manager, source, work);
     } catch (SQLException missing) {
@@ -95,12 +101,15 @@ public enum RecordTable {
   private void requireTransactions(Connection connection) throws SQLException {
     if (!connection.getMetaData().supportsTransactions()) {
       throw new SQLFeatureNotSupportedException(
-          "The database of the table %s has no transactions, so SQL could take effect twice. Use another database".formatted(table));
+          "The database of the table %s has no transactions, so SQL could take effect twice. Use another database"
+              .formatted(table));
     }
     if (!hasEngines(connection)) {
       return;
     }
-    try (PreparedStatement select = connection.prepareStatement("""
+    try (PreparedStatement select =
+        connection.prepareStatement(
+            """
         select engine from information_schema.tables join information_schema.engines using (engine)
         where table_schema = database() and table_name = ? and transactions <> 'YES'
         """)) {
@@ -108,7 +117,8 @@ public enum RecordTable {
       try (ResultSet row = select.executeQuery()) {
         if (row.next()) {
           throw new SQLFeatureNotSupportedException(
-              "The table %s has the engine %s, without transactions, so SQL could take effect twice. Run: alter table %s engine=InnoDB".formatted(table, row.getString(1), table));
+              "The table %s has the engine %s, without transactions, so SQL could take effect twice. Run: alter table %s engine=InnoDB"
+                  .formatted(table, row.getString(1), table));
         }
       }
     }

@@ -104,18 +104,21 @@ public final class Projection {
                 ? sending.actor()
                 : ProjectionDriver.actor(feed, target, beginsNow, this);
     ActorType<ProjectionCommand> type =
-        ActorType.of(feed.actorType(), ProjectionCommand.class, factory).withStartCheck(target::checkAtStart);
+        ActorType.of(feed.actorType(), ProjectionCommand.class, factory)
+            .withStartCheck(target::checkAtStart);
     this.actors =
         (target.isActor() ? type.withState(Long.class).durable() : type).withAlwaysRunning(DRIVER);
   }
 
   /// {@return a projection into tables} Its position is in the table `talma_projection` of their
-  /// database, and changes in the same transaction. With the starter for Spring Boot, `JdbcClient` and JPA take part in it.
+  /// database, and changes in the same transaction. With the starter for Spring Boot, `JdbcClient`
+  /// and JPA take part in it.
   ///
   /// @param name the name of the projection, as for an [ActorType]
   /// @param type the type of the actors that emit the events
   /// @param events the class that the type names in [ActorType#withEvents]
-  /// @param source leads to the tables; PostgreSQL, SQLite, MariaDB, or another database with transactions
+  /// @param source leads to the tables; PostgreSQL, SQLite, MariaDB, or another database with
+  ///   transactions
   /// @param sql applies one event
   /// @param <E> the type of the events
   /// @throws IllegalArgumentException if the name is not legal, or the type has no such events

@@ -71,7 +71,9 @@ public final class Stores {
     try {
       Class<?> _ = Class.forName("org.sqlite.SQLiteConfig");
     } catch (ClassNotFoundException _) {
-      throw new StoreException("The store %s needs the dependency org.xerial:sqlite-jdbc. Remove its exclusion, or use PostgreSQL".formatted(file));
+      throw new StoreException(
+          "The store %s needs the dependency org.xerial:sqlite-jdbc. Remove its exclusion, or use PostgreSQL"
+              .formatted(file));
     }
   }
 

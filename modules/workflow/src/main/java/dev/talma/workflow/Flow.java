@@ -115,10 +115,11 @@ final class Flow implements Workflow {
         };
     boolean isInUndo = undos.allowsInside(options); // no commit of the function follows an undo
     var own = system().settings().transactionManager().orElse(OwnTransaction.Manager.JDBC);
-    Step<T> once = key -> {
-      var manager = isInUndo ? own : OuterTransaction.joining(source).orElse(own);
-      return SqlSteps.once(manager, source, key, codecs.of(result), unlessCutOff);
-    };
+    Step<T> once =
+        key -> {
+          var manager = isInUndo ? own : OuterTransaction.joining(source).orElse(own);
+          return SqlSteps.once(manager, source, key, codecs.of(result), unlessCutOff);
+        };
     if (isInUndo) {
       return undos.inside(new Call(Kind.STEP, Calls.checked(name)), once);
     }

@@ -122,7 +122,8 @@ public interface Workflow {
 
   /// Runs a step whose SQL takes effect once. Its transaction also stores the step's key and
   /// result, in the table `talma_step` of the same database. A repeated attempt finds this row, and
-  /// returns the result. With the starter for Spring Boot, `JdbcClient` and JPA take part in the transaction.
+  /// returns the result. With the starter for Spring Boot, `JdbcClient` and JPA take part in the
+  /// transaction.
   ///
   /// @param name names the step in the journal
   /// @param type the class of the result

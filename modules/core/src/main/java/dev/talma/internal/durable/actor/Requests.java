@@ -1,8 +1,8 @@
 package dev.talma.internal.durable.actor;
 
-import dev.talma.durable.ReusedIdException;
 import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.Step;
@@ -163,7 +163,8 @@ public final class Requests implements StepPart {
         "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id"
             .formatted(actor.host(), again.id(), why, again.request.getClass().getName())
             .transform(PlainText::of);
-    return new AskFailure.Failed(cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
+    return new AskFailure.Failed(
+        cause == null ? new ReusedIdException(text) : new IllegalArgumentException(text, cause));
   }
 
   // --- the present step
