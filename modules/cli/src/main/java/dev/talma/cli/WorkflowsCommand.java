@@ -139,7 +139,7 @@ final class WorkflowsCommand {
       BooleanSupplier isDone = () -> find(store, workflow, 1).status().isCancelled();
       var change = new Requests.Change(Action.CANCEL, type, name, isDone);
       int exit = requests.make(List.of(change), store, output);
-      if (exit == 0 && find(store, workflow, 1).status().phase().equals("STUCK")) {
+      if (exit == 0 && find(store, workflow, 1).status().phase().equals(StoreAdmin.STUCK)) {
         output.remark(
             "The workflow is still stuck. Its undos run unless its code differs from its journal; abandon ends it at once.");
       }

@@ -1,7 +1,12 @@
-/// The interface between durable actors and the [store][dev.talma.durable.Store] that keeps their
-/// state. Users choose a store and give it to [dev.talma.SystemSettings#withStore]; they also meet
-/// [dev.talma.durable.Retries] and [dev.talma.durable.ParkedWork]. Only authors of stores need the
-/// other types of this package.
+/// Durable actors and the [Store] that keeps their data. A program gives its store to
+/// [dev.talma.SystemSettings#withStore], and needs few of the other types:
+///
+/// | for | types |
+/// |---|---|
+/// | programs | [Retries], [ParkedWork], [Index], [Event], [Transactions], [ValueType], [ActorId], and the exceptions |
+/// | libraries such as workflows | [Journal], [JournalEntry], [Storage], [Companion], [ValueCodec], [OwnTransaction] |
+/// | tools of operators | [StoreAdmin], [Intervention] |
+/// | authors of stores only | the methods of [Store], and all other types |
 @NullMarked
 package dev.talma.durable;
 

@@ -2,13 +2,11 @@ package dev.talma.observer;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
-import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.JsonValues;
 import dev.talma.observer.stored.Step;
+import dev.talma.observer.stored.WorkflowJson;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -35,21 +33,20 @@ public record StoredWorkflow(
     ///
     /// @param state the state as JSON; its end may be cut off
     public static Optional<Status> of(String state) {
-      Map<String, String> values = JsonValues.of(state);
-      String phase = values.get("/status/phase");
-      return phase == null || !values.containsKey("/id")
-          ? Optional.empty()
-          : Optional.of(
-              new Status(
-                  phase,
-                  values.getOrDefault("/status/detail", ""),
-                  Optional.ofNullable(values.get("/status/until")).map(Instant::parse),
-                  Boolean.parseBoolean(values.get("/isCancelled"))));
+      return in(WorkflowJson.of(state));
+    }
+
+    private static Optional<Status> in(WorkflowJson state) {
+      return state
+          .phase()
+          .map(
+              phase ->
+                  new Status(phase, state.detail().orElse(""), state.until(), state.isCancelled()));
     }
 
     /// {@return whether the workflow has not ended}
     public boolean isOpen() {
-      return List.of("RUNNING", "WAITING", StoreAdmin.STUCK).contains(phase);
+      return WorkflowJson.isOpen(phase);
     }
   }
 
@@ -75,19 +72,20 @@ public record StoredWorkflow(
   /// @param limit the greatest number of events; below [Integer#MAX_VALUE]
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
   public static Optional<StoredWorkflow> read(StoreAdmin store, ActorId workflow, int limit) {
-    String state = store.read(workflow).flatMap(Loaded::state).orElse("");
-    Optional<Status> status = Status.of(state);
+    WorkflowJson state = WorkflowJson.read(store, workflow);
+    Optional<Status> status = Status.in(state);
     List<JournalEntry> entries =
         status.isEmpty() ? List.of() : store.entries(workflow, 0, limit + 1);
     if (entries.isEmpty() || !entries.getFirst().tag().startsWith("INPUT ")) {
       return Optional.empty();
     }
-    Map<String, String> values = JsonValues.of(state);
+
     boolean hasMore = entries.size() > limit;
     Optional<Step> stuck =
-        Step.pending(entries.size() + 1L, values, "/pending")
+        state
+            .pending(entries.size() + 1L)
             .filter(it -> it.kind().equals("undo"))
-            .filter(_ -> !hasMore && status.orElseThrow().phase().equals(StoreAdmin.STUCK));
+            .filter(_ -> !hasMore && state.isStuck());
     return Optional.of(
         new StoredWorkflow(
             status.orElseThrow(),
@@ -95,6 +93,6 @@ public record StoredWorkflow(
                 .map(Event::of)
                 .toList(),
             hasMore,
-            Optional.ofNullable(values.get("/result/json"))));
+            state.result()));
   }
 }

@@ -1,5 +1,8 @@
 package dev.talma.observer.stored;
 
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.StoreAdmin;
 import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -9,13 +12,17 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /// Reads stored JSON.
-public final class JsonValues {
+final class JsonValues {
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonValues() {}
 
+  static Map<String, String> ofState(StoreAdmin store, ActorId actor) {
+    return of(store.read(actor).flatMap(Loaded::state).orElse(""));
+  }
+
   /// {@return the texts, numbers and booleans in a JSON text, by their paths}
-  public static Map<String, String> of(String json) {
+  static Map<String, String> of(String json) {
     Map<String, String> values = new HashMap<>();
     try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json)) {
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {

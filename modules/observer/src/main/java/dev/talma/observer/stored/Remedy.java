@@ -51,8 +51,8 @@ public record Remedy(String action, String step, String suffix) {
       case "fork" ->
           !name.endsWith(suffix)
               || !name.substring(0, name.length() - suffix.length())
-                  .equals(Timeline.state(store, row.actor()).get(Timeline.ORIGIN));
-      default -> row.label().filter(WorkflowFilter.OPEN::contains).isPresent();
+                  .equals(WorkflowJson.read(store, row.actor()).origin().orElse(null));
+      default -> row.label().filter(WorkflowJson::isOpen).isPresent();
     };
   }
 }

@@ -1,7 +1,6 @@
 package dev.talma.observer.stored;
 
 import dev.talma.durable.JournalEntry;
-import dev.talma.durable.StoreAdmin;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -52,35 +51,11 @@ public record Step(
         Optional.ofNullable(failure.get("/trace")));
   }
 
-  /// {@return the call that waits at a path of a workflow's state, if there is one}
-  public static Optional<Step> pending(long number, Map<String, String> state, String path) {
-    String failure = exception(state, path + "/failure");
-    boolean isJoin = Boolean.parseBoolean(state.get(path + "/call/isJoin"));
-    String kind = words(isJoin ? "JOIN" : state.getOrDefault(path + "/call/kind", ""));
-    boolean isStuck =
-        !state.containsKey(path + "/until")
-            || (kind.equals("undo") && StoreAdmin.STUCK.equals(state.get("/status/phase")));
-    String failing = isStuck ? "stuck" : "failing";
-    return Optional.ofNullable(state.get(path + "/call/name"))
-        .map(
-            name ->
-                new Step(
-                    number,
-                    kind,
-                    name,
-                    failure.isEmpty() ? "open" : failing,
-                    failure,
-                    Optional.ofNullable(state.get(path + "/since")).map(Instant::parse),
-                    Optional.empty(),
-                    Integer.parseInt(state.getOrDefault(path + "/attempts", "0")),
-                    Optional.ofNullable(state.get(path + "/failure/trace"))));
-  }
-
-  private static String words(String kind) {
+  static String words(String kind) {
     return kind.toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  private static String exception(Map<String, String> values, String path) {
+  static String exception(Map<String, String> values, String path) {
     String exception = values.get(path + "/exception");
     return exception == null ? "" : exception + ": " + values.getOrDefault(path + "/message", "");
   }

@@ -40,7 +40,7 @@ public record StoredLimit(
 
   /// {@return a limit; empty if there is none with this name}
   public static Optional<StoredLimit> read(StoreAdmin store, String name) {
-    Map<String, String> state = Timeline.state(store, new ActorId(name, "limit"));
+    Map<String, String> state = JsonValues.ofState(store, new ActorId(name, "limit"));
     return Optional.ofNullable(state.get("/waiting"))
         .map(
             waiting ->

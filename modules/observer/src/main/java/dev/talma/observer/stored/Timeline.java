@@ -2,15 +2,12 @@ package dev.talma.observer.stored;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
-import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// What a workflow has done, and what it does now.
 ///
@@ -27,25 +24,23 @@ public record Timeline(
     Optional<String> origin,
     Optional<String> fork,
     Optional<String> trace) {
-  static final String ORIGIN = "/extras/lineage/origin";
-  private static final Pattern BRANCH = Pattern.compile("(/extras/branches/[^/]+/pending)/key");
 
   /// {@return the timeline of a workflow that exists}
   ///
   /// @param limit the greatest number of entries; below [Integer#MAX_VALUE]
   /// @param longest the greatest length of a value
   public static Timeline read(StoreAdmin store, ActorId workflow, int limit, int longest) {
-    Map<String, String> state = state(store, workflow);
+    WorkflowJson state = WorkflowJson.read(store, workflow);
     List<JournalEntry> entries = store.entries(workflow, 0, limit + 1);
     boolean isWhole = entries.size() <= limit;
-    boolean isOpen = WorkflowFilter.OPEN.contains(state.getOrDefault("/status/phase", ""));
+    boolean isOpen = state.phase().filter(WorkflowJson::isOpen).isPresent();
     List<Step> steps =
         merged(
             entries.stream().limit(limit).map(it -> Step.of(it).cut(longest)).toList(),
             isWhole && isOpen ? "open" : "unknown");
     List<Step> open = new ArrayList<>();
     if (isOpen) {
-      for (Step branch : branches(state)) {
+      for (Step branch : state.branches()) {
         // The state has no numbers, so only a unique name leads to the start.
         List<Step> starts =
             steps.stream()
@@ -58,19 +53,15 @@ public record Timeline(
           open.add(branch);
         }
       }
-      Step.pending(isWhole ? entries.size() + 1L : 0, state, "/pending").ifPresent(open::add);
+      state.pending(isWhole ? entries.size() + 1L : 0).ifPresent(open::add);
     }
     return new Timeline(
         steps,
         open,
-        Optional.ofNullable(state.get("/extras/published/json")).map(it -> cut(it, longest)),
-        Optional.ofNullable(state.get(ORIGIN)),
-        Optional.ofNullable(state.get("/extras/lineage/fork")),
-        Optional.ofNullable(state.get("/extras/bug/trace")));
-  }
-
-  static Map<String, String> state(StoreAdmin store, ActorId actor) {
-    return JsonValues.of(store.read(actor).flatMap(Loaded::state).orElse(""));
+        state.progress().map(it -> cut(it, longest)),
+        state.origin(),
+        state.fork(),
+        state.trace());
   }
 
   static String cut(String text, int longest) {
@@ -93,14 +84,5 @@ public record Timeline(
       }
     }
     return steps;
-  }
-
-  private static List<Step> branches(Map<String, String> state) {
-    return state.keySet().stream()
-        .sorted()
-        .map(BRANCH::matcher)
-        .filter(Matcher::matches)
-        .flatMap(path -> Step.pending(0, state, path.group(1)).stream())
-        .toList();
   }
 }

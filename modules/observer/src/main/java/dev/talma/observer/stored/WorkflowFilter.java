@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Selects stored workflows. An empty component selects all.
 ///
@@ -23,8 +22,6 @@ public record WorkflowFilter(
   /// The place before all workflows.
   public static final ActorId START = new ActorId("", "");
 
-  static final Set<String> OPEN = Set.of("RUNNING", "WAITING", StoreAdmin.STUCK);
-  private static final Set<String> ENDED = Set.of("DONE", "FAILED", "CANCELLED", "ABANDONED");
   private static final int MOST_READ = 5_000;
   private static final int CHUNK = 250;
 
@@ -43,7 +40,7 @@ public record WorkflowFilter(
 
   /// {@return whether a label is that of a workflow}
   public static boolean isPhase(Optional<String> label) {
-    return label.filter(it -> OPEN.contains(it) || ENDED.contains(it)).isPresent();
+    return label.filter(WorkflowJson::isPhase).isPresent();
   }
 
   /// {@return the types that have stored workflows, sorted}
@@ -124,9 +121,9 @@ public record WorkflowFilter(
 
   /// {@return where a listed workflow stands} Reads its state if the row ends before that text.
   public static String detail(StoreAdmin store, StoreAdmin.Row row) {
-    String path = "/status/detail";
     return row.state()
-        .map(state -> JsonValues.of(state).get(path))
-        .orElseGet(() -> Timeline.state(store, row.actor()).getOrDefault(path, ""));
+        .flatMap(state -> WorkflowJson.of(state).detail())
+        .or(() -> WorkflowJson.read(store, row.actor()).detail())
+        .orElse("");
   }
 }
