@@ -37,6 +37,7 @@
     <module>modules/spring-boot-starter</module>
     <module>modules/spring-boot-starter-test</module>
     <module>examples/gallery</module>
+    <module>examples/kotlin</module>
     <module>examples/spring-service</module>
     <module>examples/template</module>
     <module>benchmarks</module>
@@ -95,6 +96,8 @@
     <pekko.version>1.7.0</pekko.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <jackson.version>3.3.0</jackson.version>
+    <jackson2.version>2.22.3</jackson2.version>
+    <kotlin.version>2.4.21</kotlin.version>
     <microraft.version>0.9</microraft.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <netty.version>4.2.16.Final</netty.version>

@@ -34,6 +34,7 @@ const PARTS = {
       Workflows: 'docs/reference/workflows.md',
       'Indexes, transactions, projections': 'docs/reference/data.md',
       Classes: 'docs/reference/classes.md',
+      Kotlin: 'docs/reference/kotlin.md',
       'Stores and tables': 'docs/reference/stores.md',
     },
     Cluster: {

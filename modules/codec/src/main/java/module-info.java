@@ -8,4 +8,7 @@ module dev.talma.codec {
   exports dev.talma.codec;
   exports dev.talma.codec.format to
       dev.talma.cluster;
+
+  provides dev.talma.spi.ClassCheck with
+      dev.talma.codec.format.CodecCheck;
 }

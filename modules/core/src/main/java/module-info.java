@@ -22,6 +22,7 @@ module dev.talma {
   exports dev.talma.remote to
       dev.talma.cluster;
 
+  uses dev.talma.spi.ClassCheck;
   uses dev.talma.spi.Schedule.Reader;
 
   provides dev.talma.spi.SystemProtocol with

@@ -1,5 +1,6 @@
 package dev.talma;
 
+import java.lang.invoke.MethodType;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
 import dev.talma.durable.Retries;
@@ -119,7 +120,8 @@ public final class ActorType<M> {
   /// @param value the class of the state: a record, an enum, or a value such as Integer
   public ActorType<M> withState(Class<?> value) {
     Objects.requireNonNull(value, "the class of the state");
-    return withStateOf(value, value);
+    Class<?> boxed = MethodType.methodType(value).wrap().returnType(); // for Int::class.java
+    return withStateOf(boxed, boxed);
   }
 
   /// As [#withState(Class)], for a generic class. For a `GenStateMachine`, the class is

@@ -1,6 +1,7 @@
 package dev.talma.codec;
 
 import dev.talma.codec.format.Conversion;
+import dev.talma.codec.format.Jackson;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -41,5 +42,25 @@ public final class Converters {
         Objects.requireNonNull(substitute, "substitute"),
         Objects.requireNonNull(write, "write"),
         Objects.requireNonNull(read, "read"));
+  }
+
+  /// Lets Jackson convert each class that Talma does not know and that has no converter, such as a
+  /// bean or a `JsonNode`. The mapper is that of Jackson 3, or else 2, with the modules that it
+  /// finds. Records, enums and Kotlin's classes keep their format.
+  ///
+  /// Talma does not check changes within such a class: a renamed property loses its stored values.
+  ///
+  /// @throws IllegalStateException if the program lacks `jackson-databind`
+  public static void useJackson() {
+    Jackson.useDefault();
+  }
+
+  /// As [#useJackson()], with a mapper of the program. A later call replaces the mapper, for
+  /// systems that start after that call.
+  ///
+  /// @param mapper an `ObjectMapper` of Jackson 2 or 3 that writes JSON
+  /// @throws IllegalArgumentException if it is no `ObjectMapper`
+  public static void useJackson(Object mapper) {
+    Jackson.use(Objects.requireNonNull(mapper, "mapper"));
   }
 }

@@ -28,6 +28,7 @@ import dev.talma.spi.Metrics;
 import dev.talma.spi.Schedule;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
+import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -221,7 +222,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
     if (state == null) {
       return Optional.empty();
     }
-    if (!type.isInstance(state)) {
+    @SuppressWarnings("unchecked") // Int::class.java of Kotlin is the primitive class
+    Class<S> boxed = (Class<S>) MethodType.methodType(type).wrap().returnType();
+    if (!boxed.isInstance(state)) {
       throw new IllegalArgumentException(
           "The saved state of "
               + cell
@@ -230,7 +233,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
               + " and not a "
               + type.getName());
     }
-    return Optional.of(type.cast(state));
+    return Optional.of(boxed.cast(state));
   }
 
   @Override

@@ -55,6 +55,9 @@ final class TypedActors {
       system.settings().types().forEach(type -> type.startCheck().ifPresent(Runnable::run));
     }
     system.settings().types().forEach(this::learn); // all types before the first actor
+    if (!runsNone) {
+      StartChecks.run(system);
+    }
     begun = true;
     types.values().forEach(this::startThoseWithWork);
   }

@@ -12,6 +12,7 @@ import org.springframework.context.annotation.Import;
 @EnableConfigurationProperties(TalmaProperties.class)
 @Import({
   SystemConfiguration.class,
+  JacksonConfiguration.class,
   StoreConfiguration.class,
   TransactionConfiguration.class,
   ObservationConfiguration.class

@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import java.lang.invoke.MethodType;
 
 /// Converts the values of one workflow type in one system. The exceptions are those of
 /// [Storage#codec] and [ValueCodec].
@@ -45,5 +46,11 @@ record Codecs(Storage storage, ActorType<?> owner) {
 
   Failure failure(Encoded value) {
     return of(FAILURE).read(value.json());
+  }
+
+  /// {@return the class of a type's values} `Int::class.java` of Kotlin is the primitive class.
+  @SuppressWarnings("unchecked") // int.class is a Class<Integer>
+  static <T> Class<T> boxed(Class<T> type) {
+    return (Class<T>) MethodType.methodType(type).wrap().returnType();
   }
 }

@@ -108,7 +108,7 @@ public final class WorkflowHandle<I, R> {
   }
 
   <M> Encoded encoded(Class<M> declared, Object message) {
-    return codecs.write(ValueType.of(declared), declared.cast(message));
+    return codecs.write(ValueType.of(declared), Codecs.boxed(declared).cast(message));
   }
 
   /// Cancels the workflow: its present wait or next step throws a [WorkflowCancelledException]. A
@@ -210,7 +210,7 @@ public final class WorkflowHandle<I, R> {
   public <P> Optional<P> progress(Class<P> declared) {
     ValueType<?> stored = ValueType.of(type.progressClass(declared));
     return ask(new Command.ShowValue(Optional.empty()), "its progress")
-        .map(it -> declared.cast(codecs.read(stored, it)));
+        .map(it -> Codecs.boxed(declared).cast(codecs.read(stored, it)));
   }
 
   /// Ends the workflow at once, even if it is stuck. A running step is interrupted, and no further

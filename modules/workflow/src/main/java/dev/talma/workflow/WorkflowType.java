@@ -7,6 +7,7 @@ import dev.talma.Context;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
+import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -59,8 +60,17 @@ public final class WorkflowType<I, R> {
             .withIdleTimeout(IDLE)
             .durable()
             .withJournal()
-            .withCompanion(system -> new LocalRuns(this, system));
+            .withCompanion(this::beginIn);
     this.keepers = options.role.map(anywhere::withRole).orElse(anywhere);
+  }
+
+  private LocalRuns beginIn(ActorSystem system) {
+    String of = " of the workflow type \"" + name + "\"";
+    ClassCheck.report(input.type(), "the input" + of);
+    ClassCheck.report(result.type(), "the result" + of);
+    options.messages.values().forEach(it -> ClassCheck.report(it, "a message" + of));
+    options.progress.ifPresent(it -> ClassCheck.report(it, "the progress" + of));
+    return new LocalRuns(this, system);
   }
 
   private Actor<Command> keeper(String workflow) {
@@ -366,7 +376,7 @@ public final class WorkflowType<I, R> {
   /// {@return the declared class of a message}
   Class<?> classOf(Object message) {
     for (Class<?> declared : options.messages.values()) {
-      if (declared.isInstance(message)) {
+      if (Codecs.boxed(declared).isInstance(message)) {
         return declared;
       }
     }
@@ -396,7 +406,7 @@ public final class WorkflowType<I, R> {
   Class<?> progressClass(Class<?> given) {
     return options
         .progress
-        .filter(it -> it.isAssignableFrom(given))
+        .filter(it -> Codecs.boxed(it).isAssignableFrom(Codecs.boxed(given)))
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

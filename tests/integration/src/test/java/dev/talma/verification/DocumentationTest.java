@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
 /// of a compiled source. The target of each link must exist. No document names a test method.
 class DocumentationTest {
   private static final Path ROOT = Modules.ROOT;
-  private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```java\\n(.*?)```");
+  private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```(?:java|kotlin)\\n(.*?)```");
   private static final String SNIPPET = "{@snippet :\n";
 
   /// The target of a link in the text, or of a named link such as `[name]: target`.
@@ -145,13 +145,13 @@ class DocumentationTest {
     return found.stream();
   }
 
-  /// {@return the Java files of all Maven modules}
+  /// {@return the Java and Kotlin files of all Maven modules}
   static Stream<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path module : Modules.folders().toList()) {
       try (Stream<Path> files = Files.walk(module)) {
         files
-            .filter(path -> path.toString().endsWith(".java"))
+            .filter(path -> path.toString().matches(".*\\.(java|kt)"))
             .filter(path -> path.toString().contains("/src/"))
             .sorted()
             .forEach(found::add);

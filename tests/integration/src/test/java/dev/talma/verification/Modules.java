@@ -37,6 +37,7 @@ final class Modules {
               "spring",
               Set.of(
                   "core",
+                  "codec",
                   "cluster",
                   "store",
                   "micrometer",
@@ -87,6 +88,7 @@ final class Modules {
         folders()
             .filter(
                 module -> !module.startsWith(ROOT.resolve("tests")) && !module.endsWith("template"))
+            .filter(module -> !module.endsWith("kotlin"))
             .map(module -> module.resolve("target/classes")));
   }
 

@@ -202,7 +202,7 @@ final class Compatibility {
         + ", which "
         + writerName
         + " does not have. Give the record a constructor that takes the other fields in their"
-        + " order, or make the new field an Optional";
+        + " order, or make the new field an Optional. In Kotlin, give it a default value";
   }
 
   private @Nullable String ambiguity(
@@ -264,7 +264,7 @@ final class Compatibility {
       why = " runs an older release of Talma, which reads no null. Upgrade that node";
     } else if (partner(shape) instanceof Shape.OfRecord theirs
         && theirs.fields().stream().anyMatch(it -> it.name().equals(field) && !it.nullable())) {
-      why = " declares the field with a primitive type. Change that type";
+      why = " declares the field with a primitive type, or as not nullable. Change that type";
     } else {
       return null;
     }
@@ -291,7 +291,7 @@ final class Compatibility {
   /// {@return the names of the fields that are missing in the data and have no default value}
   static String missing(Set<String> present, Shape.OfRecord reader) {
     return reader.fields().stream()
-        .filter(field -> !present.contains(field.name()) && !field.type().hasDefault())
+        .filter(field -> !present.contains(field.name()) && !field.canBeAbsent())
         .map(Shape.Field::name)
         .collect(Collectors.joining(", "));
   }
@@ -323,7 +323,7 @@ final class Compatibility {
             constructor ->
                 constructor.stream()
                     .map(fields::get)
-                    .allMatch(field -> present.contains(field.name()) || field.type().hasDefault()))
+                    .allMatch(field -> present.contains(field.name()) || field.canBeAbsent()))
         .min(Comparator.comparingInt(List::size));
   }
 

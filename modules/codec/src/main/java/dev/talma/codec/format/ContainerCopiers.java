@@ -47,7 +47,8 @@ final class ContainerCopiers {
   private ContainerCopiers() {}
 
   private static boolean isImmutable(Object container) {
-    return IMMUTABLE_CLASSES.contains(container.getClass());
+    return IMMUTABLE_CLASSES.contains(container.getClass())
+        || container.getClass().getName().startsWith("kotlin.collections.Empty");
   }
 
   private static boolean areSameInOrder(

@@ -1,6 +1,7 @@
 package dev.talma.codec.format;
 
 import dev.talma.ActorRef;
+import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +13,11 @@ public final class Conversion {
   private static final Map<Class<?>, Conversion> REGISTERED = new ConcurrentHashMap<>();
 
   final Class<?> type;
-  final Class<?> substitute;
+  final Type substitute;
+
+  /// Whether the substitute is a text of JSON from [Jackson].
+  final boolean isJson;
+
   private final Function<Object, ? extends @Nullable Object> write;
   private final Function<Object, ? extends @Nullable Object> read;
 
@@ -22,10 +27,25 @@ public final class Conversion {
       Class<S> substitute,
       Function<? super T, ? extends S> write,
       Function<? super S, ? extends T> read) {
+    this(
+        type,
+        substitute,
+        false,
+        value -> write.apply(type.cast(value)),
+        value -> read.apply((S) value));
+  }
+
+  Conversion(
+      Class<?> type,
+      Type substitute,
+      boolean isJson,
+      Function<Object, ? extends @Nullable Object> write,
+      Function<Object, ? extends @Nullable Object> read) {
     this.type = type;
     this.substitute = substitute;
-    this.write = value -> write.apply(type.cast(value));
-    this.read = value -> read.apply((S) value);
+    this.isJson = isJson;
+    this.write = write;
+    this.read = read;
   }
 
   /// Implements [dev.talma.codec.Converters#register].
@@ -77,7 +97,7 @@ public final class Conversion {
       return leadsTo(from.componentType(), type);
     }
     Conversion next = of(from);
-    return from == type || (next != null && leadsTo(next.substitute, type));
+    return from == type || (next != null && leadsTo(TypeNames.raw(next.substitute), type));
   }
 
   /// {@return the conversion of a class; null if it has none} The program's conversion comes first,
@@ -89,7 +109,7 @@ public final class Conversion {
 
   /// {@return the name of the class in schemas and tables of types}
   String name() {
-    return TypeNames.simple(TypeNames.name(type));
+    return TypeNames.simple(TypeNames.name(type)) + (isJson ? " (Jackson)" : "");
   }
 
   /// @throws UnwritableException if the converter fails

@@ -67,10 +67,12 @@ final class Copiers {
     return switch (type) {
       case CollectionType _, ArrayType _, MapType _ -> true;
       case OptionalType(_, JavaType value) -> canChange(value, seen);
-      case ConvertedType(Conversion conversion, _) -> !isImmutable(conversion.type);
+      case ConvertedType(Conversion conversion, _) ->
+          conversion.isJson || !isImmutable(conversion.type);
       case ShapeType(LocalRecord record) ->
           seen.add(record)
-              && record.components().stream().anyMatch(it -> canChange(it.type(), seen));
+              && (record.hasVariables()
+                  || record.components().stream().anyMatch(it -> canChange(it.type(), seen)));
       case ShapeType(LocalUnion union) ->
           seen.add(union)
               && union.members().stream().anyMatch(it -> canChange(new ShapeType(it), seen));

@@ -59,7 +59,10 @@ final class JsonConverters {
               text(key),
               where);
       case ConvertedType(Conversion conversion, JavaType substitute) ->
-          mapped(of(substitute, where), conversion::toSubstitute, it -> restore(conversion, it));
+          mapped(
+              conversion.isJson ? embedded() : of(substitute, where),
+              conversion::toSubstitute,
+              it -> restore(conversion, it));
       case OptionalType optional ->
           new JsonOptional(
               optional, of(optional.value(), where), optional.value() instanceof OptionalType);
@@ -81,6 +84,21 @@ final class JsonConverters {
       @Override
       public Object read(JsonNode node, From from) {
         return back.apply(other.read(node, from));
+      }
+    };
+  }
+
+  /// {@return a converter for texts of JSON, which stay readable within the stored JSON}
+  private static JsonConverter embedded() {
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        JsonText.write(JsonText.parse((String) value), to.out);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        return JsonText.write(out -> JsonText.write(node, out));
       }
     };
   }

@@ -112,7 +112,8 @@ final class JsonFit {
                       both.getFirst().equals(new Text(conversion.name()))
                           ? find(both.getLast(), substitute, what)
                           : differ(was, is, what))
-              .orElseGet(() -> find(was, substitute, what));
+              .orElseGet(
+                  () -> conversion.isJson ? differ(was, is, what) : find(was, substitute, what));
       case ShapeType(LocalShape shape) ->
           was instanceof Text(String name) && isShape(was)
               ? shape(name, fields(get(stored, name)), shape, what)
@@ -142,6 +143,7 @@ final class JsonFit {
     return switch (shape) {
       case LocalRecord record when was.containsKey(JsonSchema.FIELDS) ->
           record(name, fields(get(was, JsonSchema.FIELDS)), record)
+              .or(() -> nulls(name, was, record))
               .or(() -> reply(name, was, record));
       case LocalEnum constants when was.containsKey(JsonSchema.CONSTANTS) ->
           constants(name, texts(get(was, JsonSchema.CONSTANTS)), constants);
@@ -174,8 +176,20 @@ final class JsonFit {
             simple(name)
                 + " needs the field "
                 + Compatibility.missing(present, record.shape())
-                + ", which the stored data do not have. Give the record a constructor that takes"
-                + " the other fields in their order, or make the new field an Optional");
+                + ", which the stored data do not have. "
+                + record.remedyForNewField());
+  }
+
+  private static Optional<String> nulls(
+      String name, Map<String, JsonNode> was, LocalRecord record) {
+    List<String> nullable = texts(was.getOrDefault(JsonSchema.NULLABLE, new Items(List.of())));
+    return record.components().stream()
+        .filter(each -> !each.isNullable() && nullable.contains(each.name()))
+        .findFirst()
+        .map(
+            each ->
+                "Field %s of %s can be null in the stored data, and its type forbids null now. Keep it nullable, or give it another name"
+                    .formatted(each.name(), simple(name)));
   }
 
   private Optional<String> reply(String name, Map<String, JsonNode> was, LocalRecord record) {

@@ -174,9 +174,7 @@ final class JsonRecord implements JsonConverter {
       JsonNode field = fields.get(part.key(inUnion));
       if (field == null) {
         arguments[i] =
-            part.isNullOptional(fields)
-                ? null
-                : record.components().get(place).type().defaultValue();
+            part.isNullOptional(fields) ? null : record.components().get(place).ifAbsent();
       } else if (field != JsonNode.Null.NULL || part.isOptional || !part.isNullable) {
         arguments[i] = JsonConverters.read(part.converter, field, "." + part.name, from);
       }
@@ -242,9 +240,8 @@ final class JsonRecord implements JsonConverter {
                     record.name
                         + " needs the field "
                         + Compatibility.missing(present, shape)
-                        + ", which the text does not have. Give the record a constructor that"
-                        + " takes the other fields in their order, or make the new field an"
-                        + " Optional")));
+                        + ", which the text does not have. "
+                        + record.remedyForNewField())));
   }
 
   private Object construct(LocalRecord.Creator constructor, @Nullable Object[] arguments) {

@@ -43,6 +43,7 @@ final class JsonSchema {
   static final String MESSAGES = "messages";
   static final String TYPES = "types";
   static final String FIELDS = "fields";
+  static final String NULLABLE = "nullable";
   static final String REPLY = "reply";
   static final String PARTS = "parts";
   static final String CONSTANTS = "constants";
@@ -107,6 +108,15 @@ final class JsonSchema {
         record.components().forEach(each -> fields.put(each.name(), type(each.type())));
         Map<String, JsonNode> all = new LinkedHashMap<>();
         all.put(FIELDS, new Fields(fields));
+        List<String> nullable =
+            record.components().stream()
+                .filter(each -> each.nulls() == LocalRecord.Nulls.DECLARED)
+                .map(LocalRecord.Component::name)
+                .sorted()
+                .toList();
+        if (!nullable.isEmpty()) {
+          all.put(NULLABLE, texts(nullable));
+        }
         record.reply().ifPresent(reply -> all.put(REPLY, type(reply)));
         yield new Fields(all);
       }

@@ -111,7 +111,7 @@ public final class KnownSchemas {
   }
 
   /// The check converts no values, so it needs no references.
-  private static final class NoReferences implements References {
+  static final class NoReferences implements References {
     @Override
     public ActorId identify(ActorRef<?> reference) {
       throw new IllegalStateException("The check of schemas writes no values");

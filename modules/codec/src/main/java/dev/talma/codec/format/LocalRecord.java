@@ -1,14 +1,25 @@
 package dev.talma.codec.format;
 
+import dev.talma.codec.Removed;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A record class that this node can send or store.
+/// A record class that this node can send or store, or another class with [Parts].
 final class LocalRecord extends LocalShape {
+  /// The argument that lets a Kotlin class use its default value.
+  static final Object ABSENT = new Object();
+
+  // A method handle takes at most 255 arguments, and a long or a double counts as two.
+  private static final int MOST = 120;
+
   private List<Component> components = List.of();
   private List<Creator> constructors = List.of();
   private List<String> removed = List.of();
@@ -28,10 +39,31 @@ final class LocalRecord extends LocalShape {
   /// @param name its name
   /// @param type its type
   /// @param accessor returns the component of a given record
-  record Component(String name, JavaType type, MethodHandle accessor) {
+  /// @param field contains the component; null for [WrappedParts]
+  /// @param nulls whether it can be null
+  /// @param hasDefault whether the constructors take [#ABSENT] for it
+  record Component(
+      String name,
+      JavaType type,
+      MethodHandle accessor,
+      @Nullable Field field,
+      Nulls nulls,
+      boolean hasDefault) {
     boolean isNullable() {
-      return !accessor.type().returnType().isPrimitive();
+      return nulls != Nulls.NEVER;
     }
+
+    /// {@return the argument of a constructor if the data lack this component}
+    Object ifAbsent() {
+      return hasDefault ? ABSENT : type.defaultValue();
+    }
+  }
+
+  /// Whether a component can be null. Only Kotlin declares that it can.
+  enum Nulls {
+    NEVER,
+    POSSIBLE,
+    DECLARED
   }
 
   /// A constructor that takes all components, or only some of them.
@@ -48,16 +80,47 @@ final class LocalRecord extends LocalShape {
     }
   }
 
-  void link(
-      List<Component> fields,
-      List<Creator> creators,
-      List<String> removedFields,
-      Optional<JavaType> replyType) {
-    removed = List.copyOf(removedFields);
+  void link(List<Component> fields, Parts parts, Optional<JavaType> replyType) {
+    Removed declared = TypeNames.raw(type).getAnnotation(Removed.class);
+    removed = declared == null ? List.of() : List.of(declared.value());
     components = List.copyOf(fields);
-    constructors = List.copyOf(creators);
+    checkComponents();
+    constructors = List.copyOf(parts.constructors());
     reply = replyType;
     replyWriter = replyType.map(it -> Writers.of(it, "the reply to " + name));
+  }
+
+  private void checkComponents() {
+    if (components.size() > MOST) {
+      throw new IllegalArgumentException(
+          "%s has %d components, and %d is the most. Put some of them together in records of their own"
+              .formatted(name, components.size(), MOST));
+    }
+    Set<String> names = new HashSet<>();
+    for (Component each : components) {
+      if (!names.add(each.name)) {
+        throw new IllegalArgumentException(
+            name + " has two components that are known as " + each.name);
+      }
+      if (removed.contains(each.name)) {
+        throw new IllegalArgumentException(
+            "%s has the field %s, and also names it in @Removed. Take it out of the annotation"
+                .formatted(name, each.name));
+      }
+    }
+  }
+
+  /// Whether a component can be assigned, as a `var` of Kotlin can.
+  boolean hasVariables() {
+    return components.stream()
+        .anyMatch(it -> it.field != null && !Modifier.isFinal(it.field.getModifiers()));
+  }
+
+  /// {@return how to let the class read data that lack a field}
+  String remedyForNewField() {
+    return KotlinClass.of(TypeNames.raw(type)).isPresent()
+        ? "Give the new property a default value"
+        : "Give the record a constructor that takes the other fields in their order, or make the new field an Optional";
   }
 
   List<Component> components() {
@@ -119,7 +182,10 @@ final class LocalRecord extends LocalShape {
     return new Shape.OfRecord(
         name,
         components.stream()
-            .map(each -> new Shape.Field(each.name, each.type.wire(), each.isNullable()))
+            .map(
+                each ->
+                    new Shape.Field(
+                        each.name, each.type.wire(), each.isNullable(), each.hasDefault))
             .toList(),
         constructors.stream().map(Creator::places).toList(),
         constructors.stream().filter(Creator::isGuess).map(Creator::places).toList(),

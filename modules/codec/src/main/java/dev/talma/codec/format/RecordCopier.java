@@ -15,6 +15,7 @@ final class RecordCopier implements Copier {
   private final LocalRecord record;
   private final Class<?> type;
   private final boolean canChange;
+  private final boolean hasVariables;
   private final List<Part> parts = new ArrayList<>();
   private final MethodHandle constructor;
 
@@ -29,22 +30,22 @@ final class RecordCopier implements Copier {
     this.record = record;
     this.type = TypeNames.raw(record.type);
     this.canChange = canChange;
+    this.hasVariables = record.hasVariables();
     this.constructor =
         record.constructors().getFirst().ofArray().asType(MethodType.genericMethodType(1));
   }
 
   void link(Copiers copiers) {
     for (LocalRecord.Component each : record.components()) {
-      MethodHandle getter = fieldAt(parts.size()).orElse(each.accessor());
+      MethodHandle getter = getter(each.field()).orElse(each.accessor());
       parts.add(new Part(getter.asType(MethodType.genericMethodType(1)), copiers.of(each.type())));
     }
   }
 
   /// An accessor may return an immutable copy of a list that another method of the record changes.
-  private Optional<MethodHandle> fieldAt(int place) {
+  private Optional<MethodHandle> getter(@Nullable Field field) {
     try {
-      Field field = type.getDeclaredField(type.getRecordComponents()[place].getName());
-      return field.trySetAccessible()
+      return field != null && KotlinClass.of(type).isEmpty() && field.trySetAccessible()
           ? Optional.of(MethodHandles.lookup().unreflectGetter(field))
           : Optional.empty();
     } catch (ReflectiveOperationException _) {
@@ -67,7 +68,7 @@ final class RecordCopier implements Copier {
       return known;
     }
     @Nullable Object[] arguments = new @Nullable Object[parts.size()];
-    boolean isCopied = false;
+    boolean isCopied = hasVariables;
     for (int i = 0; i < arguments.length; i++) {
       Part part = parts.get(i);
       Object field = part.of(value);

@@ -194,7 +194,9 @@ final class RecordHandles {
     if (value == null) {
       to.absent(field.record, field.name);
     } else {
-      to.present();
+      if (field.isNullable) {
+        to.present();
+      }
       to.out.text((String) value);
     }
   }

@@ -1,7 +1,6 @@
 package dev.talma.codec.format;
 
 import dev.talma.codec.FromFields;
-import dev.talma.codec.Removed;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
@@ -10,19 +9,14 @@ import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /// Finds the components of a record class, its canonical constructor, and the constructors that
 /// take only some of the components.
-final class RecordParts {
-  // A method handle takes at most 255 arguments, and a long or a double counts as two.
-  private static final int MOST = 120;
-
+final class RecordParts implements Parts {
   private final LocalRecord record;
   private final Class<?> raw;
   private final RecordComponent[] components;
@@ -35,33 +29,23 @@ final class RecordParts {
     this.components = raw.getRecordComponents();
     this.known = ReplyType.arguments(record.type);
     this.lookup = Access.to(raw);
-    if (components.length > MOST) {
-      throw new IllegalArgumentException(
-          record.name
-              + " has "
-              + components.length
-              + " components, and "
-              + MOST
-              + " is the most. Put some of them together in records of their own");
-    }
   }
 
-  List<LocalRecord.Component> components(BiFunction<Type, String, JavaType> resolve) {
+  @Override
+  public List<LocalRecord.Component> components(BiFunction<Type, String, JavaType> resolve) {
     List<LocalRecord.Component> result = new ArrayList<>();
-    Set<String> names = new HashSet<>();
     for (RecordComponent each : components) {
-      if (!names.add(TypeNames.name(each, each.getName()))) {
-        throw new IllegalArgumentException(
-            record.name
-                + " has two components that are known as "
-                + TypeNames.name(each, each.getName()));
-      }
       JavaType type = resolve.apply(TypeNames.normal(each.getGenericType(), known), each.getName());
       try {
         result.add(
             new LocalRecord.Component(
-                TypeNames.name(each, each.getName()), type, lookup.unreflect(each.getAccessor())));
-      } catch (IllegalAccessException e) {
+                TypeNames.name(each, each.getName()),
+                type,
+                lookup.unreflect(each.getAccessor()),
+                raw.getDeclaredField(each.getName()),
+                each.getType().isPrimitive() ? LocalRecord.Nulls.NEVER : LocalRecord.Nulls.POSSIBLE,
+                false));
+      } catch (NoSuchFieldException | IllegalAccessException e) {
         throw unreachable(e);
       }
     }
@@ -70,7 +54,8 @@ final class RecordParts {
 
   /// {@return the canonical constructor, then all constructors whose parameters are some of the
   /// components in the same order}
-  List<LocalRecord.Creator> constructors() {
+  @Override
+  public List<LocalRecord.Creator> constructors() {
     List<LocalRecord.Creator> result = new ArrayList<>();
     List<Integer> all = IntStream.range(0, components.length).boxed().toList();
     try {
@@ -92,20 +77,6 @@ final class RecordParts {
       }
     }
     return result;
-  }
-
-  /// {@return the fields that the annotation [Removed] names}
-  List<String> removed() {
-    Removed removed = raw.getAnnotation(Removed.class);
-    List<String> names = removed == null ? List.of() : List.of(removed.value());
-    for (RecordComponent each : components) {
-      if (names.contains(TypeNames.name(each, each.getName()))) {
-        throw new IllegalArgumentException(
-            "%s has the field %s, and also names it in @Removed. Take it out of the annotation"
-                .formatted(record.name, TypeNames.name(each, each.getName())));
-      }
-    }
-    return names;
   }
 
   private List<Integer> declaredPlaces(Constructor<?> constructor, List<String> names) {

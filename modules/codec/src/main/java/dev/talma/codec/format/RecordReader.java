@@ -41,7 +41,7 @@ final class RecordReader implements ValueReader {
     for (int i = 0; i < template.length; i++) {
       String name = names.get(i);
       if (theirs.fields().stream().noneMatch(field -> field.name().equals(name))) {
-        template[i] = ours.components().get(places.get(i)).type().defaultValue();
+        template[i] = ours.components().get(places.get(i)).ifAbsent();
       }
     }
   }

@@ -7,6 +7,9 @@ import java.util.Map;
 /// Creates the exceptions for types that can neither be sent nor stored. Each message says where
 /// the type was found, and what to do.
 final class Refusal {
+  private static final String OR_JACKSON =
+      ". To let Jackson convert it, call Converters.useJackson(), or set talma.jackson=true in Spring";
+
   private Refusal() {}
 
   static IllegalArgumentException of(Class<?> type, String where) {
@@ -67,9 +70,15 @@ final class Refusal {
           + ", which is not sealed, so its subtypes are not known. Make it a sealed interface of"
           + " records, name a record, or call Converters.register";
     }
+    if (KotlinClass.of(type).isPresent()) {
+      return is
+          + ", which is open, or consists of more than its properties. Make it a data class or a sealed class, or call Converters.register"
+          + OR_JACKSON;
+    }
     return is
         + ", which is no record. Make it a record, an enum, or a sealed interface of these, or call"
-        + " Converters.register";
+        + " Converters.register"
+        + OR_JACKSON;
   }
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.
@@ -79,7 +88,8 @@ final class Refusal {
             + " is a part of "
             + union
             + " and can neither be sent nor stored: it is neither a record, nor an enum, nor sealed"
-            + " and abstract. Make it a record");
+            + " and abstract. Make it a record"
+            + OR_JACKSON);
   }
 
   static IllegalArgumentException raw(Class<?> type, String where) {

@@ -3,6 +3,7 @@ package dev.talma.codec.format;
 import dev.talma.Request;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ final class ReplyType {
   static Optional<Type> of(Type type) {
     Class<?> raw = TypeNames.raw(type);
     Map<TypeVariable<?>, Type> known = arguments(type);
-    for (Type each : raw.getGenericInterfaces()) {
+    for (Type each : supertypes(raw)) {
       Type above = TypeNames.normal(each, known);
       if (above instanceof TypeNames.Generic(Class<?> it, List<Type> arguments)
           && it == Request.class) {
@@ -31,6 +32,12 @@ final class ReplyType {
       }
     }
     return Optional.empty();
+  }
+
+  static List<Type> supertypes(Class<?> type) {
+    List<Type> all = new ArrayList<>(List.of(type.getGenericInterfaces()));
+    Optional.ofNullable(type.getGenericSuperclass()).ifPresent(all::add);
+    return all;
   }
 
   /// {@return the type argument of each type variable of a generic type}

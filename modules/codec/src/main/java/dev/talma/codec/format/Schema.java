@@ -166,10 +166,18 @@ public final class Schema {
   LocalShape shape(Object value) {
     Class<?> type = value instanceof Enum<?> it ? it.getDeclaringClass() : value.getClass();
     LocalShape shape = byClass.get(type);
-    if (shape == null) {
-      throw unknown(type.getName());
+    if (shape != null) {
+      return shape;
     }
-    return shape;
+    for (LocalShape each : shapes) { // a converter also takes subclasses, such as those of JsonNode
+      if (each instanceof LocalValue root
+          && root.isByClass()
+          && root.javaType() instanceof JavaType.ConvertedType(Conversion conversion, _)
+          && conversion.type.isInstance(value)) {
+        return each;
+      }
+    }
+    throw unknown(type.getName());
   }
 
   LocalShape shape(Type type) {

@@ -47,7 +47,12 @@ sealed interface Shape {
   /// @param type its type
   /// @param nullable whether the field can be null. On the wire, such a field begins with one byte:
   ///   0 for null, and 1 before a value
-  record Field(String name, WireType type, boolean nullable) {}
+  /// @param hasDefault whether the class has a value of its own for data without the field
+  record Field(String name, WireType type, boolean nullable, boolean hasDefault) {
+    boolean canBeAbsent() {
+      return hasDefault || type.hasDefault();
+    }
+  }
 
   /// An enum. On the wire, an enum constant is the index of the constant.
   ///

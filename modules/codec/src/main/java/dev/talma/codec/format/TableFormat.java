@@ -78,8 +78,10 @@ final class TableFormat {
         if (isExtended) {
           out.varint(guessed.size());
           guessed.forEach(constructor -> numbers(out, constructor));
-          out.varint(removed.size());
-          removed.forEach(out::text);
+          List<String> names = new ArrayList<>(removed);
+          fields.stream().filter(Shape.Field::hasDefault).forEach(it -> names.add(it.name()));
+          out.varint(names.size());
+          names.forEach(out::text);
         }
         out.u8(reply.isPresent() ? 1 : 0);
         reply.ifPresent(type -> write(out, type));
@@ -179,7 +181,7 @@ final class TableFormat {
             in,
             from ->
                 new Shape.Field(
-                    from.text(), type(from, count, 1), isExtended && Scalar.bool(from)));
+                    from.text(), type(from, count, 1), isExtended && Scalar.bool(from), false));
     if (fields.size() > MOST_FIELDS
         || fields.stream().map(Shape.Field::name).distinct().count() < fields.size()) {
       throw new MalformedException("The fields of " + name + " in a table of types make no record");
@@ -187,9 +189,16 @@ final class TableFormat {
     List<List<Integer>> constructors = list(in, from -> constructor(from, fields.size()));
     List<List<Integer>> guessed =
         isExtended ? list(in, from -> constructor(from, fields.size())) : List.of();
-    List<String> removed = isExtended ? list(in, Input::text) : List.of();
+    // A name in this list is a removed field, or a present field with a default value. Nodes that
+    // know no default values look only for fields that the record lacks, so they read both alike.
+    List<String> removed = new ArrayList<>(isExtended ? list(in, Input::text) : List.of());
+    List<Shape.Field> marked = new ArrayList<>();
+    for (Shape.Field each : fields) {
+      marked.add(
+          new Shape.Field(each.name(), each.type(), each.nullable(), removed.remove(each.name())));
+    }
     Optional<WireType> reply = in.u8() == 0 ? Optional.empty() : Optional.of(type(in, count, 1));
-    return new Shape.OfRecord(name, fields, constructors, guessed, removed, reply);
+    return new Shape.OfRecord(name, marked, constructors, guessed, removed, reply);
   }
 
   private static List<Integer> members(Input in, int count) {

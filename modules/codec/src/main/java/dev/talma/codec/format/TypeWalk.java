@@ -1,6 +1,7 @@
 package dev.talma.codec.format;
 
 import dev.talma.ActorRef;
+import dev.talma.Request;
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionKind;
 import dev.talma.codec.format.JavaType.CollectionType;
@@ -10,11 +11,11 @@ import dev.talma.codec.format.JavaType.OptionalType;
 import dev.talma.codec.format.JavaType.PlainType;
 import dev.talma.codec.format.JavaType.RefType;
 import dev.talma.codec.format.JavaType.ShapeType;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
@@ -22,11 +23,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// Finds all types of a [Schema], and numbers them. The search begins with the registered types
 /// (the *roots*). From each root, the search continues with the permitted classes of sealed types,
@@ -42,6 +43,12 @@ final class TypeWalk {
 
   private final UnaryOperator<String> wireNames;
   private final boolean followsReferences;
+
+  /// Sentences about classes that work, but perhaps not as the program expects.
+  final Set<String> warnings = new LinkedHashSet<>();
+
+  /// The outermost record and the fields that lead to the present type.
+  private List<String> path = List.of();
 
   /// @param wireNames converts the name of a type to its name on the wire; only tests change the
   ///   names
@@ -70,8 +77,26 @@ final class TypeWalk {
 
   private void finish() {
     for (Runnable next = unfinished.poll(); next != null; next = unfinished.poll()) {
-      next.run();
+      try {
+        next.run();
+      } catch (IllegalArgumentException e) {
+        // The message already names one record and its field.
+        throw path.size() <= 2
+            ? e
+            : new IllegalArgumentException(
+                e.getMessage() + ". The path is " + String.join(".", path), e);
+      }
     }
+    path = List.of();
+  }
+
+  private void later(Runnable task) {
+    List<String> here = path;
+    unfinished.add(
+        () -> {
+          path = here;
+          task.run();
+        });
   }
 
   Map<Type, LocalShape> shapes() {
@@ -95,6 +120,9 @@ final class TypeWalk {
           where);
     }
     Conversion conversion = Conversion.of(TypeNames.raw(type));
+    if (conversion == null) {
+      conversion = KotlinValues.of(TypeNames.raw(type));
+    }
     if (conversion != null) {
       return new ConvertedType(
           conversion, resolve(conversion.substitute, "the substitute of " + where));
@@ -141,11 +169,27 @@ final class TypeWalk {
     if (holder || (isOurs(type) && type.getTypeParameters().length > 0)) {
       throw Refusal.raw(type, where);
     }
-    return isOurs(type) ? ofOurs(type, type) : refuse(type, where);
+    return isOurs(type) ? ofOurs(type, type) : foreign(type, where);
   }
 
-  private static JavaType refuse(Class<?> type, String where) {
-    throw Refusal.of(type, where);
+  private JavaType foreign(Type type, String where) {
+    Class<?> raw = TypeNames.raw(type);
+    return Request.class.isAssignableFrom(raw) && canWrap(raw)
+        ? ofOurs(type, raw)
+        : byJackson(type, where);
+  }
+
+  private static boolean canWrap(Class<?> type) {
+    return Jackson.chosen != null && !Modifier.isAbstract(type.getModifiers()) && !type.isSealed();
+  }
+
+  private JavaType byJackson(Type type, String where) {
+    Conversion conversion = Jackson.conversion(type);
+    if (conversion == null) {
+      throw Refusal.of(TypeNames.raw(type), where);
+    }
+    JacksonProbe.check(conversion, where, warnings::add);
+    return new ConvertedType(conversion, resolve(conversion.substitute, where));
   }
 
   private JavaType ofGeneric(Type type, Class<?> raw, List<Type> arguments, String where) {
@@ -158,6 +202,9 @@ final class TypeWalk {
           collection, resolve(arguments.getFirst(), "an element of " + where));
     }
     if (MapType.is(raw)) {
+      if (arguments.getLast() == Object.class && Jackson.chosen != null) {
+        return byJackson(type, where);
+      }
       if (MapType.isSorted(raw)) {
         checkOrder(arguments.getFirst(), where);
       }
@@ -172,7 +219,7 @@ final class TypeWalk {
     if (raw == ActorRef.class) {
       return ref(arguments.getFirst(), where);
     }
-    return isOurs(raw) ? ofOurs(type, raw) : refuse(raw, where);
+    return isOurs(raw) ? ofOurs(type, raw) : foreign(type, where);
   }
 
   private static void checkOrder(Type element, String where) {
@@ -195,24 +242,32 @@ final class TypeWalk {
   }
 
   private static boolean isOurs(Class<?> type) {
-    return type.isRecord() || type.isSealed();
+    return isRecord(type) || isSealed(type);
+  }
+
+  private static boolean isRecord(Class<?> type) {
+    return type.isRecord() || KotlinClass.of(type).filter(KotlinClass::isRecord).isPresent();
+  }
+
+  private static boolean isSealed(Class<?> type) {
+    return type.isSealed() || KotlinClass.of(type).filter(KotlinClass::isSealed).isPresent();
   }
 
   private JavaType ofOurs(Type type, Class<?> raw) {
     String name = wireName(type);
-    return raw.isRecord()
+    return !isSealed(raw)
         ? shape(
             type,
             () -> {
               LocalRecord record = new LocalRecord(shapes.size(), name, type);
-              unfinished.add(() -> finish(record, raw));
+              later(() -> finish(record, raw));
               return record;
             })
         : shape(
             type,
             () -> {
               LocalUnion union = new LocalUnion(shapes.size(), name, type);
-              unfinished.add(() -> finish(union, raw));
+              later(() -> finish(union, raw));
               return union;
             });
   }
@@ -246,12 +301,28 @@ final class TypeWalk {
   }
 
   private void finish(LocalRecord record, Class<?> raw) {
-    RecordParts parts = new RecordParts(record, raw);
+    List<String> outer = path.isEmpty() ? List.of(raw.getSimpleName()) : path;
+    Parts parts = parts(record, raw);
     List<LocalRecord.Component> components =
-        parts.components((type, name) -> resolve(type, "field " + name + " of " + record.name));
+        parts.components(
+            (type, name) -> {
+              path = Stream.concat(outer.stream(), Stream.of(name)).toList();
+              return resolve(type, "field " + name + " of " + record.name);
+            });
+    path = List.of();
     Optional<JavaType> reply =
         ReplyType.of(record.type).map(type -> resolve(type, "the reply to " + record.name));
-    record.link(components, parts.constructors(), parts.removed(), reply);
+    path = outer;
+    record.link(components, parts, reply);
+  }
+
+  private Parts parts(LocalRecord record, Class<?> raw) {
+    if (!isRecord(raw)) {
+      return new WrappedParts(byJackson(record.type, "a value"));
+    }
+    return KotlinClass.of(raw)
+        .<Parts>map(kotlin -> new KotlinParts(kotlin, record.type))
+        .orElseGet(() -> new RecordParts(record, raw));
   }
 
   private void finish(LocalUnion union, Class<?> raw) {
@@ -261,17 +332,24 @@ final class TypeWalk {
   }
 
   private void members(LocalUnion union, Type type, Class<?> raw, Set<LocalShape> found) {
-    for (Class<?> each : Objects.requireNonNull(raw.getPermittedSubclasses())) {
+    Class<?>[] permitted = raw.getPermittedSubclasses();
+    for (Class<?> each :
+        permitted != null ? List.of(permitted) : KotlinClass.of(raw).orElseThrow().subclasses()) {
       Type member = below(type, raw, each);
       if (Conversion.of(each) != null) {
         throw new IllegalArgumentException(
             "%s is a part of %s, so it cannot have a converter. Register the converter for %2$s"
                 .formatted(each.getName(), union.name));
-      } else if (each.isRecord() || each.isEnum()) {
-        if (resolve(member, each.getName()) instanceof ShapeType(LocalShape shape)) {
+      } else if (each.isEnum() || isRecord(each) || canWrap(each)) {
+        // A value class or a bean needs its name here, so it is a record and has no substitute.
+        JavaType part =
+            each.isEnum() || each.isRecord()
+                ? resolve(member, each.getName())
+                : ofOurs(member, each);
+        if (part instanceof ShapeType(LocalShape shape)) {
           found.add(shape);
         }
-      } else if (each.isSealed() && java.lang.reflect.Modifier.isAbstract(each.getModifiers())) {
+      } else if (isSealed(each) && Modifier.isAbstract(each.getModifiers())) {
         members(union, member, each, found);
       } else {
         throw Refusal.member(each, union.name);
@@ -287,9 +365,7 @@ final class TypeWalk {
     }
     Map<TypeVariable<?>, Type> arguments = ReplyType.arguments(type);
     Map<TypeVariable<?>, Type> known = new HashMap<>();
-    List<Type> above = new ArrayList<>(Arrays.asList(member.getGenericInterfaces()));
-    Optional.ofNullable(member.getGenericSuperclass()).ifPresent(above::add);
-    for (Type each : above) {
+    for (Type each : ReplyType.supertypes(member)) {
       if (each instanceof ParameterizedType it && it.getRawType() == raw) {
         for (int i = 0; i < raw.getTypeParameters().length; i++) {
           Type argument = arguments.get(raw.getTypeParameters()[i]);

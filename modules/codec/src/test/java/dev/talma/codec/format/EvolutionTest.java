@@ -138,7 +138,7 @@ class EvolutionTest {
         SHOP
             + "Demanding on node-2 needs the field unit, which this node does not have. Give the"
             + " record a constructor that takes the other fields in their order, or make the new"
-            + " field an Optional");
+            + " field an Optional. In Kotlin, give it a default value");
     assertEquals(new V1.Shop.Demanding(1), down(new V2.Shop.Demanding(1, "x")));
   }
 
@@ -206,7 +206,7 @@ class EvolutionTest {
             SHOP
                 + "Demanding on node-2 needs the field unit, which this node does not have. Give the"
                 + " record a constructor that takes the other fields in their order, or make the"
-                + " new field an Optional"),
+                + " new field an Optional. In Kotlin, give it a default value"),
         atFirst.misfitThere(V1.Shop.Demanding.class));
     assertEquals(Optional.empty(), atFirst.misfitHere(V1.Shop.Demanding.class));
     assertEquals(Optional.empty(), atSecond.misfitThere(V2.Shop.Demanding.class));

@@ -67,7 +67,7 @@ class HostileTest {
     List<Shape> shapes = new ArrayList<>(others);
     List<Shape.Field> fields = new ArrayList<>();
     for (WireType each : strange) {
-      fields.add(new Shape.Field("strange" + fields.size(), each, false));
+      fields.add(new Shape.Field("strange" + fields.size(), each, false, false));
     }
     shapes.addFirst(
         new Shape.OfRecord(
@@ -80,7 +80,7 @@ class HostileTest {
     Shape.OfRecord endless =
         new Shape.OfRecord(
             "Endless",
-            List.of(new Shape.Field("it", new WireType.Named(1), false)),
+            List.of(new Shape.Field("it", new WireType.Named(1), false, false)),
             List.of(),
             List.of(),
             List.of(),
@@ -97,7 +97,9 @@ class HostileTest {
       shapes.add(
           new Shape.OfRecord(
               "Twice" + i,
-              List.of(new Shape.Field("a", next, false), new Shape.Field("b", next, false)),
+              List.of(
+                  new Shape.Field("a", next, false, false),
+                  new Shape.Field("b", next, false, false)),
               List.of(),
               List.of(),
               List.of(),

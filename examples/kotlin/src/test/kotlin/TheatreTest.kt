@@ -1,0 +1,84 @@
+package com.example.theatre
+
+import dev.talma.Actor
+import dev.talma.ActorSystem
+import dev.talma.ActorType
+import dev.talma.Context
+import dev.talma.Request
+import dev.talma.cluster.DevelopmentCluster
+import dev.talma.store.Stores
+import dev.talma.workflow.WorkflowType
+import java.nio.file.Path
+import java.time.Duration
+import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.io.TempDir
+
+class TheatreTest {
+    @TempDir lateinit var folder: Path
+
+    data object Next : Request<Next, Int>
+
+    class Tally {
+        var count = 0
+    }
+
+    private val tally =
+        ActorType.of("tally", Next::class.java) { ->
+            Actor.stateful({ Tally() }) { tally: Tally, next: Next, ctx: Context<Next> ->
+                tally.also { ctx.reply(next, ++it.count) }
+            }
+        }.withState(Tally::class.java)
+
+    @Test
+    fun `actor, workflow and projection go on after a restart`() {
+        assertEquals(
+            listOf("Seat(number=1), 1 sold", "Seat(number=2), 2 sold", "Seat(number=1), 2 sold", "SoldOut, 2 sold"),
+            listOf("a", "b", "a", "c").map { book(folder, Guest(it)) },
+        )
+    }
+
+    @Test
+    fun `variables, primitive classes and Unit are stored`() {
+        val durable = tally.durable()
+        val counter =
+            ActorType.of("counter", Next::class.java) { ->
+                Actor<Next> { mailbox, ctx ->
+                    for (next in mailbox) {
+                        val count = ctx.saved(Int::class.java).orElse(0) + 1
+                        ctx.save(count)
+                        ctx.reply(next, count)
+                    }
+                }
+            }.withState(Int::class.java).durable()
+        val sum =
+            WorkflowType.of("sum", Unit::class.java, Int::class.java) { _, flow ->
+                flow.progress(50)
+                flow.step("one", Int::class.java) { 1 } + flow.receive(Int::class.java, Duration.ofDays(1)).get()
+            }.withMessages(Int::class.java).withProgress(Int::class.java)
+        for (round in 1..2) {
+            ActorSystem.create("test") {
+                it.withStore(Stores.sqlite(folder.resolve("db"))).withTypes(durable, counter, sum.actors())
+            }.use {
+                assertEquals(round, it.actor(durable, "a").ask(Next))
+                assertEquals(round, it.actor(counter, "a").ask(Next))
+                val flow = sum.on(it, "run-$round")
+                flow.start(Unit)
+                flow.deliver("two", 2)
+                assertEquals(3, flow.result(Duration.ofSeconds(20)))
+                assertEquals(50, flow.progress(Int::class.java).get())
+            }
+        }
+    }
+
+    @Test
+    fun `messages and states pass between nodes`() {
+        DevelopmentCluster.start(2, tally).use { cluster ->
+            val names = (1..20).map { "tally-$it" }
+            val staying = cluster.node(0)
+            names.forEach { assertEquals(1, staying.actor(tally, it).ask(Next, Duration.ofSeconds(20))) }
+            cluster.leave(cluster.node(1))
+            names.forEach { assertEquals(2, staying.actor(tally, it).ask(Next, Duration.ofSeconds(20))) }
+        }
+    }
+}

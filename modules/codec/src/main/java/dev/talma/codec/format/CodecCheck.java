@@ -1,0 +1,34 @@
+package dev.talma.codec.format;
+
+import dev.talma.spi.ClassCheck;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+/// Tells a starting system which classes the codec refuses.
+public final class CodecCheck implements ClassCheck {
+  /// Called by the service loader.
+  public CodecCheck() {}
+
+  @Override
+  public List<String> check(Type type, String place, boolean isStored) {
+    TypeWalk walk = new TypeWalk(UnaryOperator.identity(), !isStored);
+    try {
+      JavaType found = walk.type(type, place);
+      if (!isStored) {
+        return List.of();
+      }
+      var _ = new JsonConverters(new KnownSchemas.NoReferences()).of(found, place);
+    } catch (IllegalArgumentException e) {
+      throw Refusal.in(place, e);
+    }
+    List<String> warnings = new ArrayList<>(walk.warnings);
+    for (LocalShape each : walk.shapes().values()) {
+      if (each instanceof LocalRecord record) {
+        IgnoredFields.of(record).forEach(warnings::add);
+      }
+    }
+    return warnings;
+  }
+}

@@ -1,0 +1,184 @@
+package dev.talma.codec.format;
+
+import dev.talma.ReplyTo;
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// Makes a [Conversion] to JSON for each class that the codec does not know, with a mapper of
+/// Jackson 2 or 3. Both have the same methods in different packages, so this class uses reflection.
+public final class Jackson {
+  private static final List<String> PACKAGES =
+      List.of("tools.jackson.databind.", "com.fasterxml.jackson.databind.");
+
+  /// Null while the program has not turned Jackson on.
+  static volatile @Nullable Jackson chosen;
+
+  private final Object mapper;
+  private final Class<?> mapperClass;
+  private final String prefix;
+
+  private Jackson(Object mapper) {
+    this.mapper = mapper;
+    this.mapperClass =
+        Reflection.lineage(mapper.getClass())
+            .filter(
+                it ->
+                    PACKAGES.stream().anyMatch(name -> it.getName().equals(name + "ObjectMapper")))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        mapper.getClass().getName()
+                            + " is no ObjectMapper of Jackson 2 or 3. Pass a JsonMapper"));
+    this.prefix = mapperClass.getPackageName() + ".";
+  }
+
+  /// Implements [dev.talma.codec.Converters#useJackson(Object)].
+  ///
+  /// @param mapper the mapper
+  public static void use(Object mapper) {
+    chosen = new Jackson(mapper);
+  }
+
+  /// Implements [dev.talma.codec.Converters#useJackson()].
+  public static void useDefault() {
+    chosen =
+        PACKAGES.stream()
+            .flatMap(name -> standard(name, Jackson.class).stream())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "Jackson is missing. Add the dependency tools.jackson.core:jackson-databind"));
+  }
+
+  private static Optional<Jackson> standard(String prefix, Class<?> neighbour) {
+    return load(prefix + "json.JsonMapper", neighbour)
+        .map(type -> Reflection.call(Reflection.method(type, "builder"), null))
+        .map(builder -> new Jackson(call(call(builder, "findAndAddModules"), "build")));
+  }
+
+  private static Optional<Class<?>> load(String name, Class<?> neighbour) {
+    try {
+      return Optional.of(Class.forName(name, false, neighbour.getClassLoader()));
+    } catch (ClassNotFoundException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static Object call(Object receiver, String method) {
+    return Reflection.call(Reflection.method(receiver.getClass(), method), receiver);
+  }
+
+  private static Object call(Object receiver, String method, Class<?> parameter, Object argument) {
+    return Reflection.call(
+        Reflection.method(receiver.getClass(), method, parameter), receiver, argument);
+  }
+
+  private Class<?> own(String name) {
+    return load(prefix + name, mapperClass).orElseThrow();
+  }
+
+  /// {@return the conversion of a type; null if Jackson is off, or could only lose its values}
+  static @Nullable Conversion conversion(Type type) {
+    Jackson jackson = chosen;
+    Class<?> raw = TypeNames.raw(type);
+    if (jackson == null
+        || List.of(Object.class, Void.class, void.class, ReplyTo.class).contains(raw)
+        || Throwable.class.isAssignableFrom(raw)) {
+      return null;
+    }
+    // One version of Jackson would take a JsonNode of the other version for a bean.
+    return PACKAGES.stream()
+        .filter(name -> !name.equals(jackson.prefix) && raw.getName().startsWith(name))
+        .findFirst()
+        .flatMap(name -> standard(name, raw))
+        .orElse(jackson)
+        .convert(type, raw);
+  }
+
+  private Conversion convert(Type type, Class<?> raw) {
+    Class<?> features = own("DeserializationFeature");
+    Object writer = call(mapper, "writerFor", own("JavaType"), javaType(type));
+    Object reader = call(mapper, "readerFor", own("JavaType"), javaType(type));
+    // As in a record, a field may be removed, a number may be new, and a message may be empty.
+    for (String each : List.of("FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES")) {
+      reader = call(reader, "without", features, Reflection.constant(features, each));
+    }
+    if (own("JsonNode").isAssignableFrom(raw)) { // a double would round an amount
+      Class<?> trees = own("cfg.JsonNodeFeature");
+      reader =
+          call(
+              reader,
+              "with",
+              features,
+              Reflection.constant(features, "USE_BIG_DECIMAL_FOR_FLOATS"));
+      reader =
+          call(
+              reader,
+              "without",
+              own("cfg.DatatypeFeature"),
+              Reflection.constant(trees, "STRIP_TRAILING_BIGDECIMAL_ZEROES"));
+    }
+    if (!raw.isInterface() && Reflection.fields(raw).isEmpty()) {
+      Class<?> others = own("SerializationFeature");
+      writer = call(writer, "without", others, Reflection.constant(others, "FAIL_ON_EMPTY_BEANS"));
+    }
+    UnaryOperator<Object> write = function(writer, "writeValueAsString", Object.class);
+    UnaryOperator<Object> read = function(reader, "readValue", String.class);
+    return new Conversion(
+        raw,
+        String.class,
+        true,
+        value -> {
+          Object json = write.apply(value);
+          if (value.getClass() != raw
+              && isBean(raw)
+              && !value.getClass().isInstance(read.apply(json))) {
+            throw new IllegalArgumentException(
+                "Jackson would read a %s as another class. Write @JsonTypeInfo before %s"
+                    .formatted(value.getClass().getName(), raw.getSimpleName()));
+          }
+          return json;
+        },
+        read);
+  }
+
+  private static UnaryOperator<Object> function(Object receiver, String name, Class<?> parameter) {
+    Method method = Reflection.method(receiver.getClass(), name, parameter);
+    return argument -> Reflection.call(method, receiver, argument);
+  }
+
+  private Object javaType(Type type) {
+    if (!(type instanceof TypeNames.Generic(Class<?> raw, List<Type> arguments))) {
+      return call(mapper, "constructType", Type.class, TypeNames.raw(type));
+    }
+    Object[] types = (Object[]) Array.newInstance(own("JavaType"), arguments.size());
+    Arrays.setAll(types, i -> javaType(arguments.get(i)));
+    Object factory = call(mapper, "getTypeFactory");
+    return Reflection.call(
+        Reflection.method(
+            factory.getClass(), "constructParametricType", Class.class, types.getClass()),
+        factory,
+        raw,
+        types);
+  }
+
+  /// Whether Jackson probably converts a class property by property.
+  static boolean isBean(Class<?> type) {
+    return !type.isEnum()
+        && !type.isArray()
+        && !type.getPackageName().startsWith("java.")
+        && !Collection.class.isAssignableFrom(type)
+        && !Map.class.isAssignableFrom(type)
+        && PACKAGES.stream().noneMatch(type.getName()::startsWith);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.talma.codec.format;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Calls Kotlin and Jackson, which only some programs have, and in different versions.
+final class Reflection {
+  private Reflection() {}
+
+  static Optional<Annotation> annotation(AnnotatedElement element, String name) {
+    return Stream.of(element.getDeclaredAnnotations())
+        .filter(it -> it.annotationType().getName().equals(name))
+        .findFirst();
+  }
+
+  static Object element(Annotation annotation, String name) {
+    return call(method(annotation.annotationType(), name), annotation);
+  }
+
+  static Method method(Class<?> type, String name, Class<?>... parameters) {
+    try {
+      Method method = type.getMethod(name, parameters);
+      boolean _ = method.trySetAccessible(); // the class may not be public
+      return method;
+    } catch (NoSuchMethodException e) {
+      throw unreachable(type, e);
+    }
+  }
+
+  static Object constant(Class<?> type, String name) {
+    try {
+      Field field = type.getDeclaredField(name);
+      boolean _ = field.trySetAccessible();
+      return field.get(null);
+    } catch (ReflectiveOperationException e) {
+      throw unreachable(type, e);
+    }
+  }
+
+  /// Calls a method or a constructor. A checked exception becomes the cause of an
+  /// `IllegalArgumentException`.
+  static Object call(Executable code, @Nullable Object receiver, @Nullable Object... arguments) {
+    try {
+      return code instanceof Method method
+          ? method.invoke(receiver, arguments)
+          : ((Constructor<?>) code).newInstance(arguments);
+    } catch (InvocationTargetException e) {
+      switch (e.getTargetException()) {
+        case RuntimeException unchecked -> throw unchecked;
+        case Error error -> throw error;
+        case Throwable checked -> throw new IllegalArgumentException(checked.getMessage(), checked);
+      }
+    } catch (ReflectiveOperationException e) {
+      throw unreachable(code.getDeclaringClass(), e);
+    }
+  }
+
+  /// {@return the fields with the data of an object, those of the superclasses last}
+  static List<Field> fields(Class<?> type) {
+    return lineage(type)
+        .flatMap(it -> Stream.of(it.getDeclaredFields()))
+        .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+        .filter(it -> !it.isSynthetic() || !it.getName().contains("$"))
+        .toList();
+  }
+
+  /// {@return a class and its superclasses, without `Object` and `Record`}
+  static Stream<Class<?>> lineage(Class<?> type) {
+    return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+        .filter(it -> it != Object.class && it != Record.class);
+  }
+
+  /// {@return the public method that returns a field, by the conventions of beans and of Kotlin}
+  static Optional<Method> getter(Field field) {
+    String name = field.getName();
+    List<String> names = List.of("get" + name, name.startsWith("is") ? name : "is" + name);
+    return Stream.of(field.getDeclaringClass().getMethods())
+        .filter(it -> it.getParameterCount() == 0 && !it.isBridge())
+        .filter(it -> names.stream().anyMatch(it.getName().split("-")[0]::equalsIgnoreCase))
+        .findFirst();
+  }
+
+  static IllegalArgumentException unreachable(Class<?> type, ReflectiveOperationException cause) {
+    return new IllegalArgumentException(
+        "The parts of %s cannot be reached: %s. If it is in a module, open its package to dev.talma.codec"
+            .formatted(type.getName(), cause.getMessage()),
+        cause);
+  }
+}

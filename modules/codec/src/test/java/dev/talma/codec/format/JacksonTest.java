@@ -1,0 +1,177 @@
+package dev.talma.codec.format;
+
+import static dev.talma.codec.format.Versions.assertFails;
+import static dev.talma.codec.format.Versions.assertSays;
+import static dev.talma.codec.format.Versions.plain;
+import static dev.talma.codec.format.Versions.refusal;
+import static dev.talma.codec.format.Versions.sent;
+import static dev.talma.codec.format.Versions.upgraded;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.talma.Request;
+import dev.talma.codec.Converters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Classes that only Jackson can convert, with both of its versions.
+@ParameterizedClass
+@ValueSource(ints = {2, 3})
+class JacksonTest {
+  @Parameter int version;
+
+  static class Cart {
+    private List<String> items = new ArrayList<>();
+
+    public List<String> getItems() {
+      return items;
+    }
+
+    public void setItems(List<String> items) {
+      this.items = items;
+    }
+
+    public int getCount() {
+      return items.size();
+    }
+  }
+
+  static class GiftCart extends Cart {}
+
+  static class Box<T> {
+    public T content;
+  }
+
+  static class Price {
+    public final int cents;
+
+    Price(int euros, int rest) {
+      cents = 100 * euros + rest;
+    }
+
+    Price(String a, String b) {
+      cents = 0;
+    }
+  }
+
+  static class Offer {
+    public List<Price> prices;
+  }
+
+  static class Closed {
+    private int balance;
+  }
+
+  static class HalfClosed {
+    public String owner;
+    private int balance;
+  }
+
+  sealed interface Shop {}
+
+  static final class Add implements Shop, Request<Shop, Cart> {
+    public String item;
+  }
+
+  static final class Clear implements Shop {}
+
+  record Order(Box<Cart> box, Map<String, Object> extra) {}
+
+  record Trees(
+      tools.jackson.databind.JsonNode three, com.fasterxml.jackson.databind.JsonNode two) {}
+
+  record Login(@JsonIgnore String password, @JsonIgnore(false) String name) {}
+
+  @BeforeEach
+  void turnOn() {
+    if (version == 3) {
+      Converters.useJackson();
+    } else {
+      Converters.useJackson(new com.fasterxml.jackson.databind.ObjectMapper());
+    }
+  }
+
+  @AfterEach
+  void turnOff() {
+    Jackson.chosen = null;
+  }
+
+  private static Cart cart() {
+    Cart cart = new Cart();
+    cart.getItems().add("tea");
+    return cart;
+  }
+
+  @Test
+  void beansSurviveStoreAndWire() {
+    Order order = new Order(new Box<>(), Map.of("gift", true));
+    order.box.content = cart();
+    assertSays("\"items\":[\"tea\"]", plain(Order.class).writeState(order));
+    for (Object each : List.of(upgraded(order, Order.class), sent(order, Order.class))) {
+      assertEquals(List.of("tea"), ((Order) each).box.content.getItems());
+      assertEquals(order.extra, ((Order) each).extra);
+    }
+  }
+
+  @Test
+  void treesOfBothVersionsKeepAllDigits() {
+    String json = "{\"three\":{\"a\":[1,null,19.90]},\"two\":{\"b\":0.12345678901234567890}}";
+    Object trees = plain(Trees.class).readState(json);
+    assertEquals(json, plain(Trees.class).writeState(sent(trees, Trees.class)));
+  }
+
+  @Test
+  void beansAreMessagesAndReplies() {
+    var shop = new NamedActors().translator(Cart.class, Shop.class);
+    Add add = new Add();
+    add.item = "tea";
+    assertEquals("tea", ((Add) shop.readMessage(shop.writeMessage(add))).item);
+    assertEquals(1, ((Cart) shop.readReply(add, shop.writeReply(add, cart()))).getCount());
+    assertEquals(Clear.class, shop.readMessage(shop.writeMessage(new Clear())).getClass());
+  }
+
+  @Test
+  void changeInPlaceIsSeenAndCanBeTakenBack() {
+    Cart cart = cart();
+    var snapshot = plain(Cart.class).snapshot(cart, false).orElseThrow();
+    assertFalse(snapshot.hasChanged());
+    cart.getItems().add("milk");
+    assertTrue(snapshot.hasChanged());
+    assertEquals(1, ((Cart) snapshot.restored().state()).getCount());
+  }
+
+  @Test
+  void classesThatWouldLoseDataAreRefused() {
+    var refused = IllegalArgumentException.class;
+    assertFails(refused, "Jackson cannot convert Offer.prices", () -> plain(Offer.class));
+    assertFails(refused, "Jackson cannot convert Closed", () -> plain(Closed.class));
+    assertFails(refused, "@JsonTypeInfo", () -> plain(Cart.class).writeState(new GiftCart()));
+    assertFails(refused, "is no ObjectMapper", () -> Converters.useJackson("mapper"));
+  }
+
+  @Test
+  void storeRefusesAnotherClassInPlaceOfABean() {
+    assertSays("is of type Cart (Jackson) now", refusal(String.class, Cart.class));
+    assertSays("is stored as Cart (Jackson)", refusal(Cart.class, HalfClosed.class));
+  }
+
+  @Test
+  void ignoredAndHiddenFieldsGetAWarning() {
+    List<String> ignored = new CodecCheck().check(Login.class, "the state", true);
+    assertEquals(1, ignored.size());
+    assertSays("The field password of", ignored.getFirst());
+    assertSays(
+        "The field balance of",
+        new CodecCheck().check(HalfClosed.class, "the state", true).getFirst());
+    assertEquals(List.of(), new CodecCheck().check(Order.class, "the state", true));
+  }
+}

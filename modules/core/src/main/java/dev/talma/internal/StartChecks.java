@@ -1,0 +1,94 @@
+package dev.talma.internal;
+
+import dev.talma.ActorType;
+import dev.talma.durable.Storage;
+import dev.talma.spi.ClassCheck;
+import java.lang.reflect.Type;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks the classes of the actor types in the settings, before the first actor runs. It needs no
+/// database, so it also works during an outage.
+public final class StartChecks {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  /// A program without the codec neither stores nor sends with it.
+  private static final ClassCheck CODEC =
+      ServiceLoader.load(ClassCheck.class, ClassCheck.class.getClassLoader())
+          .findFirst()
+          .orElse((_, _, _) -> List.of());
+
+  private final Set<String> warnings = new LinkedHashSet<>();
+
+  private StartChecks() {}
+
+  /// @throws IllegalArgumentException if the state of a durable type cannot be stored
+  static void run(LocalSystem system) {
+    StartChecks checks = new StartChecks();
+    system.settings().types().forEach(type -> checks.check(system, type));
+    checks.log();
+  }
+
+  /// Implements [ClassCheck#report].
+  public static void report(Type type, String place) {
+    StartChecks checks = new StartChecks();
+    checks.refusal(type, place, true).ifPresent(checks::unstorable);
+    checks.log();
+  }
+
+  private void check(LocalSystem system, ActorType<?> type) {
+    boolean isStored = type.isDurable();
+    if (!isStored && system.extension().isPresent()) {
+      return; // the node has refused what it cannot send
+    }
+    String of = " of the actor type \"" + type.name() + "\"";
+    Optional<String> state =
+        type.stateType().flatMap(it -> refusal(it, "the state" + of, isStored));
+    Optional<String> first =
+        state.or(() -> refusal(type.protocol(), "the protocol" + of, isStored));
+    if (!isStored) {
+      first.ifPresent(
+          why -> warnings.add("It works here, but a cluster could not send it. " + why));
+    } else if (first.isPresent() && storeRefuses(system, type)) {
+      if (state.isPresent()) {
+        throw new IllegalArgumentException(
+            "The system does not start, because a state cannot be stored. " + state.get());
+      }
+      unstorable(first.get());
+    }
+    type.events().flatMap(it -> refusal(it, "an event" + of, true)).ifPresent(this::unstorable);
+  }
+
+  /// A store of the program may have a format of its own.
+  private static boolean storeRefuses(LocalSystem system, ActorType<?> type) {
+    try {
+      var _ =
+          system.settings().store().orElseThrow().translator(type, Storage.of(system).references());
+      return false;
+    } catch (RuntimeException e) {
+      return e instanceof IllegalArgumentException;
+    }
+  }
+
+  private Optional<String> refusal(Type type, String place, boolean isStored) {
+    try {
+      warnings.addAll(CODEC.check(type, place, isStored));
+      return Optional.empty();
+    } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private void unstorable(String why) {
+    warnings.add("It cannot be stored, so its use will fail. " + why);
+  }
+
+  private void log() {
+    warnings.forEach(it -> LOG.warn("A class needs attention. {}", it));
+  }
+}

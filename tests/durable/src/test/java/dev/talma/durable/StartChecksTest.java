@@ -1,0 +1,62 @@
+package dev.talma.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.store.MemoryStore;
+import dev.talma.support.LoggedErrors;
+import dev.talma.workflow.WorkflowType;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// What the start of a system says about classes that the codec refuses.
+class StartChecksTest {
+  static final class Price {}
+
+  record Line(Price price) {}
+
+  record Cart(List<Line> lines) {}
+
+  private static <M> ActorType<M> type(String name, Class<M> protocol, Class<?> state) {
+    return ActorType.<M>of(name, protocol, () -> (_, _) -> {}).withState(state);
+  }
+
+  private static void start(ActorType<?>... types) {
+    ActorSystem.create("shop", s -> s.withStore(new MemoryStore()).withTypes(types)).close();
+  }
+
+  @Test
+  @Tag("CC-8")
+  void unstorableStateIsRefusedWithPathAndRemedy() {
+    var carts = type("cart", String.class, Cart.class).durable();
+    String text = assertThrows(IllegalArgumentException.class, () -> start(carts)).getMessage();
+    for (String part : List.of("Cart.lines.price", "useJackson", "type \"cart\"")) {
+      assertTrue(text.contains(part), text);
+    }
+  }
+
+  @Test
+  @Tag("CC-8")
+  void otherClassesGetOneWarningEach() {
+    try (var log = new LoggedErrors(Level.WARN)) {
+      start(
+          type("fine", String.class, Integer.class).durable(),
+          type("local", String.class, Cart.class),
+          type("messages", Line.class, Integer.class).durable(),
+          type("events", String.class, Integer.class).durable().withEvents(Line.class),
+          WorkflowType.of("flow", Cart.class, String.class, (_, _) -> "").actors());
+      assertEquals(
+          List.of("events", "flow", "local", "messages"),
+          log.messages().stream()
+              .filter(it -> it.contains("A class needs attention"))
+              .map(it -> it.split("\"")[1])
+              .sorted()
+              .toList());
+    }
+  }
+}
