@@ -7,6 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.Index;
 import dev.talma.spring.ActorRefs;
+import dev.talma.spring.TopicRefs;
 import dev.talma.spring.test.TalmaTest;
 import dev.talma.store.Projection;
 import dev.talma.streams.TopicType;
@@ -14,8 +15,10 @@ import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
 import java.time.Instant;
 import java.util.Set;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -55,25 +58,27 @@ class DataSliceTest {
     }
 
     @Bean
-    Projection publisher(ActorType<Write> note, TopicType<Written> news) {
+    Projection publisher(ActorType<Write> note, TopicRefs<Written> news) {
       return Projection.sending(
-          "publisher",
-          note,
-          Written.class,
-          (event, ctx) -> news.on(ctx.system(), "all").publish(event.value()));
+          "publisher", note, Written.class, (event, _) -> news.get("all").publish(event.value()));
     }
   }
 
   @Autowired ActorRefs<Write> notes;
-  @Autowired TopicType<Written> news;
+  @Autowired TopicRefs<Written> news;
   @Autowired TestSystem system;
+
+  @Test
+  void sliceHasNoDatabaseUnlessBeansNeedOne(ApplicationContext context) {
+    assertThat(context.getBeanNamesForType(DataSource.class)).isEmpty();
+  }
 
   @Test
   void allPartsWorkWithTheStoreInMemory() {
     Probe<Written> reader = system.probe();
     system.<Written>spawn(
         (mailbox, ctx) -> {
-          Cancellable _ = news.on(ctx.system(), "all").subscribe(ctx, written -> written);
+          Cancellable _ = news.get("all").subscribe(ctx, written -> written);
           mailbox.forEach(reader.ref()::send);
         });
     system.settle();

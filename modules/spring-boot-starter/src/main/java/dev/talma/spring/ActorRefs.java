@@ -1,11 +1,12 @@
 package dev.talma.spring;
 
-import dev.talma.durable.Index;
-import java.util.List;
-
 import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.durable.Event;
+import dev.talma.durable.Index;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
+import java.util.List;
 import java.util.function.Function;
 
 /// Gives the references to the named actors of one type. For each bean `ActorType<M>`, there is a
@@ -16,9 +17,13 @@ import java.util.function.Function;
 /// class DeviceController {
 ///   private final ActorRefs<Device> devices;
 ///
+///
+///
 ///   DeviceController(ActorRefs<Device> devices) {
 ///     this.devices = devices;
 ///   }
+///
+///
 ///
 ///   @GetMapping("/devices/{name}")
 ///   CompletableFuture<Integer> temperature(@PathVariable String name) {
@@ -44,8 +49,8 @@ public interface ActorRefs<M> {
   ActorRef<M> get(String name);
 
   /// {@return the events of the actor with this name, as in [ActorStream#of(dev.talma.ActorSystem,
-  /// dev.talma.ActorType, String, Function)]} A controller can return them, and Spring sends them to
-  /// the browser:
+  /// dev.talma.ActorType, String, Function)]} A controller can return them, and Spring sends them
+  /// to the browser:
   ///
   /// {@snippet :
   /// @GetMapping(path = "/devices/{name}/count", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
@@ -60,9 +65,9 @@ public interface ActorRefs<M> {
   <E> ActorStream<E> stream(
       String name, Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message);
 
-  /// Sends a message to a durable actor within the present `@Transactional` method. After the commit,
-  /// the actor handles it once. After a rollback, it never does. A listener after the commit or rollback stores its message at once. See
-  /// [dev.talma.durable.Transactions].
+  /// Sends a message to a durable actor within the present `@Transactional` method. After the
+  /// commit, the actor handles it once. After a rollback, it never does. A listener after the
+  /// commit or rollback stores its message at once. See [dev.talma.durable.Transactions].
   ///
   /// @param name the name of the actor
   /// @param message the message
@@ -87,5 +92,22 @@ public interface ActorRefs<M> {
   /// @param limit the greatest number of names
   default List<String> find(Index<?> index, String key, String after, int limit) {
     throw new UnsupportedOperationException(getClass().getName() + " has no store");
+  }
+
+  /// {@return a page of the events that an actor has emitted} See [dev.talma.ActorSystem#events].
+  ///
+  /// @param events the class that the type names in [ActorType#withEvents]
+  /// @param name the name of the actor
+  /// @param after the page begins after the event with this number; 0 for the first page
+  /// @param limit the greatest number of events
+  /// @param <E> the type of the events
+  default <E> List<Event<E>> events(Class<E> events, String name, long after, int limit) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no store");
+  }
+
+  /// {@return the type of these actors, as for `flow.ask`} The call creates the bean of the type.
+  /// So to avoid a cycle of beans, call it in the code of a workflow, and not in its bean method.
+  default ActorType<M> type() {
+    throw new UnsupportedOperationException(getClass().getName() + " has no type");
   }
 }

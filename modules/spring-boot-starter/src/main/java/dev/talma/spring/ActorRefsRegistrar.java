@@ -1,19 +1,22 @@
 package dev.talma.spring;
 
 import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.Event;
 import dev.talma.durable.Index;
 import dev.talma.durable.Transactions;
 import dev.talma.streams.ActorStream;
 import dev.talma.streams.Subscribe;
+import dev.talma.streams.TopicType;
+import dev.talma.workflow.WorkflowType;
+import java.sql.Connection;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,13 +25,26 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
-import org.springframework.util.function.SingletonSupplier;
 
-/// Declares a bean `ActorRefs<M>` for each bean `ActorType<M>`.
+/// Declares a bean `ActorRefs<M>` for each bean `ActorType<M>`, and the same for topics and
+/// workflows.
 final class ActorRefsRegistrar implements BeanDefinitionRegistryPostProcessor {
   private static final String PREFIX = "talmaActorRefs.";
 
-  /// {@return the names of the beans `ActorType` whose references have this type}
+  /// A class of types, and the class of their references. Both have the same type parameters.
+  record Kind(Class<?> type, Class<?> refs) {}
+
+  static List<Kind> kinds() {
+    List<Kind> kinds = new ArrayList<>();
+    kinds.add(new Kind(ActorType.class, LazyRefs.class));
+    kinds.add(new Kind(TopicType.class, TopicRefs.class));
+    if (TypeBeans.isPresent("dev.talma.workflow.WorkflowType")) {
+      kinds.add(new Kind(WorkflowType.class, WorkflowRefs.class));
+    }
+    return kinds;
+  }
+
+  /// {@return the names of the beans whose references have this type}
   static List<String> typesOf(ResolvableType refs, ListableBeanFactory beans) {
     return Stream.of(beans.getBeanNamesForType(refs, true, false))
         .filter(name -> name.startsWith(PREFIX))
@@ -38,27 +54,32 @@ final class ActorRefsRegistrar implements BeanDefinitionRegistryPostProcessor {
 
   @Override
   public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+    kinds().forEach(kind -> register(kind, registry));
+  }
+
+  private static void register(Kind kind, BeanDefinitionRegistry registry) {
     var beans = (ConfigurableListableBeanFactory) registry;
     // without eager initialisation: at this time, no bean may be created
-    for (String type : beans.getBeanNamesForType(ActorType.class, true, false)) {
+    for (String type : beans.getBeanNamesForType(kind.type, true, false)) {
       String name = PREFIX + type;
       if (!registry.containsBeanDefinition(name)) {
         BeanDefinition declared =
             registry.containsBeanDefinition(type)
                 ? beans.getMergedBeanDefinition(type)
-                : new RootBeanDefinition(
-                    ActorType.class); // the bean is an object without definition
-        registry.registerBeanDefinition(name, refs(type, declared));
+                : new RootBeanDefinition(kind.type); // the bean is an object without definition
+        registry.registerBeanDefinition(name, refs(kind, type, declared));
       }
     }
   }
 
   /// {@return the definition of the references to the actors of a type} The name of the type's bean
   /// is the qualifier of the references.
-  private static RootBeanDefinition refs(String type, BeanDefinition declared) {
-    ResolvableType messages = declared.getResolvableType().as(ActorType.class).getGeneric();
-    var refs = new RootBeanDefinition(LazyRefs.class);
-    refs.setTargetType(ResolvableType.forClassWithGenerics(LazyRefs.class, messages));
+  private static RootBeanDefinition refs(Kind kind, String type, BeanDefinition declared) {
+    ResolvableType generic = declared.getResolvableType().as(kind.type);
+    var arguments = new ResolvableType[kind.type.getTypeParameters().length];
+    Arrays.setAll(arguments, generic::getGeneric);
+    var refs = new RootBeanDefinition(kind.refs);
+    refs.setTargetType(ResolvableType.forClassWithGenerics(kind.refs, arguments));
     refs.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
     refs.getConstructorArgumentValues().addIndexedArgumentValue(0, type);
     refs.addQualifier(new AutowireCandidateQualifier(Qualifier.class, type));
@@ -66,49 +87,48 @@ final class ActorRefsRegistrar implements BeanDefinitionRegistryPostProcessor {
     return refs;
   }
 
-  /// Looks up the type and the system at the first use, and not at its creation. So the factory of
-  /// an actor type may need a bean that needs the references to these actors.
   static final class LazyRefs<M> implements ActorRefs<M> {
-    private final Supplier<ActorType<M>> type;
-    private final Supplier<ActorSystem> system;
-    private final ObjectProvider<CurrentTransaction> transaction;
+    private final LateBeans<ActorType<M>> beans;
 
-    @SuppressWarnings("unchecked") // the registrar has read M from the declaration of the type
     LazyRefs(String type, BeanFactory beans) {
-      this.type = SingletonSupplier.of(() -> (ActorType<M>) beans.getBean(type, ActorType.class));
-      this.system = SingletonSupplier.of(() -> beans.getBean(ActorSystem.class));
-      this.transaction = beans.getBeanProvider(CurrentTransaction.class);
+      this.beans = new LateBeans<>(type, beans);
+    }
+
+    @Override
+    public ActorType<M> type() {
+      return beans.type();
+    }
+
+    @Override
+    public <E> List<Event<E>> events(Class<E> events, String name, long after, int limit) {
+      return beans.system().events(type(), events, name, after, limit);
     }
 
     @Override
     public void sendInTransaction(String name, M message) {
-      CurrentTransaction current = transaction.getIfAvailable();
-      if (current == null) {
-        throw new IllegalStateException(
-            "A message in a transaction needs the artifacts talma-store and spring-jdbc");
-      }
-      Transactions.of(system.get()).send(current.connection(), type.get(), name, message);
+      Connection connection = beans.connection();
+      Transactions.of(beans.system()).send(connection, type(), name, message);
     }
 
     @Override
     public List<String> names(String after, int limit) {
-      return system.get().names(type.get(), after, limit);
+      return beans.system().names(type(), after, limit);
     }
 
     @Override
     public List<String> find(Index<?> index, String key, String after, int limit) {
-      return system.get().find(type.get(), index, key, after, limit);
+      return beans.system().find(type(), index, key, after, limit);
     }
 
     @Override
     public ActorRef<M> get(String name) {
-      return system.get().actor(type.get(), name);
+      return beans.system().actor(type(), name);
     }
 
     @Override
     public <E> ActorStream<E> stream(
         String name, Function<? super ActorRef<E>, ? extends Subscribe<M, E>> message) {
-      return ActorStream.of(system.get(), type.get(), name, message);
+      return ActorStream.of(beans.system(), type(), name, message);
     }
   }
 }

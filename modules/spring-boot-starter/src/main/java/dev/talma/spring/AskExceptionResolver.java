@@ -7,8 +7,8 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.annotation.ResponseStatusExceptionResolver;
 
-/// Lets Spring MVC respond with 503 or 504 if an ask has failed: see [FailedAsks]. Spring calls
-/// this resolver last. So the exception handlers of the application can respond differently.
+/// Lets Spring MVC respond with 422, 503 or 504 if an ask has failed: see [FailedAsks]. Spring
+/// calls this resolver last. So the exception handlers of the application can respond differently.
 final class AskExceptionResolver extends ResponseStatusExceptionResolver {
   AskExceptionResolver() {
     setWarnLogCategory("dev.talma.spring");

@@ -54,9 +54,4 @@ final class ClusterReadiness implements SmartLifecycle {
   public int getPhase() {
     return SystemLifecycle.PHASE + 1;
   }
-
-  @Override
-  public boolean isPauseable() {
-    return false;
-  }
 }

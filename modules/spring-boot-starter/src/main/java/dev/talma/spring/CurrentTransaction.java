@@ -3,8 +3,7 @@ package dev.talma.spring;
 import java.sql.Connection;
 
 /// The bean that gives Talma the connection of the present `@Transactional` method, with JDBC or
-/// JPA. [ActorRefs#sendInTransaction] uses it. To start a workflow in the transaction, write
-/// `trip.start(transaction.connection(), input)`.
+/// JPA. [ActorRefs#sendInTransaction] and [WorkflowRefs#startInTransaction] use it.
 ///
 /// *Threading*: each thread gets the connection of its own transaction.
 public interface CurrentTransaction {

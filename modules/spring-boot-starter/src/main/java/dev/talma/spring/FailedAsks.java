@@ -6,10 +6,16 @@ import dev.talma.AskTimeoutException;
 import dev.talma.MailboxFullException;
 import dev.talma.NoProcessException;
 import dev.talma.NodeLostException;
+import dev.talma.RequestFailedException;
 import dev.talma.SystemClosedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.ReusedIdException;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.web.server.ResponseStatusException;
 
 /// Chooses the status of the HTTP response if a controller has asked an actor and the ask has
@@ -17,17 +23,21 @@ import org.springframework.web.server.ResponseStatusException;
 final class FailedAsks {
   private FailedAsks() {}
 
-  /// {@return an exception with the status 503 or 504; the same exception if the request should
-  /// fail like after any other exception} If an actor has crashed or has refused the request, the
-  /// cause of the exception decides about the response.
+  /// {@return an exception with the status 422, 503 or 504; the same exception if the request
+  /// should fail like after any other exception} If an actor has crashed or has refused the
+  /// request, the cause of the exception decides about the response.
   static Throwable withStatus(Throwable failure) {
     return status(failure)
         .<Throwable>map(status -> new ResponseStatusException(status, /* reason= */ null, failure))
         .orElse(failure);
   }
 
-  private static Optional<HttpStatus> status(Throwable failure) {
+  private static Optional<HttpStatusCode> status(Throwable failure) {
     return switch (failure) {
+      case CompletionException _, ExecutionException _ ->
+          Optional.ofNullable(failure.getCause()).flatMap(FailedAsks::status);
+      case RequestFailedException _ when isReusedId(failure.getCause()) ->
+          Optional.of(HttpStatusCode.valueOf(422));
       case AskTimeoutException _ -> Optional.of(HttpStatus.GATEWAY_TIMEOUT);
       case TargetStoppedException _ when failure.getCause() != null -> Optional.empty(); // a crash
       case TargetStoppedException _,
@@ -41,6 +51,11 @@ final class FailedAsks {
           Optional.of(HttpStatus.SERVICE_UNAVAILABLE);
       default -> Optional.empty();
     };
+  }
+
+  /// An exception from another node has only the name of its class.
+  private static boolean isReusedId(@Nullable Throwable cause) {
+    return String.valueOf(cause).startsWith(ReusedIdException.class.getName());
   }
 
   /// {@return whether the request was not sent, because this node leaves or is closed}

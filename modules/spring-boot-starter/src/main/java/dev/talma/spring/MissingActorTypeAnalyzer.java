@@ -1,6 +1,7 @@
 package dev.talma.spring;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -11,9 +12,9 @@ import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.Order;
 
-/// Explains why Spring finds no bean [ActorRefs], or several: the application has not declared the
-/// type of the actors, or has to select one of several types. Without this class, Spring Boot would
-/// advise the user to declare the `ActorRefs`.
+/// Explains why Spring finds no bean [ActorRefs], [WorkflowRefs] or [TopicRefs], or several: the
+/// application has not declared the type of the actors, or has to select one of several types.
+/// Without this class, Spring Boot would advise the user to declare the `ActorRefs`.
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class MissingActorTypeAnalyzer
     extends AbstractFailureAnalyzer<NoSuchBeanDefinitionException> {
@@ -27,7 +28,14 @@ final class MissingActorTypeAnalyzer
   protected @Nullable FailureAnalysis analyze(
       Throwable failure, NoSuchBeanDefinitionException missing) {
     ResolvableType wanted = missing.getResolvableType();
-    if (wanted == null || wanted.resolve() != ActorRefs.class) {
+    if (wanted == null) {
+      return null;
+    }
+    Optional<ActorRefsRegistrar.Kind> kind =
+        ActorRefsRegistrar.kinds().stream()
+            .filter(each -> wanted.hasGenerics() && wanted.toClass().isAssignableFrom(each.refs()))
+            .findFirst();
+    if (kind.isEmpty()) {
       return null;
     }
     List<String> declared = ActorRefsRegistrar.typesOf(wanted, (ListableBeanFactory) beans);
@@ -43,7 +51,9 @@ final class MissingActorTypeAnalyzer
         "A bean needs "
             + wanted
             + ", but the application does not declare the type of these actors.",
-        "Declare a bean of the type dev.talma.ActorType<" + wanted.getGeneric() + ">.",
+        "Declare a bean of the type %s."
+            .formatted(
+                ResolvableType.forClassWithGenerics(kind.get().type(), wanted.getGenerics())),
         missing);
   }
 }

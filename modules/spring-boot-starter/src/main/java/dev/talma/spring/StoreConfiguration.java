@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -36,6 +37,11 @@ class StoreConfiguration {
     }
   }
 
+  @Bean
+  StoreTurn talmaStoreTurn(ApplicationContext context) {
+    return new StoreTurn(context);
+  }
+
   /// Customizers of the application run earlier, so they can set another store.
   @Bean
   SystemSettingsCustomizer talmaStoreCustomizer(TalmaProperties properties, BeanFactory beans) {
@@ -50,30 +56,37 @@ class StoreConfiguration {
     // The nodes of a cluster on one machine share the file.
     Function<Path, Store> shared =
         properties.flush() ? Stores::sharedSqlite : Stores::sharedSqliteWithoutFlush;
+    StoreTurn turn = beans.getBean(StoreTurn.class);
     Function<Path, Store> sqlite =
-        beans.containsBean(ClusterConfiguration.FACTORY) ? shared : Stores::sqlite;
+        file -> {
+          turn.take(file.toAbsolutePath().normalize());
+          return beans.containsBean(ClusterConfiguration.FACTORY)
+              ? shared.apply(file)
+              : Stores.sqlite(file);
+        };
     if (properties.file() != null) {
       return Optional.of(sqlite.apply(properties.file()));
     }
-    return dataSource(properties, beans).map(source -> open(source, sqlite));
+    return dataSource(properties, beans).map(source -> open(source, sqlite, turn));
   }
 
   static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {
     return DataSources.find(properties.dataSource(), DATA_SOURCE, "durable actors use", beans);
   }
 
-  private static Store open(DataSource source, Function<Path, Store> sqlite) {
+  private static Store open(DataSource source, Function<Path, Store> sqlite, StoreTurn turn) {
     String product;
     try (Connection connection = source.getConnection()) {
       product = connection.getMetaData().getDatabaseProductName();
       if (product.equals("SQLite")) {
         return sqlite.apply(file(connection));
       }
+      if (product.equals("PostgreSQL")) {
+        turn.take(connection.getMetaData().getURL() + " " + connection.getSchema());
+        return Stores.postgres(source);
+      }
     } catch (SQLException e) {
       throw new IllegalStateException("The store of the actors cannot reach its database", e);
-    }
-    if (product.equals("PostgreSQL")) {
-      return Stores.postgres(source);
     }
     throw new InvalidConfigurationPropertyValueException(
         DATA_SOURCE,

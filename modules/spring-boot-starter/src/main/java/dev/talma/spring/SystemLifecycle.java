@@ -29,6 +29,8 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   /// The present system, or the last one after its end; null before the first start.
   private volatile @Nullable ActorSystem system;
 
+  private volatile boolean wasCalled;
+
   SystemLifecycle(Supplier<ActorSystem> factory) {
     this.factory = factory;
   }
@@ -41,8 +43,15 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   /// {@return the system, started if it has never run}
   @Override
   public ActorSystem getTarget() {
+    if (!wasCalled) { // a write at each call would slow down the other threads
+      wasCalled = true;
+    }
     ActorSystem present = system;
     return present == null ? create(/* again= */ false) : present;
+  }
+
+  boolean wasCalled() {
+    return wasCalled;
   }
 
   private ActorSystem create(boolean again) {
@@ -98,7 +107,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   }
 
   /// {@return false} Spring's tests pause an application context that no test uses at the moment. A
-  /// pause would end the actors, but beans may keep references to them.
+  /// pause would end the actors, but beans may keep references to them. See [StoreTurn].
   @Override
   public boolean isPauseable() {
     return false;

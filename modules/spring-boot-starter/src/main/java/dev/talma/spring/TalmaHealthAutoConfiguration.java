@@ -1,7 +1,6 @@
 package dev.talma.spring;
 
 import dev.talma.ActorSystem;
-import dev.talma.cluster.Cluster;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -10,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.AvailabilityProbesAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -23,29 +23,13 @@ import org.springframework.context.annotation.Configuration;
 public final class TalmaHealthAutoConfiguration {
   TalmaHealthAutoConfiguration() {}
 
-  /// The indicator of a cluster node.
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass(Cluster.class)
-  @ConditionalOnBean(type = ClusterConfiguration.CLUSTER)
-  static class OfCluster {
-
-    @Bean
-    @ConditionalOnMissingBean(name = "talmaHealthIndicator")
-    HealthIndicator talmaHealthIndicator(Cluster cluster) {
-      return new ClusterHealthIndicator(cluster);
-    }
-  }
-
-  /// The indicator of a system without a cluster.
-  @Configuration(proxyBeanMethods = false)
-  @ConditionalOnMissingBean(type = ClusterConfiguration.CLUSTER)
-  static class OfSystem {
-
-    @Bean
-    @ConditionalOnMissingBean(name = "talmaHealthIndicator")
-    HealthIndicator talmaHealthIndicator(ActorSystem system) {
-      return new ActorHealthIndicator(system);
-    }
+  @Bean
+  @ConditionalOnMissingBean(name = "talmaHealthIndicator")
+  HealthIndicator talmaHealthIndicator(ActorSystem system) {
+    return () -> {
+      ActorHealth health = ActorHealth.of(system);
+      return Health.status(health.status()).withDetails(health.details()).build();
+    };
   }
 
   /// The part that needs the health endpoint of the actuator.

@@ -23,11 +23,13 @@ public final class TalmaWebFluxAutoConfiguration {
   @Bean
   @Order(-2)
   WebExceptionHandler talmaExceptionHandler() {
-    return (_, failure) ->
-        Mono.error(
-            failure instanceof RequestFailedException && failure.getCause() != null
-                ? failure.getCause()
-                : FailedAsks.withStatus(failure));
+    return (_, failure) -> {
+      Throwable shown = FailedAsks.withStatus(failure);
+      return Mono.error(
+          shown instanceof RequestFailedException && shown.getCause() != null
+              ? shown.getCause()
+              : shown);
+    };
   }
 
   @Bean

@@ -14,7 +14,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
 
-/// Lets Spring's transactions send to durable actors.
+/// Lets Spring's transactions send to durable actors, and run the SQL of projections and workflows.
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(
     name = {"dev.talma.store.Stores", "org.springframework.jdbc.datasource.ConnectionHolder"})
@@ -23,6 +23,14 @@ class TransactionConfiguration {
   @Bean
   static TransactionPhases talmaTransactionPhases() {
     return new TransactionPhases();
+  }
+
+  @Bean
+  SystemSettingsCustomizer talmaTransactionCustomizer(BeanFactory beans) {
+    return settings ->
+        settings.transactionManager().isPresent()
+            ? settings
+            : settings.withTransactionManager(new ManagedTransactions(beans));
   }
 
   @Bean

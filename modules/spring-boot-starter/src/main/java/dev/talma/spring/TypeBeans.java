@@ -43,7 +43,7 @@ final class TypeBeans {
     beans.getBeanProvider(kind).orderedStream().map(actors).forEach(types::add);
   }
 
-  private static boolean isPresent(String className) {
+  static boolean isPresent(String className) {
     return ClassUtils.isPresent(className, TypeBeans.class.getClassLoader());
   }
 }

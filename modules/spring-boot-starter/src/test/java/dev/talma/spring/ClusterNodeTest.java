@@ -28,6 +28,7 @@ class ClusterNodeTest {
               AutoConfigurations.of(
                   TalmaAutoConfiguration.class,
                   TalmaHealthAutoConfiguration.class,
+                  Boot3HealthAutoConfiguration.class,
                   SslAutoConfiguration.class))
           .withBean("device", ActorType.class, Device::type);
 

@@ -88,6 +88,7 @@ class OperationTest {
         SpringApplication.run(
             Shop.class,
             "--server.port=0",
+            "--management.endpoint.health.probes.enabled=true",
             "--server.address=127.0.0.1",
             "--talma.observer.enabled=yes",
             "--management.endpoint.health.show-details=always")) {

@@ -164,6 +164,32 @@ class TransactionalWorkflowTest {
         });
   }
 
+  @Test
+  @Tag("WF-26")
+  void sqlStepsNeedNoSecondConnection() throws SQLException {
+    List<String> names = IntStream.range(10, 30).mapToObj(String::valueOf).toList();
+    inTransaction(
+        (name, flow) ->
+            flow.transaction(
+                "a",
+                String.class,
+                QUICK,
+                pool,
+                _ -> {
+                  insert(name);
+                  if (flow.attempt().number() == 1) {
+                    throw new IOException("after the insert");
+                  }
+                  return name;
+                }),
+        system -> {
+          names.forEach(name -> type.on(system, name).start(name));
+          names.forEach(name -> assertEquals(name, type.on(system, name).result(PATIENCE)));
+          assertEquals(names, lines());
+          assertEquals(2 * names.size(), attempts.size());
+        });
+  }
+
   /// Calls a body through a second proxy, which is a transactional bean, or has no transaction.
   private Workflow.Body<String, String> through(String proxy, Workflow.Body<String, String> body) {
     var factory = new ProxyFactory(body);

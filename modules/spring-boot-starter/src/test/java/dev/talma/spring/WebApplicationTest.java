@@ -71,6 +71,7 @@ class WebApplicationTest {
             "--spring.main.register-shutdown-hook=false",
             "--spring.datasource.url=jdbc:sqlite:" + folder.resolve("home.db"),
             "--management.endpoint.health.show-components=always",
+            "--management.endpoint.health.probes.enabled=true",
             "--talma.cluster.enabled=false");
   }
 
@@ -214,10 +215,10 @@ class WebApplicationTest {
     try (var events =
             CLIENT.send(request("/devices/bell/count"), BodyHandlers.ofInputStream()).body();
         var lines = new BufferedReader(new InputStreamReader(events, StandardCharsets.UTF_8))) {
-      assertThat(lines.readLine()).isEqualTo("data: 0");
+      assertThat(lines.readLine()).matches("data: ?0");
       assertThat(get("/on/bell").body()).isEqualTo("1");
       assertThat(lines.readLine()).isEmpty();
-      assertThat(lines.readLine()).isEqualTo("data: 1");
+      assertThat(lines.readLine()).matches("data: ?1");
     }
   }
 

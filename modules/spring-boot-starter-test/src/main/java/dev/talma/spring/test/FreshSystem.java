@@ -1,5 +1,7 @@
 package dev.talma.spring.test;
 
+import java.sql.SQLException;
+import java.util.List;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
@@ -28,8 +30,11 @@ final class FreshSystem implements TestExecutionListener, Ordered {
 
   /// Starts the system if the test class has one instance for all its test methods.
   @Override
-  public void beforeTestMethod(TestContext test) {
+  public void beforeTestMethod(TestContext test) throws SQLException {
     start(test);
+    for (TestDatabase each : databases(test)) {
+      each.save();
+    }
   }
 
   private static void start(TestContext test) {
@@ -40,10 +45,22 @@ final class FreshSystem implements TestExecutionListener, Ordered {
 
   /// Closes the system. This fails the test if an actor has crashed unexpectedly.
   @Override
-  public void afterTestMethod(TestContext test) {
-    if (hasTestSystem(test)) {
-      lifecycle(test).stop();
+  public void afterTestMethod(TestContext test) throws SQLException {
+    try {
+      if (hasTestSystem(test)) {
+        lifecycle(test).stop();
+      }
+    } finally {
+      for (TestDatabase each : databases(test)) {
+        each.restore();
+      }
     }
+  }
+
+  private static List<TestDatabase> databases(TestContext test) {
+    return hasTestSystem(test)
+        ? test.getApplicationContext().getBeanProvider(TestDatabase.class).stream().toList()
+        : List.of();
   }
 
   private static boolean hasTestSystem(TestContext test) {

@@ -8,11 +8,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.autoconfigure.OverrideAutoConfiguration;
-import org.springframework.boot.test.context.filter.annotation.TypeExcludeFilters;
 import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
 
-/// A test of the actors of a Spring Boot application, without its web server and its database:
+/// A test of the actors of a Spring Boot application, without its web server:
 ///
 /// {@snippet :
 /// @TalmaTest
@@ -20,6 +19,8 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 ///   @Autowired ActorRefs<Device> devices;
 ///   @Autowired TestSystem system;
 ///   @MockitoBean Alerts alerts;
+///
+///
 ///
 ///   @Test
 ///   void silentDeviceCausesAlert() {
@@ -34,6 +35,12 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 /// [dev.talma.ActorType], and the class with `@SpringBootApplication`. Use `@MockitoBean` or
 /// `@Import` for the other beans that the actors need.
 ///
+/// If these beans need a `DataSource`, a `JdbcClient` or a repository, they get an embedded
+/// database with the application's migrations: H2 if it is on the class path, and otherwise SQLite.
+/// The changes of each test are undone. A test can name another database in its own property
+/// `spring.datasource.url`. With `talma.test.replace-database=false`, it uses that of the
+/// application.
+///
 /// See [AutoConfigureTestSystem] for the actor system of the test.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -42,7 +49,6 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 @BootstrapWith(TalmaTestBootstrapper.class)
 @ExtendWith(SpringExtension.class)
 @OverrideAutoConfiguration(enabled = false)
-@TypeExcludeFilters(ActorTypesFilter.class)
 @AutoConfigureTestSystem
 public @interface TalmaTest {
 

@@ -52,7 +52,9 @@ public final class TestSystemAutoConfiguration {
     @Bean
     SystemSettingsCustomizer talmaMemoryStoreCustomizer() {
       return settings ->
-          settings.store().isPresent() ? settings : settings.withStore(new MemoryStore());
+          settings.store().isPresent()
+              ? settings
+              : settings.withStore(MemoryStore.withOwnPositions());
     }
   }
 }

@@ -1,0 +1,26 @@
+package dev.talma.spring;
+
+import dev.talma.streams.Topic;
+import dev.talma.streams.TopicType;
+import org.springframework.beans.factory.BeanFactory;
+
+/// Gives the topics of one type. For each bean `TopicType<E>`, there is a bean `TopicRefs<E>`. If
+/// several types have the same messages, `@Qualifier` with the name of the type's bean selects one.
+///
+/// *Threading*: any thread.
+///
+/// @param <E> the type of the messages
+public final class TopicRefs<E> {
+  private final LateBeans<TopicType<E>> beans;
+
+  TopicRefs(String type, BeanFactory beans) {
+    this.beans = new LateBeans<>(type, beans);
+  }
+
+  /// {@return a topic} Nothing starts.
+  ///
+  /// @param name the name of the topic: any text of 1 to 255 characters
+  public Topic<E> get(String name) {
+    return beans.type().on(beans.system(), name);
+  }
+}

@@ -1,0 +1,83 @@
+package dev.talma.spring;
+
+import dev.talma.Context;
+import dev.talma.workflow.Outcome;
+import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.util.List;
+import java.util.function.Function;
+import org.springframework.beans.factory.BeanFactory;
+
+/// Gives the workflows of one type. For each bean `WorkflowType<I, R>`, there is a bean
+/// `WorkflowRefs<I, R>`. It looks up the type at its first use, so an actor can start a workflow
+/// that asks this actor.
+///
+/// If several types have the same input and result, `@Qualifier` with the name of the type's bean
+/// selects one.
+///
+/// *Threading*: every thread may call every method.
+///
+/// @param <I> the type of the input
+/// @param <R> the type of the result
+public final class WorkflowRefs<I, R> {
+  private final LateBeans<WorkflowType<I, R>> beans;
+
+  WorkflowRefs(String type, BeanFactory beans) {
+    this.beans = new LateBeans<>(type, beans);
+  }
+
+  /// {@return the handle of a workflow} Nothing starts.
+  ///
+  /// @param name the name of the workflow: any text of 1 to 255 characters
+  public WorkflowHandle<I, R> get(String name) {
+    return type().on(beans.system(), name);
+  }
+
+  /// Starts a workflow with the commit of a durable actor: see [WorkflowType#start(Context, String,
+  /// Object)].
+  ///
+  /// @param ctx the context of the actor
+  /// @param name the name of the workflow
+  /// @param input the input
+  public void start(Context<?> ctx, String name, I input) {
+    type().start(ctx, name, input);
+  }
+
+  /// As [#start(Context, String, Object)], and the actor gets the outcome as a stored message.
+  ///
+  /// @param ctx the context of the actor
+  /// @param name the name of the workflow
+  /// @param input the input
+  /// @param toMessage puts the outcome into a message; it must not look into the outcome
+  /// @param <M> the type of the actor's messages
+  public <M> void start(
+      Context<M> ctx, String name, I input, Function<Outcome<R>, ? extends M> toMessage) {
+    type().start(ctx, name, input, toMessage);
+  }
+
+  /// Starts a workflow after the commit of the present `@Transactional` method, and never after a
+  /// rollback.
+  ///
+  /// @param name the name of the workflow
+  /// @param input the input
+  /// @return the handle. Wait for its result only after the commit
+  /// @throws IllegalStateException if no transaction is active on the data source of the store
+  public WorkflowHandle<I, R> startInTransaction(String name, I input) {
+    return get(name).start(beans.connection(), input);
+  }
+
+  /// {@return a page of the names of the workflows in a phase, sorted}
+  ///
+  /// @param phase the phase
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names
+  public List<String> list(Phase phase, String after, int limit) {
+    return type().list(beans.system(), phase, after, limit);
+  }
+
+  /// {@return the type of these workflows, as for `flow.child`} See [ActorRefs#type()].
+  public WorkflowType<I, R> type() {
+    return beans.type();
+  }
+}

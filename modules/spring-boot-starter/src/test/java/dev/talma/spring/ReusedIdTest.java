@@ -1,0 +1,76 @@
+package dev.talma.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Done;
+import dev.talma.Request;
+import dev.talma.RequestFailedException;
+import dev.talma.codec.RemoteCause;
+import dev.talma.store.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.web.server.ResponseStatusException;
+
+class ReusedIdTest {
+  record Pay(int amount) implements Request<Pay, Done> {}
+
+  private static RuntimeException refusal() {
+    var type =
+        ActorType.of(
+                "till",
+                Pay.class,
+                () ->
+                    Actor.stateful(
+                        () -> 0,
+                        (Integer sum, Pay pay, Context<Pay> ctx) -> {
+                          ctx.reply(pay);
+                          return sum + pay.amount;
+                        }))
+            .withState(Integer.class)
+            .durable()
+            .withRequestComparison();
+    try (var system =
+        ActorSystem.create(
+            "test", s -> s.withStore(new MemoryStore()).withAskTimeout(Duration.ofSeconds(30)))) {
+      system.actor(type, "1").askOnce("id", new Pay(5));
+      return assertThrows(
+          RequestFailedException.class, () -> system.actor(type, "1").askOnce("id", new Pay(6)));
+    }
+  }
+
+  @Test
+  void statusIs422InMvcAndWebFluxAlsoFromAnotherNode() {
+    RuntimeException local = refusal();
+    var remote =
+        new RemoteCause(
+            local.getCause().getClass().getName(), "reused", true, new StackTraceElement[0]);
+    for (Exception each :
+        List.of(
+            local, new CompletionException(local), new RequestFailedException("failed", remote))) {
+      var response = new MockHttpServletResponse();
+      new AskExceptionResolver()
+          .resolveException(new MockHttpServletRequest(), response, null, each);
+      assertEquals(422, response.getStatus());
+      var reactive = new TalmaWebFluxAutoConfiguration().talmaExceptionHandler().handle(null, each);
+      assertEquals(
+          422,
+          assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
+    }
+  }
+
+  @Test
+  void otherIllegalArgumentOfActorKeepsItsStatus() {
+    var failure = new RequestFailedException("failed", new IllegalArgumentException());
+    assertThat(FailedAsks.withStatus(failure)).isSameAs(failure);
+  }
+}

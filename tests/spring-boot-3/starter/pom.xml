@@ -1,0 +1,53 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>dev.talma</groupId>
+    <artifactId>talma-tests-spring-boot-3</artifactId>
+    <version>1</version>
+  </parent>
+  <artifactId>talma-tests-spring-boot-3-starter</artifactId>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-micrometer</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-observer</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-opentelemetry</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-jdbc</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-webflux</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+    </dependency>
+  </dependencies>
+</project>
