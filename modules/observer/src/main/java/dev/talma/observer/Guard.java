@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -14,26 +13,16 @@ import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Decides which requests get an answer, and tells the browser what the page may do.
+/// Decides which requests the own server answers.
 ///
-/// These attacks come from a browser on the same machine:
-///
-/// - *Another site sends requests to the page.* A browser says from which site a request comes, and
-///   the guard refuses requests of other sites.
-/// - *DNS rebinding*: another site gives its own name the address of this machine. Then the browser
-///   takes the page for a part of this site. But the header `Host` contains the name of the site.
-///   So without a password, the guard accepts only the names of the loopback interface.
-/// - *Code in the name of an actor*: the page writes all texts as texts. Besides, the browser runs
-///   only scripts from the files of the page.
+/// In *DNS rebinding*, another site gives its own name the address of this machine. Then the
+/// browser takes the page for a part of this site. But the header `Host` contains the name of the
+/// site. So without a password, the guard accepts only the names of the loopback interface.
 final class Guard {
   private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
 
   /// After a wrong password, the next wrong password has to wait.
   private static final Duration PAUSE = Duration.ofMillis(500);
-
-  private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
-          + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
   private final Optional<byte[]> password;
   private final ReentrantLock wrong = new ReentrantLock();
@@ -43,32 +32,29 @@ final class Guard {
     this.password = password.map(Guard::digest);
   }
 
-  /// {@return whether the request may be answered} If not, this method has sent the reason.
-  boolean admits(HttpExchange exchange) throws IOException {
-    Headers reply = exchange.getResponseHeaders();
-    reply.set("Content-Security-Policy", POLICY);
-    reply.set("X-Content-Type-Options", "nosniff");
-    reply.set("Referrer-Policy", "no-referrer");
-    reply.set("Cross-Origin-Resource-Policy", "same-origin");
-    reply.set("Cross-Origin-Opener-Policy", "same-origin");
-    reply.set("Cache-Control", "no-store");
+  /// {@return the response that refuses a request; empty if the request may be answered}
+  Optional<ObserverPage.Response> refusal(HttpExchange exchange) {
     Headers request = exchange.getRequestHeaders();
     if (password.isEmpty() && !isLoopback(request)) {
-      return refuse(exchange, 421, "This page is only for " + String.join(", ", LOOPBACK));
-    }
-    if (!exchange.getRequestMethod().equals("GET") && isFromAnotherSite(request)) {
-      return refuse(exchange, 403, "Another site has sent this request");
+      return Optional.of(
+          ObserverPage.refusal(
+              421,
+              "This page is only for localhost. Behind a proxy, let the proxy send that name as the header Host, or give the page a password"));
     }
     if (password.isPresent() && !isRight(request, password.get())) {
-      reply.set("WWW-Authenticate", "Basic realm=\"Talma observer\", charset=\"UTF-8\"");
-      return refuse(exchange, 401, "The page needs its password");
+      exchange
+          .getResponseHeaders()
+          .set("WWW-Authenticate", "Basic realm=\"Talma observer\", charset=\"UTF-8\"");
+      return Optional.of(ObserverPage.refusal(401, "The page needs its password"));
     }
-    return true;
+    return Optional.empty();
   }
 
-  private static boolean refuse(HttpExchange exchange, int status, String why) throws IOException {
-    WebServer.send(exchange, status, "text/plain", why.getBytes(UTF_8));
-    return false;
+  /// {@return the name that the user has entered, which nothing confirms; empty if there is none}
+  String user(Headers request) {
+    String text = credentials(request).orElse("");
+    int colon = text.indexOf(':');
+    return colon <= 0 ? "" : "the unverified user " + text.substring(0, colon);
   }
 
   private static boolean isLoopback(Headers request) {
@@ -76,24 +62,20 @@ final class Guard {
     return host != null && LOOPBACK.contains(host.replaceFirst(":\\d+$", ""));
   }
 
-  /// All browsers send `Origin` with a POST. Tools such as curl send neither header.
-  private static boolean isFromAnotherSite(Headers request) {
-    String site = request.getFirst("Sec-Fetch-Site");
-    String origin = request.getFirst("Origin");
-    String host = request.getFirst("Host");
-    return (site != null && !site.equals("same-origin"))
-        || (origin != null && !origin.replaceFirst("^https?://", "").equals(host));
+  private static Optional<String> credentials(Headers request) {
+    try {
+      return Optional.ofNullable(request.getFirst("Authorization"))
+          .filter(it -> it.startsWith("Basic "))
+          .map(
+              it -> new String(Base64.getDecoder().decode(it.substring("Basic ".length())), UTF_8));
+    } catch (IllegalArgumentException notBase64) {
+      return Optional.empty();
+    }
   }
 
   private boolean isRight(Headers request, byte[] expected) {
-    String given = request.getFirst("Authorization");
-    if (given == null || !given.startsWith("Basic ")) {
-      return false;
-    }
-    String text;
-    try {
-      text = new String(Base64.getDecoder().decode(given.substring("Basic ".length())), UTF_8);
-    } catch (IllegalArgumentException notBase64) {
+    String text = credentials(request).orElse(null);
+    if (text == null) {
       return false;
     }
     // digests have the same length, so the time of the comparison tells nothing about the password

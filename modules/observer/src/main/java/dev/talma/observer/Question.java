@@ -36,7 +36,7 @@ sealed interface Question {
   ///
   /// @param path the path of the actor
   /// @param kill whether to kill the actor
-  /// @param by the operator, for the log; the [WebServer] sets it
+  /// @param by the operator, for the log; [Questions] sets it
   record Stop(String path, boolean kill, Optional<String> by)
       implements Question, Request<Question, Reply> {}
 
@@ -59,7 +59,7 @@ sealed interface Question {
   /// @param action see [Intervention#action()]
   /// @param actorType see [Intervention#type()]
   /// @param name see [Intervention#name()]
-  /// @param by the operator, for the log; the [WebServer] sets it
+  /// @param by the operator, for the log; [Questions] sets it
   record Intervene(Intervention.Action action, String actorType, String name, Optional<String> by)
       implements Question, Request<Question, Reply> {}
 
@@ -74,7 +74,7 @@ sealed interface Question {
 
   /// Makes a change. As for [Stop], the page needs control.
   ///
-  /// @param by the operator, for the log; the [WebServer] sets it
+  /// @param by the operator, for the log; [Questions] sets it
   record Mend(Change change, Optional<String> by) implements Question, Request<Question, Reply> {}
 
   /// A timer of the agent sends this message if nobody has asked a question for a while.

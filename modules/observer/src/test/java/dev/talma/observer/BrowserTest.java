@@ -1,9 +1,9 @@
 package dev.talma.observer;
 
-import static dev.talma.observer.Browsers.all;
-import static dev.talma.observer.Browsers.browser;
-import static dev.talma.observer.Browsers.errors;
-import static dev.talma.observer.Browsers.text;
+import static dev.talma.support.Browsers.all;
+import static dev.talma.support.Browsers.browser;
+import static dev.talma.support.Browsers.errors;
+import static dev.talma.support.Browsers.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -71,6 +71,20 @@ class GuardTest {
   }
 
   @Test
+  void pageWorksBehindAProxyWithAPrefix() {
+    URI page = Observer.open(system).address();
+    for (String file : new String[] {"/", "/page.js", "/admin/", "/admin/parts.js"}) {
+      String response = Http.get(page, file);
+      assertStatus(200, response);
+      assertFalse(
+          response.matches("(?s).*[\"`]/(ask|[a-z]+\\.).*"), file + " has an absolute path");
+    }
+    String proxy = "Origin: http://shop.example";
+    assertStatus(200, Http.ask(page, PULSE, proxy, "Sec-Fetch-Site: same-origin"));
+    assertStatus(200, Http.ask(page, PULSE, proxy, "X-Requested-With: XMLHttpRequest"));
+  }
+
+  @Test
   void browserMayOnlyUseFilesOfPage() {
     URI page = Observer.open(system).address();
     String response = Http.get(page, "/");

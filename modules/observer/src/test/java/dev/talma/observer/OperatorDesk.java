@@ -1,10 +1,11 @@
 package dev.talma.observer;
 
-import static dev.talma.observer.Browsers.text;
+import static dev.talma.support.Browsers.text;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
+import dev.talma.support.Browsers;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import java.io.IOException;

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /// The properties of the observer's page.
 ///
@@ -14,6 +15,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param password Password of the page, with at least 12 characters.
 /// @param keyStore PKCS#12 file with the certificate of the page and its key.
 /// @param keyStorePassword Password of the key store.
+/// @param path Path at which the application's web server has the page, instead of an own server.
+///   Needs Spring Security.
+/// @param viewRole Role or authority that may look at the page under the path.
+/// @param controlRole Role or authority that may look and, with control, change.
 @ConfigurationProperties("talma.observer")
 record ObserverProperties(
     @DefaultValue("false") boolean enabled,
@@ -22,7 +27,26 @@ record ObserverProperties(
     @DefaultValue("false") boolean control,
     @Nullable String password,
     @Nullable Path keyStore,
-    @Nullable String keyStorePassword) {
+    @Nullable String keyStorePassword,
+    @Nullable String path,
+    @DefaultValue("TALMA_VIEWER") String viewRole,
+    @DefaultValue("TALMA_OPERATOR") String controlRole) {
+  static final String PATH = "talma.observer.path";
+
+  /// {@return the path without a slash at its end}
+  String folder() {
+    if (path == null || !path.matches("(/(?!\\.+(/|$))[\\w.~-]+)*/?")) {
+      throw new InvalidConfigurationPropertyValueException(
+          PATH, path, "Write a path such as /admin/talma, of letters, digits and . _ ~ -");
+    }
+    if (port != 0 || password != null || keyStore != null || !host.equals("127.0.0.1")) {
+      throw new InvalidConfigurationPropertyValueException(
+          PATH,
+          path,
+          "With a path, the observer has no own server. Remove its port, host, password and key-store");
+    }
+    return path.replaceFirst("/$", "");
+  }
 
   /// {@return a text without the passwords}
   @Override

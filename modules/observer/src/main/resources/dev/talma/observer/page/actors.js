@@ -1,6 +1,6 @@
 // The tree of actors. The browser asks only for the opened parts of the tree.
 
-import { actor, count, list, nothing, number, place, tag } from "/parts.js";
+import { actor, count, list, nothing, number, place, tag } from "./parts.js";
 
 const { button, div, span, table, tbody, td, th, thead, tr } = tag;
 

@@ -1,6 +1,6 @@
 // The members of the cluster, the owners of the names, moves and leases.
 
-import { bar, card, clock, count, list, nothing, number, tag } from "/parts.js";
+import { bar, card, clock, count, list, nothing, number, tag } from "./parts.js";
 
 const { div, li, span, strong, ul } = tag;
 

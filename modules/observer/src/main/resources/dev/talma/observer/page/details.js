@@ -1,9 +1,9 @@
 // Everything about one actor.
 
-import { crashed } from "/failures.js";
-import { count, duration, list, number, simple, tag } from "/parts.js";
-import { due, json } from "/store.js";
-import { workflow } from "/workflow.js";
+import { crashed } from "./failures.js";
+import { count, duration, list, number, simple, tag } from "./parts.js";
+import { due, json } from "./store.js";
+import { workflow } from "./workflow.js";
 
 const { a, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
 

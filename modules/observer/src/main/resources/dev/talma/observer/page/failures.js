@@ -1,6 +1,6 @@
 // Crashes with their causes, and dead letters.
 
-import { actor, brief, card, clock, count, list, nothing, number, place, simple, tag } from "/parts.js";
+import { actor, brief, card, clock, count, list, nothing, number, place, simple, tag } from "./parts.js";
 
 const { code, details, div, li, ol, pre, span, strong, summary } = tag;
 

@@ -1,8 +1,8 @@
 // @ts-check
 // The limits of workflows.
 
-import { changeOne } from "/mend.js";
-import { card, list, number, tag } from "/parts.js";
+import { changeOne } from "./mend.js";
+import { card, list, number, tag } from "./parts.js";
 
 const { button, span } = tag;
 

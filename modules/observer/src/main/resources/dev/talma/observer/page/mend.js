@@ -1,7 +1,7 @@
 // @ts-check
 // Makes changes of stored work, and shows their results.
 
-import { number, tag } from "/parts.js";
+import { number, tag } from "./parts.js";
 
 const { button, div, li, strong, ul } = tag;
 

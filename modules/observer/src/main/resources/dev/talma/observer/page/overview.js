@@ -1,10 +1,10 @@
 // What needs attention, the load, and the busiest actors.
 
-import { h } from "/preact.js";
-import { skipEvent } from "/mend.js";
-import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, simple, tag } from "/parts.js";
-import { types } from "/types.js";
-import { filterWorkflows } from "/workflows.js";
+import { h } from "./preact.js";
+import { skipEvent } from "./mend.js";
+import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, simple, tag } from "./parts.js";
+import { types } from "./types.js";
+import { filterWorkflows } from "./workflows.js";
 
 const { a, article, div, h1, p, span, strong } = tag;
 

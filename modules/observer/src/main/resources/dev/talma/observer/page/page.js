@@ -1,15 +1,15 @@
 // Asks the nodes every two seconds while the page is visible, and shows the replies.
 
-import { h, render } from "/preact.js";
-import { actors, STEP } from "/actors.js";
-import { changes, cluster } from "/cluster.js";
-import { details } from "/details.js";
-import { failures } from "/failures.js";
-import { changeOne, results } from "/mend.js";
-import { overview, troubles } from "/overview.js";
-import { tag } from "/parts.js";
-import { forgetStore, lookAtStore, store, storeNode } from "/store.js";
-import { filterWorkflows, lookAtWorkflows, workflows } from "/workflows.js";
+import { h, render } from "./preact.js";
+import { actors, STEP } from "./actors.js";
+import { changes, cluster } from "./cluster.js";
+import { details } from "./details.js";
+import { failures } from "./failures.js";
+import { changeOne, results } from "./mend.js";
+import { overview, troubles } from "./overview.js";
+import { tag } from "./parts.js";
+import { forgetStore, lookAtStore, store, storeNode } from "./store.js";
+import { filterWorkflows, lookAtWorkflows, workflows } from "./workflows.js";
 
 const { a, button, div, header, img, input, main, nav, span } = tag;
 
@@ -52,14 +52,24 @@ const state = {
 
 // --- questions
 
+/**
+ * The CSRF token of the application that serves the page, as a field of a form.
+ * @type {string}
+ */
+const TOKEN = document.querySelector("meta[name=csrf]")?.getAttribute("content") ?? "";
+
 async function ask(question, node) {
-  const where = node === undefined ? "/ask" : `/ask?node=${encodeURIComponent(node)}`;
+  const where = node === undefined ? "ask" : `ask?node=${encodeURIComponent(node)}`;
   const response = await fetch(where, {
     method: "POST",
-    headers: { "Content-Type": "application/json" },
-    body: JSON.stringify(question),
+    headers: { "Content-Type": TOKEN ? "application/x-www-form-urlencoded;charset=UTF-8" : "application/json", "X-Requested-With": "XMLHttpRequest" },
+    body: TOKEN ? `${TOKEN}&question=${encodeURIComponent(JSON.stringify(question))}` : JSON.stringify(question),
+    redirect: "manual",
     signal: AbortSignal.timeout(["Mend", "Intervene"].includes(question.type) ? PATIENCE_FOR_CHANGES : PATIENCE),
   });
+  if (response.type === "opaqueredirect" || [401, 403].includes(response.status)) {
+    throw new Error("The login has ended, or does not allow this. Reload the page.");
+  }
   if (!response.ok) throw new Error(await response.text());
   return response.json();
 }
@@ -279,7 +289,7 @@ function page() {
     { class: state.shown === null ? "page" : "page with-details" },
     header(
       { class: "top" },
-      a({ class: "brand", href: "#overview" }, img({ src: "/icon.svg", alt: "" }), span(null, name)),
+      a({ class: "brand", href: "#overview" }, img({ src: "./icon.svg", alt: "" }), span(null, name)),
       nav(
         null,
         Object.entries(VIEWS)

@@ -1,8 +1,8 @@
 // Small parts that all views use. Preact writes every text as text, so the name of an actor can
 // never become HTML.
 
-import { h, Component } from "/preact.js";
-import uPlot from "/uplot.js";
+import { h, Component } from "./preact.js";
+import uPlot from "./uplot.js";
 
 /** Makes elements: `tag.div({ class: "card" }, "text")`. */
 /** @type {Record<string, (props: object | null, ...children: unknown[]) => unknown>} */

@@ -1,8 +1,8 @@
 // @ts-check
 // What the store keeps: parked work, workflows, stored actors and reminders.
 
-import { changeAll } from "/mend.js";
-import { actor, brief, card, duration, list, nothing, number, stackTrace, tag } from "/parts.js";
+import { changeAll } from "./mend.js";
+import { actor, brief, card, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
 
 const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 
@@ -119,7 +119,7 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
   };
   return card(
     "Parked work",
-    parked.length > 0 && !state.control ? "This page only looks. To retry, open it with control, or use talma-cli" : null,
+    parked.length > 0 && !state.control ? "This page only looks. To retry, you need the right of control, or talma-cli" : null,
     parked.length > 0 && state.control ? div({ class: "actions all" }, retry(""), receivers.length > 1 || hasMoreParked ? receivers.map(retry) : null) : null,
     parked.length === 0 ? nothing("No message and no reminder is parked.") : parked.map((work) => parkedItem(state, act, work)),
     hasMoreParked ? button({ class: "plain", onClick: more }, "Show more") : null,

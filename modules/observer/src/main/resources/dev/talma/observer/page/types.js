@@ -1,7 +1,7 @@
 // @ts-check
 // The rates and latencies of each type of actors.
 
-import { card, list, nothing, number, simple, tag } from "/parts.js";
+import { card, list, nothing, number, simple, tag } from "./parts.js";
 
 const { span } = tag;
 

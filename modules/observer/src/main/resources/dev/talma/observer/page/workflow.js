@@ -1,8 +1,8 @@
 // @ts-check
 // The timeline of one workflow, and its actions.
 
-import { changeOne } from "/mend.js";
-import { count, duration, stackTrace, tag } from "/parts.js";
+import { changeOne } from "./mend.js";
+import { count, duration, stackTrace, tag } from "./parts.js";
 
 const { button, code, div, h3, li, ol, p, pre, section, span, strong } = tag;
 

@@ -1,11 +1,11 @@
 // @ts-check
 // Finds workflows, and changes all that match.
 
-import { limits } from "/limits.js";
-import { changeAll } from "/mend.js";
-import { actor, brief, card, duration, list, nothing, tag } from "/parts.js";
-import { chip, storeNode } from "/store.js";
-import { ACTIONS } from "/workflow.js";
+import { limits } from "./limits.js";
+import { changeAll } from "./mend.js";
+import { actor, brief, card, duration, list, nothing, tag } from "./parts.js";
+import { chip, storeNode } from "./store.js";
+import { ACTIONS } from "./workflow.js";
 
 const { button, div, input, label, option, p, select, span } = tag;
 
@@ -74,7 +74,7 @@ export function workflows(state, act) {
     null,
     card(
       "Workflows",
-      state.control ? null : "This page only looks. To mend workflows, open it with control, or use talma-cli",
+      state.control ? null : "This page only looks. To mend workflows, you need the right of control, or talma-cli",
       filters(act),
       found === null ? nothing("Asking…") : found.type === "Failed" ? p({ class: "error" }, found.reason) : matches(state, act, found),
     ),

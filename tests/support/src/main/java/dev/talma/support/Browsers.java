@@ -1,4 +1,4 @@
-package dev.talma.observer;
+package dev.talma.support;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,7 +20,7 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 
 /// Starts Chromium, and reads its page.
-final class Browsers {
+public final class Browsers {
   private static final Logger LOG = Logger.getLogger("org.openqa.selenium");
 
   private Browsers() {}
@@ -32,7 +32,7 @@ final class Browsers {
         .findFirst();
   }
 
-  static ChromeDriver browser() {
+  public static ChromeDriver browser() {
     LOG.setLevel(Level.SEVERE); // the driver warns that it does not know the newest browsers
     Optional<Path> driver = find("chromedriver");
     Optional<Path> chromium = find("chromium");
@@ -63,18 +63,18 @@ final class Browsers {
         options);
   }
 
-  static String text(ChromeDriver browser, String selector) {
+  public static String text(ChromeDriver browser, String selector) {
     return String.valueOf(
         browser.executeScript(
             "return document.querySelector(arguments[0])?.innerText ?? ''", selector));
   }
 
-  static List<WebElement> all(ChromeDriver browser, String selector) {
+  public static List<WebElement> all(ChromeDriver browser, String selector) {
     return browser.findElements(By.cssSelector(selector));
   }
 
   /// {@return what the browser has complained about, such as code that the page may not run}
-  static List<String> errors(ChromeDriver browser) {
+  public static List<String> errors(ChromeDriver browser) {
     return browser.manage().logs().get(LogType.BROWSER).getAll().stream()
         .filter(entry -> entry.getLevel().intValue() >= Level.WARNING.intValue())
         .map(LogEntry::getMessage)
