@@ -8,6 +8,7 @@ import static dev.talma.benchmarks.Side.PEKKO;
 import dev.talma.benchmarks.workload.Ask;
 import dev.talma.benchmarks.workload.AskingActors;
 import dev.talma.benchmarks.workload.AskingThreads;
+import dev.talma.benchmarks.workload.BacklogProbe;
 import dev.talma.benchmarks.workload.Big;
 import dev.talma.benchmarks.workload.BlockedProbe;
 import dev.talma.benchmarks.workload.FanIn;
@@ -25,6 +26,7 @@ import dev.talma.benchmarks.workload.Spawn;
 import dev.talma.benchmarks.workload.StartProbe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -81,6 +83,7 @@ final class Catalogue {
                 .target(EVENTS, ofPekko(0.1))
                 .target(LOOP, ofPekko(0.25))),
         ask(),
+        askWithBacklog(),
         standard(
             "ask-partners",
             "25 actors each ask a partner 25,000 times (Pekko: plain messages); ns per ask",
@@ -126,6 +129,23 @@ final class Catalogue {
         firstRemoteMessages(),
         ScaleRow.row(),
         cores());
+  }
+
+  private static Row askWithBacklog() {
+    var job =
+        new Job.Probe(BacklogProbe.class.getName(), List.of(), List.of("-XX:+AlwaysPreTouch"));
+    return standard(
+        "ask-backlog",
+        "actors with full mailboxes ask once for each message; ns per message",
+        backlog(job, "PARTNERS", "25 full mailboxes, an ask for each message"),
+        backlog(job, "RANDOM", "50,000 transfers among 1,000 accounts"));
+  }
+
+  private static Line backlog(Job job, String shape, String title) {
+    return Line.of("ask-backlog-" + shape.toLowerCase(Locale.ROOT), title, "ns")
+        .with(EVENTS, job, "events-" + shape)
+        .with(LOOP, job, "loop-" + shape)
+        .target(EVENTS, new Target.Ratio(LOOP, 1));
   }
 
   private static Row ask() {

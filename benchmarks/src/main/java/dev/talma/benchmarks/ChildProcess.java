@@ -27,14 +27,14 @@ final class ChildProcess {
               .redirectOutput(output.toFile())
               .redirectError(errors.toFile())
               .start();
-      var killer = new Thread(process::destroyForcibly); // runs if this JVM ends first
+      var killer = new Thread(() -> end(process)); // runs if this JVM ends first
       Runtime.getRuntime().addShutdownHook(killer);
       try {
         if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new JobFailedException("did not end within " + timeout.toSeconds() + " s");
         }
       } finally {
-        process.destroyForcibly();
+        end(process);
         Runtime.getRuntime().removeShutdownHook(killer);
       }
       if (process.exitValue() != 0) {
@@ -45,6 +45,15 @@ final class ChildProcess {
     } catch (IOException e) {
       throw new JobFailedException(e.toString());
     }
+  }
+
+  /// Lets the shutdown hooks of a program stop its servers, and then kills what is left.
+  private static void end(Process process) {
+    List<ProcessHandle> children = process.descendants().toList();
+    process.destroy();
+    var _ = process.onExit().completeOnTimeout(process, 20, TimeUnit.SECONDS).join();
+    process.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   /// {@return the line of the error output that most likely says why the program failed}

@@ -84,7 +84,7 @@ final class DurableRows {
                 .target(EVENTS, new Target.AtMost(2))));
   }
 
-  private static Line line(String row, Job job, String metric, String title, String unit) {
+  static Line line(String row, Job job, String metric, String title, String unit) {
     return Line.of(row + "-" + metric, title, unit).with(EVENTS, job, metric);
   }
 

@@ -7,7 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 
-/// Measures Talma and other actor systems, and prints one table.
+/// Measures Talma and other actor systems, and prints each row when it is measured. Several rows
+/// are also printed as one table at the end.
 ///
 /// Each figure is the median of all samples of several new processes. For each row, the compared
 /// systems take turns. The exit code is 1 if a job failed, and 2 if the command line is wrong. A
@@ -88,19 +89,25 @@ public final class Main {
       for (var row : options.rows()) {
         progress.next(row);
         var measurement = new Measurement(jobRunner, sides, options.effort());
+        var ofRow = new Table(sides);
         for (var result : measurement.measure(row)) {
           results.add(result);
           table.add(result);
+          ofRow.add(result);
+        }
+        progress.end();
+        System.out.println(ofRow);
+        if (options.json().isPresent()) {
+          write(
+              options.json().get(),
+              JsonReport.of(machine, options.effort(), options.forks(), results));
         }
       }
     }
-    progress.end();
-    System.out.print(table);
-    System.out.printf("%nmeasured in %s min%n", progress.elapsed());
-    if (options.json().isPresent()) {
-      write(
-          options.json().get(), JsonReport.of(machine, options.effort(), options.forks(), results));
+    if (options.rows().size() > 1) {
+      System.out.printf("All rows:%n%n%s%n", table);
     }
+    System.out.printf("measured in %s min%n", progress.elapsed());
     return !table.hasFailures();
   }
 

@@ -4,6 +4,8 @@ import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
 
+import dev.talma.benchmarks.durable.CpuProbe;
+import dev.talma.benchmarks.durable.DistanceProbe;
 import dev.talma.benchmarks.durable.LimitProbe;
 import dev.talma.benchmarks.durable.WorkflowProbe;
 import dev.talma.benchmarks.durable.WorkflowQueueProbe;
@@ -17,7 +19,7 @@ final class WorkflowRows {
   private WorkflowRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(rates(), sizes(), queue(), limit(), backlog());
+    return Stream.of(rates(), cpu(), distance(), sizes(), queue(), limit(), backlog());
   }
 
   private static Row rates() {
@@ -32,7 +34,7 @@ final class WorkflowRows {
             atLeast(8, line(job, "many", "workflows of three steps, 200 callers", "1/s")),
             line(job, "many-median", "  time until the result, median", "ms"),
             line(job, "many-log", "  PostgreSQL's log for each", "B"),
-            atLeast(1, line(job, "one", "workflows of three steps, one caller", "1/s"))));
+            atLeast(1.5, line(job, "one", "workflows of three steps, one caller", "1/s"))));
   }
 
   private static Line line(Job job, String metric, String title, String unit) {
@@ -46,6 +48,44 @@ final class WorkflowRows {
   private static Line atLeast(double ratio, Line line) {
     return line.target(
         EVENTS, new Target.AtLeastRatio(DBOS, ratio), new Target.AtLeastRatio(DBOS_50, ratio));
+  }
+
+  private static Row cpu() {
+    String name = "workflows-cpu";
+    var job = new Job.Probe(CpuProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(6));
+    return new Row(
+        name,
+        "CPU time of the JVM and PostgreSQL: small changes, workflows, and large states",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            DurableRows.line(name, job, "small", "CPU time of a small change", "µs"),
+            DurableRows.line(name, job, "workflow", "CPU time of a workflow of three steps", "µs"),
+            DurableRows.line(name, job, "workflow-server", "  in PostgreSQL", "µs"),
+            DurableRows.line(name, job, "workflow-cost", "  in small changes", "x")
+                .target(EVENTS, new Target.AtMost(6)),
+            DurableRows.line(name, job, "large", "CPU time of a change of 100 kB", "µs"),
+            DurableRows.line(name, job, "large-server", "  in PostgreSQL", "µs"),
+            DurableRows.line(name, job, "large-cost", "  in small changes", "x")
+                .target(EVENTS, new Target.AtMost(15))));
+  }
+
+  private static Row distance() {
+    String name = "workflows-distant";
+    var job = new Job.Probe(DistanceProbe.class.getName(), List.of(), List.of());
+    return new Row(
+        name,
+        "one workflow after the other, with 3 ms to PostgreSQL and back",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            DurableRows.line(name, job, "trip", "a distant database: one round trip", "ms"),
+            DurableRows.line(name, job, "median", "a workflow of three steps, median", "ms"),
+            DurableRows.line(name, job, "trips", "  in round trips", "x")
+                .target(EVENTS, new Target.AtMost(5)),
+            DurableRows.line(name, job, "slow", "  99th percentile", "ms"),
+            DurableRows.line(name, job, "tail", "  in medians", "x")
+                .target(EVENTS, new Target.AtMost(2))));
   }
 
   private static Row sizes() {

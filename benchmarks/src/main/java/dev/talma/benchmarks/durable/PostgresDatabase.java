@@ -54,6 +54,14 @@ final class PostgresDatabase implements Database {
     return number("select pg_current_wal_insert_lsn() - '0/0'");
   }
 
+  /// {@return the main process of the server}
+  ProcessHandle process() throws SQLException {
+    return ProcessHandle.of(
+            number("select pid from pg_stat_activity where backend_type = 'checkpointer'"))
+        .flatMap(ProcessHandle::parent)
+        .orElseThrow();
+  }
+
   void analyze() throws SQLException {
     execute("analyze");
   }

@@ -5,8 +5,6 @@ import static dev.talma.benchmarks.durable.DurableProbe.print;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicLongArray;
 
 /// Measures workflows of three steps. The engines take turns in this process, on one database.
 ///
@@ -14,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// metrics are `many` and `one` (per second), `many-median` (milliseconds) and `many-log` (bytes).
 /// [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class WorkflowProbe {
-  private static final int CALLERS = 200;
+
   private static final int WARMUPS = 4;
   private static final Duration MANY = Duration.ofSeconds(3);
   private static final Duration ONE = Duration.ofSeconds(1);
@@ -41,9 +39,10 @@ public final class WorkflowProbe {
       }
       for (Side side : sides) {
         long stored = database.number(side.engine.countOfResults());
-        if (stored != side.names.get()) {
+        if (stored != side.workflows.started()) {
           throw new IllegalStateException(
-              "%s has stored %d of %d results".formatted(side.key, stored, side.names.get()));
+              "%s has stored %d of %d results"
+                  .formatted(side.key, stored, side.workflows.started()));
         }
       }
     }
@@ -51,41 +50,23 @@ public final class WorkflowProbe {
     Runtime.getRuntime().halt(0); // a thread of a library may still run
   }
 
-  /// An engine, as [Callers] need it: each change is a new workflow.
-  private static final class Side implements Accounts {
-    private final String key;
-    private final WorkflowEngine engine;
-    private final AtomicLong names = new AtomicLong();
-    private final AtomicLongArray counts = new AtomicLongArray(CALLERS);
-
+  private record Side(String key, WorkflowEngine engine, NewWorkflows workflows) {
     Side(String key, WorkflowEngine engine) {
-      this.key = key;
-      this.engine = engine;
+      this(key, engine, new NewWorkflows(engine));
     }
 
     void measure(PostgresDatabase database, int round) throws InterruptedException, SQLException {
       long log = database.logBytes();
-      long before = names.get();
-      Callers.Result many = Callers.run(this, CALLERS, MANY);
+      long before = workflows.started();
+      Callers.Result many = Callers.run(workflows, NewWorkflows.CALLERS, MANY);
       print(round, key + "-many", many.perSecond());
       print(round, key + "-many-median", many.median());
       print(
-          round, key + "-many-log", (database.logBytes() - log) / (double) (names.get() - before));
-      print(round, key + "-one", Callers.run(this, 1, ONE).perSecond());
+          round,
+          key + "-many-log",
+          (database.logBytes() - log) / (double) (workflows.started() - before));
+      print(round, key + "-one", Callers.run(workflows, 1, ONE).perSecond());
       engine.rest();
     }
-
-    @Override
-    public long change(int caller) {
-      String name = "order-" + names.incrementAndGet();
-      String result = engine.run(name);
-      if (!result.equals(name + "+++")) {
-        throw new IllegalStateException(name + " has the result " + result);
-      }
-      return counts.incrementAndGet(caller);
-    }
-
-    @Override
-    public void close() {}
   }
 }
