@@ -247,7 +247,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   }
 
   /// Runs the actor until the inbox is empty, the actor has handled [#BATCH] messages, or the
-  /// worker loses its lane.
+  /// worker has to leave it: see [Worker#tick()].
   ///
   /// @return whether the actor has fallen asleep. If so, another worker may already run the actor
   private boolean run(Worker worker) {

@@ -40,7 +40,8 @@ final class ActorRows {
           then excluded.expires else s.expires end
       """;
   private static final String LOAD =
-      INSERT
+      PostgresSession.BY_KEY
+          + INSERT
           + "select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r $order\n"
           + OR_TAKE_OVER.formatted("greatest($epoch, s.epoch + 1)") // see Sequences
           + "returning type, name, epoch, revision, body";

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes changes into the tables.
 final class ChangeRows {
-  /// A change that keeps an expired state does not shorten the lease of its row.
+  /// A change that keeps an expired state does not shorten the lease of its row. With a plain
+  /// comparison of the types, the server could also plan to read the whole index in its order.
   private static final String UPDATE =
       """
       update talma_state set %s
@@ -32,17 +33,18 @@ final class ChangeRows {
           then talma_state.expires else r.expires end,
         body = case when r.kept then talma_state.body else r.body end
       from (select * from $rows as r $order) as r
-      where talma_state.type = r.type and talma_state.name = r.name
+      where talma_state.type = any(array[r.type]) and talma_state.name = r.name
         and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
       returning talma_state.type, talma_state.name\
       """;
 
-  private static final String CHANGE = UPDATE.formatted("");
+  private static final String CHANGE = PostgresSession.BY_KEY + UPDATE.formatted("");
 
   /// As [#CHANGE], with journals and new timers, in one round trip. `is true` lets the server hash
   /// the names, instead of comparing each pair.
   private static final String CHANGE_WITH_JOURNALS =
-      """
+      PostgresSession.BY_KEY
+          + """
       with changed as (%s),
       entries as (insert into talma_entry (type, name, number, tag, body, times) select * from $rows as e
         where ((e.type, e.name) in (select type, name from changed)) is true),
@@ -52,9 +54,9 @@ final class ChangeRows {
           due = excluded.due, period = excluded.period, message = excluded.message)
       select type, name from changed\
       """
-          .formatted(
-              UPDATE.formatted(
-                  """
+              .formatted(
+                  UPDATE.formatted(
+                      """
                   label = case when r.has_work is null then talma_state.label else r.label end,
                   has_work = coalesce(r.has_work, talma_state.has_work),\
                   """));

@@ -26,8 +26,17 @@ final class PostgresSession extends Session {
 
   /// The default costs make the server read 100,000 rows to find 1,000 of them by their keys.
   private static final String PLAN_AGAIN =
-      "select set_config('plan_cache_mode', 'force_custom_plan', true),"
-          + " set_config('random_page_cost', '1', true); ";
+      "set_config('plan_cache_mode', 'force_custom_plan', true),"
+          + " set_config('random_page_cost', '1', true)";
+
+  /// Marks a statement that can reach its rows only by their keys, or by a sequential scan. Without
+  /// such scans, one plan fits tables and groups of all sizes, and the server can keep it.
+  static final String BY_KEY = "/* by key */ ";
+
+  /// These settings last until the commit, so only a transaction of one statement gets them. A
+  /// disabled scan in a trigger of the user would look expensive enough for the JIT compiler.
+  private static final String KEEP_PLAN =
+      ", set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
 
   private final Postgres postgres;
   private final PostgresSettings settings;
@@ -80,8 +89,16 @@ final class PostgresSession extends Session {
       throws SQLException {
     boolean isFirst = !isInTransaction;
     boolean isLast = mode != Mode.WRITE;
-    String before = (isFirst ? opening : "") + (hasFewRows ? "" : PLAN_AGAIN);
-    int skipped = (isFirst ? PostgresSettings.OPENING_STATEMENTS : 0) + (hasFewRows ? 0 : 1);
+    String before;
+    int skipped;
+    if (isFirst) {
+      boolean keepsPlan = isLast && sql.startsWith(BY_KEY);
+      before = opening + (keepsPlan ? KEEP_PLAN : hasFewRows ? "" : ", " + PLAN_AGAIN) + "; ";
+      skipped = PostgresSettings.OPENING_STATEMENTS;
+    } else {
+      before = hasFewRows ? "" : "select " + PLAN_AGAIN + "; ";
+      skipped = hasFewRows ? 0 : 1;
+    }
     hasFewRows = false;
     PreparedStatement statement = prepared(before + sql + (isLast ? "; " + closing() : ""));
     bind(statement, parameters);

@@ -15,12 +15,14 @@ import java.util.OptionalLong;
 /// @param statement the user's `statement_timeout`; zero for none
 /// @param idle the user's `idle_in_transaction_session_timeout`; zero for none
 /// @param lineage see [WalWatch#lineage]
+/// @param prefersLz4 whether the server has lz4, and the user has not chosen a compression
 record PostgresSettings(
     boolean isBehindPooler,
     Duration lock,
     Duration statement,
     Duration idle,
-    OptionalLong lineage) {
+    OptionalLong lineage,
+    boolean prefersLz4) {
   /// The number of statements in an [#opening].
   static final int OPENING_STATEMENTS = 2;
 
@@ -28,7 +30,7 @@ record PostgresSettings(
   private static final Duration LOCK = Duration.ofMillis(250);
 
   private static final String QUERY =
-      "select pg_backend_pid(), %s, %s, %s"
+      "select pg_backend_pid(), %s, %s, %s, exists (select from pg_settings where name = 'default_toast_compression' and source = 'default' and 'lz4' = any(enumvals))"
           .formatted(
               millis("lock_timeout"),
               millis("statement_timeout"),
@@ -55,7 +57,8 @@ record PostgresSettings(
           Duration.ofMillis(row.getLong(2)),
           Duration.ofMillis(row.getLong(3)),
           Duration.ofMillis(row.getLong(4)),
-          WalWatch.lineage(connection));
+          WalWatch.lineage(connection),
+          row.getBoolean(5));
     }
   }
 
@@ -64,7 +67,8 @@ record PostgresSettings(
     return statement.isZero() ? limit : statement;
   }
 
-  /// {@return the statements that begin a transaction} A shorter limit of the user stays.
+  /// {@return the statements that begin a transaction} The last one is a `select` of settings, to
+  /// which the caller may add. A shorter limit of the user stays.
   ///
   /// @param limit how long a statement may take, and how long the server waits for the next one
   /// @param schema an SQL literal with the schema of the tables; empty for the first one in the
@@ -76,13 +80,14 @@ record PostgresSettings(
       sql.append(", ").append(set("lock_timeout", shorter(lock, LOCK)));
       sql.append(", ").append(set("idle_in_transaction_session_timeout", shorter(idle, limit)));
       sql.append(WAIT_FOR_DISK);
+      sql.append(prefersLz4 ? ", set_config('default_toast_compression', 'lz4', true)" : "");
     }
     schema.ifPresent(
         literal ->
             sql.append(", set_config('search_path', ")
                 .append(literal)
                 .append(" || ',' || current_setting('search_path'), true)"));
-    return sql.append("; ").toString();
+    return sql.toString();
   }
 
   private static Duration shorter(Duration users, Duration own) {

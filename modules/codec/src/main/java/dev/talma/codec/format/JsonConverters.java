@@ -304,8 +304,9 @@ final class JsonConverters {
       Collection<?> values, JsonConverter element, String where, JsonConverter.To to) {
     to.enter(where);
     to.out.writeStartArray();
+    String place = "an element of " + where;
     for (Object each : values) {
-      write(element, each, "an element of " + where, to);
+      write(element, each, place, to);
     }
     to.out.writeEndArray();
     to.leave();

@@ -28,6 +28,18 @@ record JsonScalar(Scalar kind) implements JsonConverter {
 
   @Override
   public void write(Object value, To to) {
+    if (kind == Scalar.STRING && value instanceof String text) {
+      to.out.writeString(text);
+    } else if (kind == Scalar.LONG && value instanceof Long number) {
+      to.out.writeNumber(number.longValue());
+    } else if (kind == Scalar.INT && value instanceof Integer number) {
+      to.out.writeNumber(number.intValue());
+    } else {
+      writeText(value, to);
+    }
+  }
+
+  private void writeText(Object value, To to) {
     String text = text(value);
     if (kind == Scalar.BOOLEAN) {
       to.out.writeBoolean((Boolean) value);

@@ -194,6 +194,8 @@ enum Scalar {
   private final Function<Input, Object> reader;
   private final Class<?> type;
 
+  private final Class<?> boxedType;
+
   Scalar(
       int code,
       String text,
@@ -205,6 +207,7 @@ enum Scalar {
     this.writer = writer;
     this.reader = reader;
     this.type = type;
+    this.boxedType = boxed(type);
   }
 
   static @Nullable Scalar of(Class<?> type) {
@@ -225,7 +228,7 @@ enum Scalar {
 
   /// {@return whether a value is of this type}
   boolean holds(Object value) {
-    return boxed(type).isInstance(value);
+    return boxedType.isInstance(value);
   }
 
   void write(Output out, Object value) {

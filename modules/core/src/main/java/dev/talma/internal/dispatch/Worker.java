@@ -53,6 +53,10 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   private volatile boolean standby;
   private volatile boolean dismissed;
   private boolean searching;
+
+  /// Whether the runtime has blocked this thread during the present message.
+  private boolean hasWaited;
+
   private int nextRuns;
   private int turns;
 
@@ -101,10 +105,17 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
     dispatcher.awakeMonitor(); // the monitor watches every lane that has an owner
   }
 
-  /// Counts a handled message. Returns whether the worker still has its lane.
+  /// Counts a handled message. Returns whether the worker may handle another one of its actor: if
+  /// it still has its lane, or if it has waited. The next message would most likely pass a new lane
+  /// on at once, which costs two thread switches.
   public boolean tick() {
     TICKS.setOpaque(this, ticks + 1);
-    return hasLane();
+    if (hasLane()) {
+      return true;
+    }
+    boolean goesOn = hasWaited;
+    hasWaited = false;
+    return goesOn;
   }
 
   boolean hasLane() {
@@ -156,6 +167,7 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   /// Runs actors until the worker loses its lane or finds no actor.
   private void work() {
     int looks = 0;
+    hasWaited = false;
     runsSince = System.nanoTime();
     while (true) {
       Lane held = lane;
@@ -282,6 +294,7 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
 
   /// Gives the lane to another worker before the runtime blocks this thread.
   void passLane() {
+    hasWaited = true;
     Lane held = lane;
     if (held != null) {
       lane = null;

@@ -321,6 +321,7 @@ public final class Committer {
                       : new IllegalStateException(unwritable))));
       return;
     }
+    writer.noteSize(commit.change(), type);
     reportAnswer(writer.save(commit.change(), commit.remarks()), batch, commit.next());
   }
 

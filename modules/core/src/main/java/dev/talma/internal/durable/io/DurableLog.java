@@ -23,9 +23,22 @@ public final class DurableLog {
 
   private final SystemHost host;
   private final Set<String> untranslatable = ConcurrentHashMap.newKeySet();
+  private final Set<String> large = ConcurrentHashMap.newKeySet();
 
   public DurableLog(SystemHost host) {
     this.host = host;
+  }
+
+  /// Logs each type once.
+  void largeState(ActorId actor, int characters) {
+    if (large.add(actor.type())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "The state of {} has grown to {} kB, and each change writes all of it. Split it among more actors, or keep its history as events. This is logged once for each type",
+                  plain(actor),
+                  characters / 1_000));
+    }
   }
 
   void storeTaskFailed(Store store, Throwable cause) {

@@ -47,6 +47,9 @@ public final class StoreWriter {
   /// With more actors in the queue, the store is [crowded][#isCrowded()].
   private static final int CROWD = 100;
 
+  /// With more characters, a change costs as much as dozens of small ones.
+  private static final int LARGE_STATE = 64_000;
+
   public final StoreHealth storeHealth;
   public final StoreAdapter adapter;
   private final Store store;
@@ -127,6 +130,16 @@ public final class StoreWriter {
   /// Whether more actors wait for the store than one call takes.
   public boolean isBehind() {
     return queue.waiting() > StoreQueue.MOST_ACTORS;
+  }
+
+  /// Warns of a state whose size slows its changes down. A library that has a companion, such as
+  /// the workflows, chooses its states itself.
+  void noteSize(Change change, ActorType<?> type) {
+    if (change.state() instanceof Change.StateChange.Replaced(String text)
+        && text.length() > LARGE_STATE
+        && type.companion().isEmpty()) {
+      log.largeState(change.actor(), text.length());
+    }
   }
 
   // --- tasks

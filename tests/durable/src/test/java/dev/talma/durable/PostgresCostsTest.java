@@ -1,0 +1,136 @@
+package dev.talma.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.store.Stores;
+import dev.talma.support.LoggedErrors;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// Checks the work that a change causes in PostgreSQL, by the server's own counters.
+class PostgresCostsTest {
+  record Put(String text) implements Request<Put, String> {}
+
+  private static final ActorType<Put> NOTE =
+      ActorType.of(
+              "note",
+              Put.class,
+              () ->
+                  Actor.<Put, String>stateful(
+                      () -> "",
+                      (former, put, ctx) -> {
+                        ctx.reply(put, former);
+                        return put.text();
+                      }))
+          .withState(String.class)
+          .durable();
+
+  private PGSimpleDataSource source;
+
+  @BeforeEach
+  void newSchema() throws SQLException {
+    source = TestPostgres.newSchema();
+  }
+
+  private ActorSystem open() {
+    return ActorSystem.create(
+        "costs", s -> s.withStore(Stores.postgres(source)).withAskTimeout(Duration.ofMinutes(1)));
+  }
+
+  @Test
+  void planFromTinyTableReadsNoOtherRowsWhenTheTableHasGrown() throws SQLException {
+    int rows = 5_000;
+    int changes = 100;
+    try (var system = open()) {
+      ActorRef<Put> note = system.actor(NOTE, "z");
+      assertEquals("", note.ask(new Put("0")));
+      execute("alter table talma_state set (autovacuum_enabled = off); analyze talma_state");
+      for (int i = 1; i <= changes; i++) {
+        assertEquals("" + (i - 1), note.ask(new Put("" + i)));
+        if (i == changes / 2) {
+          execute(
+              "insert into talma_state (type, name, epoch, revision, changed) select 'note', n, 1, 1, now() from generate_series(1, %d) as n"
+                  .formatted(rows));
+        }
+      }
+    }
+
+    String table = " from pg_stat_user_tables where relid = 'talma_state'::regclass";
+    Await.until("the server has counted", () -> number("select n_tup_upd" + table) > changes);
+    long read = number("select seq_tup_read + idx_tup_fetch" + table);
+    // a background job may scan the table a few times; a bad plan does it for each change
+    assertTrue(read < 10 * rows, read + " rows were read");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', lz4", "-c default_toast_compression=pglz, pglz"})
+  void largeStateGetsLz4UnlessTheUserHasChosen(String options, String method) throws SQLException {
+    assumeTrue(
+        number(
+                "select count(*) from pg_settings where name = 'default_toast_compression' and 'lz4' = any(enumvals)")
+            == 1,
+        "This PostgreSQL has no lz4");
+    source.setOptions(options);
+    String large = "0123456789".repeat(5_000);
+    try (var system = open()) {
+      assertEquals("", system.actor(NOTE, "a").ask(new Put(large)));
+    }
+
+    assertEquals(
+        1,
+        number(
+            "select count(*) from talma_state where pg_column_compression(body) = '"
+                + method
+                + "'"));
+    try (var system = open()) {
+      assertEquals(large, system.actor(NOTE, "a").ask(new Put("")));
+    }
+  }
+
+  @Test
+  void largeStateIsLoggedOnceWithTheRemedy() {
+    try (var log = new LoggedErrors(Level.WARN)) {
+      try (var system = open()) {
+        assertEquals("", system.actor(NOTE, "small").ask(new Put("x".repeat(60_000))));
+        assertEquals("", system.actor(NOTE, "a").ask(new Put("x".repeat(100_000))));
+        assertEquals("", system.actor(NOTE, "b").ask(new Put("x".repeat(200_000))));
+      }
+      List<String> lines = log.messages().stream().filter(it -> it.contains("has grown")).toList();
+      assertEquals(1, lines.size(), lines::toString);
+      assertTrue(
+          lines.getFirst().matches(".*note:a has grown to 100 kB.*Split it.*"), lines::toString);
+    }
+  }
+
+  private void execute(String sql) throws SQLException {
+    try (var connection = source.getConnection();
+        var statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private long number(String query) throws SQLException {
+    try (var connection = source.getConnection();
+        var statement = connection.createStatement();
+        var row = statement.executeQuery(query)) {
+      assertTrue(row.next());
+      return row.getLong(1);
+    }
+  }
+}
