@@ -23,6 +23,7 @@ final class ClassInitializer implements Runnable {
       Supervision$Plain
       SystemSettings
       durable.Intervention$Action
+      durable.OwnTransaction$Manager
       durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef
@@ -59,6 +60,7 @@ final class ClassInitializer implements Runnable {
       internal.Queries
       internal.RepeatingAsk
       internal.RequestShape
+      internal.StartChecks
       internal.StopChildren
       internal.SystemShutdown
       internal.SystemSignal$1
@@ -103,6 +105,7 @@ final class ClassInitializer implements Runnable {
       internal.work.Need
       internal.work.Steps
       jdbc.PoolBypass
+      jdbc.RecordTable
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
       observation.DeadLetter$Reason
