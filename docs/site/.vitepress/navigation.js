@@ -9,12 +9,8 @@ const PARTS = {
     Workflows: 'docs/manual/workflows.md',
     Testing: 'docs/manual/testing.md',
     'The cluster': 'docs/manual/cluster.md',
-    'Spring Boot': {
-      'A first service': 'docs/manual/spring-boot.md',
-      'Beans, web and tests': 'docs/manual/spring/actors.md',
-      'Run a service': 'docs/manual/spring/operation.md',
-      'A sample service': 'docs/manual/sample.md',
-    },
+    'Spring Boot': 'docs/manual/spring-boot.md',
+    'A sample service': 'docs/manual/sample.md',
     'Queries, transactions, events': 'docs/manual/data.md',
     'Streams and topics': 'docs/manual/streams.md',
     'OTP behaviours': 'docs/manual/otp.md',
@@ -46,6 +42,7 @@ const PARTS = {
     },
     'Streams and topics': 'docs/reference/streams.md',
     OTP: 'docs/reference/otp.md',
+    'Spring Boot': 'docs/reference/spring.md',
     'Spring properties': 'docs/reference/properties.md',
     Operations: {
       Problems: 'docs/reference/problems.md',
