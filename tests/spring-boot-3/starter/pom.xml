@@ -9,6 +9,10 @@
   </parent>
   <artifactId>talma-tests-spring-boot-3-starter</artifactId>
 
+  <properties>
+    <selenium.version>4.35.0</selenium.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.talma</groupId>
@@ -48,6 +52,18 @@
     <dependency>
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-config</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
     </dependency>
   </dependencies>
 </project>

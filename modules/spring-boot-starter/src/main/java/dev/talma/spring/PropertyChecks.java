@@ -61,8 +61,9 @@ final class PropertyChecks {
     try {
       return change.apply(settings);
     } catch (IllegalArgumentException refused) {
-      throw new InvalidConfigurationPropertyValueException(
-          property, text(property).orElse(null), refused.getMessage(), refused);
+      var named = refusal(property, String.valueOf(refused.getMessage()));
+      named.addSuppressed(refused); // in Spring Boot 3.5, this exception takes no cause
+      throw named;
     }
   }
 

@@ -42,7 +42,10 @@ class TalmaAutoConfigurationTest {
           assertThat(system.name()).isEqualTo("application");
           assertThat(system.settings())
               .usingRecursiveComparison()
-              .isEqualTo(SystemSettings.defaults());
+              .isEqualTo(
+                  SystemSettings.defaults()
+                      .withTransactionManager(
+                          system.settings().transactionManager().orElseThrow()));
         });
   }
 
@@ -67,6 +70,8 @@ class TalmaAutoConfigurationTest {
                   .usingRecursiveComparison()
                   .isEqualTo(
                       SystemSettings.defaults()
+                          .withTransactionManager(
+                              system.settings().transactionManager().orElseThrow())
                           .withAskTimeout(Duration.ofSeconds(1))
                           .withStopTimeout(Duration.ofSeconds(2))
                           .withShutdownTimeout(Duration.ofSeconds(3))

@@ -50,7 +50,7 @@ final class DatabaseImports extends AutoConfigurationImportSelector {
     boolean hasOwn = needs.hasDatabase() || namesDatabase(environment);
     boolean hasJpa = true;
     if (!hasOwn) {
-      var database = new TestDatabase(environment);
+      var database = new TestDatabase(environment, TestDatabase.HAS_H2);
       ((BeanDefinitionRegistry) beans)
           .registerBeanDefinition(
               "talmaTestDatabase", new RootBeanDefinition(TestDatabase.class, () -> database));

@@ -26,12 +26,14 @@ final class TestDatabase implements DisposableBean {
   static final String URL = "spring.datasource.url";
   static final boolean HAS_H2 = ClassUtils.isPresent("org.h2.Driver", null);
 
+  private final boolean isH2;
   private final Path folder;
   private final String url;
 
   /// Replaces each property that leads to the database of the application.
-  TestDatabase(ConfigurableEnvironment environment) {
-    if (!HAS_H2 && !ClassUtils.isPresent("org.sqlite.JDBC", null)) {
+  TestDatabase(ConfigurableEnvironment environment, boolean isH2) {
+    this.isH2 = isH2;
+    if (!isH2 && !ClassUtils.isPresent("org.sqlite.JDBC", null)) {
       throw needsH2();
     }
     try {
@@ -40,7 +42,7 @@ final class TestDatabase implements DisposableBean {
       throw new UncheckedIOException(e);
     }
     url =
-        HAS_H2
+        isH2
             ? "jdbc:h2:mem:%s;DB_CLOSE_DELAY=-1;DB_CLOSE_ON_EXIT=FALSE%s"
                 .formatted(folder.getFileName(), modeOf(urlOf(environment)))
             : "jdbc:sqlite:%s?transaction_mode=IMMEDIATE&busy_timeout=30000&synchronous=OFF"
@@ -85,12 +87,12 @@ final class TestDatabase implements DisposableBean {
               "password",
               "",
               "driver-class-name",
-              HAS_H2 ? "org.h2.Driver" : "org.sqlite.JDBC")
+              isH2 ? "org.h2.Driver" : "org.sqlite.JDBC")
           .forEach((key, value) -> all.put("spring." + tool + "." + key, value));
     }
     all.put("spring.jpa.database-platform", "org.hibernate.dialect.H2Dialect");
     all.put("spring.jpa.properties.hibernate.dialect", "org.hibernate.dialect.H2Dialect");
-    if (!HAS_H2) { // otherwise, each connection of the pool would want the write lock
+    if (!isH2) { // otherwise, each connection of the pool would want the write lock
       all.put("spring.datasource.hikari.auto-commit", true);
     }
     all.keySet().removeIf(key -> !environment.containsProperty(key));
@@ -101,7 +103,7 @@ final class TestDatabase implements DisposableBean {
 
   /// Called before a test.
   void save() throws SQLException {
-    run(List.of((HAS_H2 ? "script to " : "backup to ") + copy()));
+    run(List.of((isH2 ? "script to " : "backup to ") + copy()));
   }
 
   /// Undoes the changes of a test. Sequences go on, because JPA keeps some of their values in
@@ -110,7 +112,7 @@ final class TestDatabase implements DisposableBean {
     if (!Files.exists(folder.resolve("copy"))) {
       return; // the test has replaced its context
     }
-    if (!HAS_H2) {
+    if (!isH2) {
       run(List.of("restore from " + copy()));
       return;
     }
@@ -148,7 +150,7 @@ final class TestDatabase implements DisposableBean {
 
   @Override
   public void destroy() throws SQLException {
-    if (HAS_H2) {
+    if (isH2) {
       run(List.of("set db_close_delay 0"));
     }
     boolean _ = FileSystemUtils.deleteRecursively(folder.toFile());
