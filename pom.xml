@@ -387,6 +387,7 @@
             <failOnError>true</failOnError>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption> <!-- javadoc runs for seconds -->
             <notimestamp>true</notimestamp>
             <bottom>Talma ${project.version}, Apache-2.0</bottom>
             <detectJavaApiLink>false</detectJavaApiLink>
@@ -475,7 +476,7 @@
         </property>
       </activation>
       <properties>
-        <talma.jvm>-XX:TieredStopAtLevel=1 -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
+        <talma.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
       </properties>
     </profile>
 

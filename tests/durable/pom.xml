@@ -17,8 +17,6 @@
 
   <properties>
     <talma.forks>3</talma.forks>
-    <!-- A JVM for each class: ClosedSystemTest must not meet the threads of earlier actor systems. -->
-    <reuseForks>false</reuseForks>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
 

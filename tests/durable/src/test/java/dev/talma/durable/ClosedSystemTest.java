@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import dev.talma.support.JavaProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -32,11 +33,17 @@ class ClosedSystemTest {
   }
 
   /// A development server often starts an application again with a new class loader, but keeps the
-  /// class loader of the libraries.
+  /// class loader of the libraries. The check has a JVM of its own, because its system must be the
+  /// first one, which starts the shared threads.
   @Test
   @Tag("DU-21")
   void closedSystemDoesNotKeepClassLoaderOfApplication() throws Exception {
-    WeakReference<ClassLoader> application = startAndClose();
+    Process check = new ProcessBuilder(JavaProcess.command(System.getProperty("java.class.path"), ClosedSystemTest.class)).redirectErrorStream(true).start();
+try { String output = check.inputReader().readAllAsString(); assertEquals(0, check.waitFor(), output); } finally { check.destroyForcibly(); }
+}
+
+public static void main(String[] args) throws Exception {
+WeakReference<ClassLoader> application = startAndClose();
     Await.untilPasses(
         () -> {
           System.gc();

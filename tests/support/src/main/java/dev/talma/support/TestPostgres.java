@@ -27,7 +27,7 @@ public final class TestPostgres {
 
   private static PostgresServer launch() {
     try {
-      return PostgresServer.start();
+      return PostgresServer.startWithoutFlush();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
