@@ -14,6 +14,7 @@ import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNodeStatus;
 import io.microraft.impl.RaftNodeImpl;
+import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
@@ -50,6 +51,10 @@ final class Replica {
           .setRaftNodeReportPublishPeriodSecs(Integer.MAX_VALUE / 1000)
           .build();
 
+  /// The first voters leave the first election to the founder for so many leases. On slow links,
+  /// rivals would split the votes again and again. The first view needs the founder in any case.
+  private static final int FOUNDER_LEASES = 2;
+
   private final Seat seat;
   private final Origin origin;
   private final BiConsumer<NodeId, Message.Raft> network;
@@ -81,7 +86,8 @@ final class Replica {
     this.network = network;
     this.now = now;
     this.modesty = rules.lease().toNanos() / 3;
-    this.modestUntil = origin.founder().equals(seat.node()) ? now : now + modesty;
+    long deference = seat.serial() == 0 ? FOUNDER_LEASES * rules.lease().toNanos() : modesty;
+    this.modestUntil = origin.founder().equals(seat.node()) ? now : now + deference;
     this.time = new RaftTime(rules.lease(), random, now);
     List<NodeId> voters = first.stream().map(Seat::node).toList();
     this.table = new Table(View.founding(origin, voters, rules.shards()), Map.of());
@@ -180,6 +186,10 @@ final class Replica {
       time.expectNoRival();
     } else if (message instanceof VoteRequest request && !request.isSticky()) {
       modestUntil = now + 2 * modesty;
+    } else if (message instanceof AppendEntriesRequest
+        && seat.serial() == 0
+        && table.view().number() == 0) {
+      modestUntil = now; // the first election is over
     }
     raft.handle(
         message instanceof InstallSnapshotResponse wish

@@ -51,14 +51,21 @@ class AgreementSimulationTest {
     }
   }
 
-  /// On a busy machine, a message can take longer than an election. The seeds are fixed: nodes try
-  /// again after random delays, so no limit holds for every seed.
+  /// On a busy machine, a message can take longer than an election.
   @Test
   void nodesFoundOneClusterAlthoughMessagesAreSlow() {
-    for (long seed = 1; seed <= 50; seed++) {
-      long millis = new Simulation(kind, seed, 6).formation(400);
-      assertTrue(millis < 40_000, "With the seed " + seed + ", it took " + millis + " ms");
+    for (long seed = FIRST; seed < FIRST + 100; seed++) {
+      long millis = new Simulation(kind, seed, 6).formation(600);
+      assertTrue(millis < 30_000, "With the seed " + seed + ", it took " + millis + " ms");
     }
+  }
+
+  /// With this seed, five rivals for the first election would split their votes for 45 s.
+  @Test
+  void founderWinsFirstElectionAlthoughMessagesAreSlow() {
+    Simulation simulation = new Simulation(kind, 309, 6, 5);
+    simulation.ledger.quiet = true;
+    assertTrue(simulation.formation(600) < 15_000, simulation.world::trace);
   }
 
   /// Late answers make the nodes renew more often. That must not delay the answers further.

@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,8 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs single faults in the [Simulation], and checks who goes on.
 @Tag("long")
+@Timeout(value = 2, unit = TimeUnit.HOURS) // for the seeds of a soak
 class BadDaysSimulationTest {
-  private static final long SEEDS = Math.ceilDiv(Long.getLong("talma.seeds", 100), 10);
+  private static final long SEEDS = Math.ceilDiv(Long.getLong("talma.seeds", 100), 2);
+  private static final long FIRST = Long.getLong("talma.seed", 1);
 
   private static Simulation settled(Simulation.Kind kind, long seed, int nodes, int seeds) {
     Simulation simulation = new Simulation(kind, seed, nodes, seeds);
@@ -43,7 +47,7 @@ class BadDaysSimulationTest {
   @Test
   @Tag("C-55")
   void nodeThatStartsDuringOutageRemovesNoMember() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       Simulation simulation = settled(Simulation.Kind.DATABASE, seed, 2, 1);
       World world = simulation.world;
       List<SimulatedNode> members = byAge(world);
@@ -66,7 +70,7 @@ class BadDaysSimulationTest {
   @ValueSource(strings = {"ab", "aab", "aba", "abb", "abc", "abab"})
   @Tag("C-61")
   void sideOfOldestMemberGetsAllDurableActors(String sides) {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       Simulation simulation = settled(Simulation.Kind.DATABASE, seed, sides.length(), 1);
       World world = simulation.world;
       List<SimulatedNode> all = byAge(world);
@@ -94,7 +98,7 @@ class BadDaysSimulationTest {
   @CsvSource({"2, 1", "3, 3", "4, 3", "5, 5"})
   @Tag("C-56")
   void voterLeavesOverSlowLinksWithoutCostingLease(int nodes, int seeds) {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       Simulation simulation = settled(Simulation.Kind.SEEDS, seed, nodes, seeds);
       World world = simulation.world;
       world.latency = 200;
