@@ -119,7 +119,6 @@ class ManyNodesTest {
                     .withBind("127.0.0.1", port)
                     .withSeeds(seeds)
                     .withTiming(Timing.local())
-                    .withLeaveTimeout(LONG) // a leave that times out loses states
                     .withTypes(COUNTER)));
   }
 

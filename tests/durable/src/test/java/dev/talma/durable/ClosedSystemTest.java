@@ -1,6 +1,5 @@
 package dev.talma.durable;
 
-import dev.talma.support.JavaProcess;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -9,6 +8,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.JavaProcess;
 import dev.talma.testkit.Await;
 import java.lang.ref.WeakReference;
 import java.net.URL;
@@ -38,12 +38,21 @@ class ClosedSystemTest {
   @Test
   @Tag("DU-21")
   void closedSystemDoesNotKeepClassLoaderOfApplication() throws Exception {
-    Process check = new ProcessBuilder(JavaProcess.command(System.getProperty("java.class.path"), ClosedSystemTest.class)).redirectErrorStream(true).start();
-try { String output = check.inputReader().readAllAsString(); assertEquals(0, check.waitFor(), output); } finally { check.destroyForcibly(); }
-}
+    Process check =
+        new ProcessBuilder(
+                JavaProcess.command(System.getProperty("java.class.path"), ClosedSystemTest.class))
+            .redirectErrorStream(true)
+            .start();
+    try {
+      String output = check.inputReader().readAllAsString();
+      assertEquals(0, check.waitFor(), output);
+    } finally {
+      check.destroyForcibly();
+    }
+  }
 
-public static void main(String[] args) throws Exception {
-WeakReference<ClassLoader> application = startAndClose();
+  public static void main(String[] args) throws Exception {
+    WeakReference<ClassLoader> application = startAndClose();
     Await.untilPasses(
         () -> {
           System.gc();

@@ -1,12 +1,12 @@
 package dev.talma.postgres;
 
-import java.nio.file.StandardOpenOption;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -79,23 +79,29 @@ public final class PostgresServer implements AutoCloseable {
   /// @param host the address at which the server listens
   /// @throws IOException if PostgreSQL is not installed, or does not start
   public static PostgresServer start(String host) throws IOException {
-return start(host, "");
-}
+    return start(host, "");
+  }
 
-/// {@return a new server whose commits do not wait for the disk} They survive a kill of the server,
-/// but not a crash of the machine.
-///
-/// @throws IOException if PostgreSQL is not installed, or does not start
-public static PostgresServer startWithoutFlush() throws IOException {
-return start("127.0.0.1", "fsync = off\n");
-}
+  /// {@return a new server whose commits do not wait for the disk} They survive a kill of the
+  /// server, but not a crash of the machine.
+  ///
+  /// @throws IOException if PostgreSQL is not installed, or does not start
+  public static PostgresServer startWithoutFlush() throws IOException {
+    return start("127.0.0.1", "fsync = off\n");
+  }
 
-private static PostgresServer start(String host, String settings) throws IOException {
+  private static PostgresServer start(String host, String settings) throws IOException {
     PostgresServer server =
         new PostgresServer(
             programs().orElseThrow(() -> new IOException("PostgreSQL is not installed")), host);
-    server.run("initdb", "--username=postgres", "--auth=trust", "--encoding=UTF8", "--locale=C", "--no-sync");
-Files.writeString(server.data.resolve("postgresql.conf"), settings, StandardOpenOption.APPEND);
+    server.run(
+        "initdb",
+        "--username=postgres",
+        "--auth=trust",
+        "--encoding=UTF8",
+        "--locale=C",
+        "--no-sync");
+    Files.writeString(server.data.resolve("postgresql.conf"), settings, StandardOpenOption.APPEND);
     Files.writeString(
         server.data.resolve("pg_hba.conf"), "host all,replication all samenet trust\n");
     server.launch();

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.talma.cluster.Outbound;
 import dev.talma.cluster.Tls;
 import dev.talma.postgres.FreePort;
 import dev.talma.testkit.Await;
@@ -70,9 +69,6 @@ final class Arena implements AutoCloseable {
       wires.ifPresent(there -> there.add(name));
     }
     settings.add("minMembers=" + minMembers);
-    // a send may wait as long as an ask
-    settings.add(
-        "patience=" + Math.max(Outbound.defaults().patience().toMillis(), askTimeout.toMillis()));
     // odd seeds use TLS
     Optional<Tls> tls =
         seed % 2 == 0 ? Optional.empty() : Optional.of(TestCertificates.of(nodeHosts()));
@@ -310,6 +306,14 @@ final class Arena implements AutoCloseable {
   }
 
   // --- load
+
+  /// Starts clients on nodes when these are ready, as a load balancer does.
+  void loadWhenReady(String... on) {
+    for (String name : on) {
+      Await.until(name + " is ready", FORMATION, () -> node(name).tell("ready").contains("true"));
+    }
+    load(List.of(on));
+  }
 
   /// Starts clients on nodes.
   void load(Collection<String> on) {

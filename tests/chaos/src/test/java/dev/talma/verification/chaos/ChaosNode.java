@@ -7,6 +7,7 @@ import dev.talma.TalmaException;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Member;
+import dev.talma.cluster.Timing;
 import dev.talma.cluster.Tls;
 import dev.talma.observation.SystemEvent;
 import dev.talma.verification.chaos.Tally.Books;
@@ -84,11 +85,8 @@ final class ChaosNode {
             .withMinMembers(number(given, "minMembers", 1))
             .withWeight(number(given, "weight", 1))
             .withRoles(list(given, "roles"))
-            .withOutbound(
-                settings
-                    .outbound()
-                    .withFrames(number(given, "outbound", 65_536))
-                    .withPatience(Duration.ofMillis(number(given, "patience", 5_000))))
+            .withTiming(given.containsKey("wan") ? Timing.wan() : settings.timing())
+            .withOutbound(settings.outbound().withFrames(number(given, "outbound", 65_536)))
             .withSeeds(list(given, "seeds"))
             .withTypes(Tally.TYPE, Tally.WORKER);
     String[] pem = list(given, "tls"); // certificate, key, authority
@@ -146,6 +144,7 @@ final class ChaosNode {
               Boolean.toString(
                   cluster.awaitMembers(Integer.parseInt(words[1]), Duration.ofMillis(1))
                       && cluster.shares().size() == Integer.parseInt(words[1])));
+      case "ready" -> List.of(Boolean.toString(cluster.isReady()));
       case "running" -> Tally.running();
       case "owners" -> owners(Integer.parseInt(words[1]));
       case "load" -> load(words);

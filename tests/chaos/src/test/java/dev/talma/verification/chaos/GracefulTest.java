@@ -1,5 +1,6 @@
 package dev.talma.verification.chaos;
 
+import dev.talma.SystemSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @DisabledIfSystemProperty(named = "talma.chaos", matches = "off")
 @ExtendWith(OneClassAtATime.class)
 class GracefulTest {
-  private static final Duration ASK = Duration.ofSeconds(5);
-
-  /// The timeout of clients that begin before their node has joined. On a busy machine, the first
-  /// TLS handshakes of a new process take seconds.
-  private static final Duration JOIN = Duration.ofSeconds(15);
+  private static final Duration ASK = SystemSettings.defaults().askTimeout();
 
   static LongStream seeds() {
     return ChaosOptions.seeds();
@@ -52,18 +49,18 @@ class GracefulTest {
     try (var arena = new Arena("join", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.begin(200, "a", "b");
       arena.start("c");
-      arena.load(List.of("c"));
+      arena.loadWhenReady("c");
       arena.awaitProgress(200, "a", "b", "c");
       arena.check(true);
     }
   }
 
+  /// A rolling deploy with the default of each timeout: ask, send, lease and leave.
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("C-7")
-  @SoakOnly
   void allNodesRestartOneAfterAnother(long seed) {
-    try (var arena = new Arena("rolling restart", seed, Optional.empty(), JOIN, 1, "a", "b", "c")) {
+    try (var arena = new Arena("rolling restart", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.start("a", "b", "c");
       arena.awaitOneMembership();
       arena.load();
@@ -71,7 +68,7 @@ class GracefulTest {
         arena.awaitProgress(100, "a", "b", "c");
         arena.leave(name);
         arena.start(name);
-        arena.load(List.of(name));
+        arena.loadWhenReady(name);
       }
       arena.awaitProgress(100, "a", "b", "c");
       arena.check(true);
@@ -130,14 +127,14 @@ class GracefulTest {
   @SoakOnly
   void severalNodesJoinAndLeaveAtOnce(long seed) {
     try (var arena =
-        new Arena("come and go", seed, Optional.empty(), JOIN, 1, "a", "b", "c", "d", "e")) {
+        new Arena("come and go", seed, Optional.empty(), ASK, 1, "a", "b", "c", "d", "e")) {
       arena.begin(100, "a", "b", "c");
       arena.start("d", "e");
       arena.leave("a");
       arena.start("a");
       arena.leave("d");
       arena.leave("b");
-      arena.load(List.of("a", "e"));
+      arena.loadWhenReady("a", "e");
       arena.awaitProgress(100, "a", "c", "e");
       arena.check(true);
     }

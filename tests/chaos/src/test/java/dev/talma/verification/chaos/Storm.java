@@ -34,6 +34,9 @@ final class Storm {
   private final Set<String> paused = new TreeSet<>();
   private final Set<List<String>> cuts = new HashSet<>();
 
+  /// Whether a node was killed or paused, or a link was cut. The quorum may be lost then.
+  private boolean hasHadFault;
+
   Storm(Arena arena, Optional<Wires> wires, long seed) {
     this.arena = arena;
     this.wires = wires;
@@ -60,6 +63,11 @@ final class Storm {
     paused.forEach(name -> arena.node(name).resume());
     cuts.forEach(pair -> wires.orElseThrow().heal(pair.getFirst(), pair.getLast()));
     arena.awaitLeft();
+    leaving.clear();
+    // A cluster that has lost most of its voters waits for their return.
+    while (hasHadFault && running.size() < NAMES.size()) {
+      start();
+    }
     arena.awaitOneMembership();
     arena.awaitProgress(50, running.toArray(String[]::new));
   }
@@ -108,7 +116,11 @@ final class Storm {
     String name = any(rest);
     arena.say("start " + name);
     arena.start(name);
-    arena.load(List.of(name));
+    if (hasHadFault) {
+      arena.load(List.of(name));
+    } else {
+      arena.loadWhenReady(name);
+    }
     running.add(name);
   }
 
@@ -121,6 +133,7 @@ final class Storm {
 
   private void kill(String name) {
     arena.say("kill " + name);
+    hasHadFault = true;
     arena.kill(name);
     running.remove(name);
   }
@@ -129,6 +142,7 @@ final class Storm {
     arena.say("pause " + name);
     arena.node(name).pause();
     paused.add(name);
+    hasHadFault = true;
   }
 
   private void resume(String name) {
@@ -141,6 +155,7 @@ final class Storm {
     if (!one.equals(other) && cuts.add(List.of(one, other))) {
       arena.say("cut " + one + " " + other);
       wires.orElseThrow().cut(one, other);
+      hasHadFault = true;
     }
   }
 

@@ -43,6 +43,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,7 +54,6 @@ import org.sqlite.SQLiteDataSource;
 ///
 /// `-Dtalma.rounds` sets the number of seeds, in fours. `-Dtalma.store` is `memory`, `sqlite` or
 /// `postgres`; without it, the seeds take turns. Even seeds run a cluster, on each engine by turns.
-@Tag("long")
 class BankTest {
   private static final int CALLERS = 8;
   private static final int FAULTS = 5;
@@ -77,8 +77,21 @@ class BankTest {
   @Tag("DU-33")
   @Tag("WF-18")
   @Tag("DA-17")
+  @Tag("long")
   @Timeout(300)
   void moneyAddsUpAfterRandomFaults(long seed) throws Exception {
+    run(seed, FAULTS);
+  }
+
+  /// The short form, for each run of the tests: one system on SQLite.
+  @Test
+  @Tag("DU-33")
+  @Timeout(300)
+  void moneyAddsUpAfterTwoFaults() throws Exception {
+    run(7, 2);
+  }
+
+  private void run(long seed, int faultCount) throws Exception {
     Nodes.Engine byTurns =
         (seed / 2 + seed / 8) % 2 == 0 ? Nodes.Engine.POSTGRES : Nodes.Engine.SEEDS;
     Optional<Nodes.Engine> engine = Optional.of(byTurns).filter(_ -> seed % 2 == 0);
@@ -88,7 +101,7 @@ class BankTest {
         Stream.concat(Stream.of(branches.types()), ledger.types()).toArray(ActorType<?>[]::new);
     try (Site site = new Site(stores, types, engine);
         Store reader = stores.get()) {
-      trade(site, new SplittableRandom(seed), hasHardCases);
+      trade(site, new SplittableRandom(seed), hasHardCases, faultCount);
       Set<Integer> parked = awaitRest(site);
       for (int id : parked) {
         assertTrue(
@@ -143,7 +156,8 @@ class BankTest {
     };
   }
 
-  private void trade(Site site, SplittableRandom random, boolean hasHardCases) throws Exception {
+  private void trade(Site site, SplittableRandom random, boolean hasHardCases, int faultCount)
+      throws Exception {
     List<Site.Fault> faults = List.of(Site.Fault.values());
     List<Future<?>> callers = new ArrayList<>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -153,7 +167,7 @@ class BankTest {
         callers.add(threads.submit(() -> call(site, first, own, hasHardCases)));
       }
       try {
-        for (int i = 1; i <= FAULTS; i++) {
+        for (int i = 1; i <= faultCount; i++) {
           int goal = confirmed.size() + 40 + random.nextInt(80);
           Await.until("transfers go on", PATIENCE, () -> confirmed.size() >= goal);
           branches.wires.mend(site.any(i));
