@@ -8,6 +8,7 @@ import dev.talma.cluster.Tls;
 import dev.talma.support.TestPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -16,6 +17,7 @@ class ClusterCommandsTest {
   @TempDir Path folder;
 
   @Test
+  @Tag("long")
   void membersOfNamedClusterAreListedOverTls() throws Exception {
     Run.of("cert", folder, "north", "--json").prints("\"name\":\"north\"", "north-key.pem");
     Path certificate = folder.resolve("north.pem");

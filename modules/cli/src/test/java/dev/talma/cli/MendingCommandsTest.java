@@ -25,9 +25,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Mends a shop on PostgreSQL. Its clock is virtual, so no command waits 5 s for the program.
+@Tag("long")
 class MendingCommandsTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final Limit DEPOT = Limit.of("depot").withMaxRunning(10);

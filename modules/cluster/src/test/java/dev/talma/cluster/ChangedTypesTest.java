@@ -212,6 +212,7 @@ class ChangedTypesTest {
 
   @Test
   @Tag("C-4")
+  @Tag("long")
   void actorsMoveToNodesWithNewRoleWhenAllNodesHaveIt() throws InterruptedException {
     ActorType<Old.Account> next = OLD.withRole("back");
     for (String name : List.of("a", "b", "c")) {

@@ -248,6 +248,7 @@ class EdgesTest {
   /// ask must reach the next actor of the same name.
   @Test
   @Tag("C-52")
+  @Tag("long")
   void askAfterCrashReachesNextActorOfThatName() {
     for (int node = 0; node < 2; node++) {
       ActorRef<Edge> named = on(node, EDGE);

@@ -151,6 +151,7 @@ class LeftMessagesTest {
   @ParameterizedTest
   @FieldSource("TYPES")
   @Tag("C-52")
+  @Tag("long")
   void requestAfterEndReachesNextActor(ActorType<Work> type) {
     List<ActorRef<Work>> actors = references(type);
     for (int i = 0; i < 60; i++) {

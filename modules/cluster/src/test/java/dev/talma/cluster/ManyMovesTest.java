@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /// Moves very many actors at once, and sends messages to them during the move. `-Dtalma.many=N`
 /// sets the number of actors.
+@Tag("long")
 class ManyMovesTest {
   private static final int MANY = Integer.getInteger("talma.many", 20_000);
   private static final Duration AGES = Duration.ofMinutes(1);

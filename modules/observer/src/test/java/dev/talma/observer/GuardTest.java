@@ -21,6 +21,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,6 +141,7 @@ class GuardTest {
   }
 
   @Test
+  @Tag("long")
   void pageWithCertificateUsesTls(@TempDir Path directory) throws Exception {
     Path file = directory.resolve("page.p12");
     makeCertificate(file);

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests a page of a cluster in which one node does not have the observer.
+@Tag("long")
 class MixedClusterTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -138,6 +139,7 @@ class ClusterNodeTest {
   }
 
   @Test
+  @Tag("long")
   void certificateFileMayContainKey(@TempDir Path folder) throws Exception {
     Tls tls = Certificates.create(folder, List.of(Certificates.Node.parse("nodes"))).getFirst();
     Path both = folder.resolve("both.pem");

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -83,6 +84,7 @@ class OperationTest {
   }
 
   @Test
+  @Tag("long")
   void outageFailsHealthAndReadinessButNotLiveness() throws Exception {
     try (var app =
         SpringApplication.run(

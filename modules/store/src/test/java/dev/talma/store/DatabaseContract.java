@@ -126,6 +126,7 @@ abstract class DatabaseContract extends StoreFixture {
 
   @Test
   @Tag("DU-38")
+  @Tag("long")
   void emptyRowsOfFormat1GetLeaseAndAreDeletedAfterIt() throws SQLException {
     commit(Draft.after(ANN, load(ANN), 1).state("1"));
     execute(

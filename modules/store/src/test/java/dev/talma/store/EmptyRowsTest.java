@@ -23,6 +23,7 @@ class EmptyRowsTest extends OnEachStore {
 
   @Test
   @Tag("DU-38")
+  @Tag("long")
   void actorThatWasOnlyLoadedIsForgottenAfterItsLease() {
     Loaded loaded = load(ANN);
     deleteEmpty(END.minusSeconds(1));

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests the time limits of a store in PostgreSQL, and which actors a lock concerns.
+@Tag("long")
 class PostgresLimitsTest extends StoreFixture {
   private final PGSimpleDataSource source;
 

@@ -17,6 +17,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Limits the memory that a message allocates. The time of a message depends on other programs on
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /// The measurement runs in a JVM of its own, and counts the bytes of all threads. This JVM uses
 /// only the compiler C1, which removes no allocations. So the result does not depend on how much
 /// code the JVM has compiled.
+@Tag("long")
 class AllocationTest {
   private static final int ACTORS = 1_000;
   private static final int MOST_ROUNDS = 1_000;

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -61,6 +62,7 @@ class TreesTest {
   /// Starts a chain of actors: each actor is the only child of the previous actor.
   @ParameterizedTest(name = "{0} × {1}, {2}")
   @MethodSource("chains")
+  @Tag("long")
   void deepTreeEndsFromItsLeafToItsRoot(Both style, int depth, End end) throws Exception {
     CountDownLatch bottom = new CountDownLatch(1);
     ends(link(style, depth, bottom), bottom, depth, end);
@@ -81,6 +83,7 @@ class TreesTest {
   /// Starts one actor that owns all other actors.
   @ParameterizedTest(name = "{0} × {1}, {2}")
   @MethodSource("rows")
+  @Tag("long")
   void wideTreeEnds(Both style, int width, End end) throws Exception {
     CountDownLatch all = new CountDownLatch(width);
     Actor<String> child = beginning(style, ctx -> all.countDown());

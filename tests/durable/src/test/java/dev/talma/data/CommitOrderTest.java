@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Commits of PostgreSQL can end in another order than they have begun.
+@Tag("long")
 class CommitOrderTest {
   @Test
   @Tag("DA-9")

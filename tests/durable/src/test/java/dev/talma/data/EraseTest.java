@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 @ParameterizedClass
 @MethodSource("setups")
+@Tag("long")
 class EraseTest extends Shop {
   private static final String SECRET = "secret";
 

@@ -202,6 +202,7 @@ class EventsTest extends Shop {
 
   @Test
   @Tag("DA-12")
+  @Tag("long")
   void retentionPassesNoRegisteredProjection() {
     failsAt = "bad";
     Projection lines = lines("lines");
@@ -241,6 +242,7 @@ class EventsTest extends Shop {
 
   @Test
   @Tag("DA-19")
+  @Tag("long")
   void projectionFromNowLeavesOutOnlyEventsBeforeItsFirstStart() {
     change("a", "old", "old", "old");
     time.advance(Duration.ofSeconds(6));
@@ -273,6 +275,7 @@ class EventsTest extends Shop {
 
   @Test
   @Tag("DA-8")
+  @Tag("long")
   void deletionInTheCommitOfTheLastEventsKeepsTheirNumber() {
     var actor = new ActorId("order", "a");
     try (Store store = stores.get()) {

@@ -67,6 +67,7 @@ class FindTest extends Shop {
 
   @Test
   @Tag("DA-2")
+  @Tag("long")
   void newIndexIsFilledAndChangesOfOlderCodeAreRepaired() {
     types = List.of(Order.PLAIN);
     List<String> names = IntStream.range(1_000, 1_250).mapToObj(String::valueOf).toList();

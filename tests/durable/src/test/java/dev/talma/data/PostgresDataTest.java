@@ -24,6 +24,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 @ParameterizedClass
 @MethodSource("postgres")
+@Tag("long")
 class PostgresDataTest extends Shop {
   private final List<String> applied = new CopyOnWriteArrayList<>();
 

@@ -29,6 +29,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 /// The store is copied, restored or edited, and the tables of its projection stay as they are.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("long")
 class RestoreTest extends Shop {
   private Projection lines;
 

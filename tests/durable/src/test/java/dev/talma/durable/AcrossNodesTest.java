@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests stored messages between two nodes. With 20 senders, both nodes have some of them.
+@Tag("long")
 class AcrossNodesTest {
   private static final int SENDERS = 20;
 

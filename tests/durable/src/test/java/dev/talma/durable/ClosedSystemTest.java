@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests what is left of a system after its end.
+@Tag("long")
 class ClosedSystemTest {
   private record Add(int amount) implements Request<Add, Integer> {}
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nodes that leave in good order log no warning, and have no dead letters of Talma's own.
+@Tag("long")
 class QuietDeployTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// code has run each step: `old` or `new`.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("long")
 class ReleasedWorkflowsTest extends ReleasedDatabase {
   private final Instant lastWrite = time.now();
   private final List<Attempt> attempts = new CopyOnWriteArrayList<>();

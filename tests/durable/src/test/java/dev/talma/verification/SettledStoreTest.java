@@ -13,9 +13,11 @@ import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests that a [TestSystem] waits for the store of durable actors.
+@Tag("long")
 class SettledStoreTest {
   sealed interface Sum {
     record Add(int number) implements Sum {}

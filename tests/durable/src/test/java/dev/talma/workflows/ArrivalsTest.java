@@ -94,6 +94,7 @@ class ArrivalsTest extends Office {
 
   @Test
   @Tag("WF-25")
+  @Tag("long")
   void eachConfirmedMessageIsReceived() {
     code =
         (_, flow) -> {

@@ -209,6 +209,7 @@ class LimitsTest extends Office {
 
   @Test
   @Tag("WF-29")
+  @Tag("long")
   void longBacklogIsRewrittenAndLeavesNoRows() {
     use(NONE.withMaxRunning(0));
     gate.open();

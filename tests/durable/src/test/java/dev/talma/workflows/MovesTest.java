@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Workflows that move to a new node while their steps run.
 @ParameterizedClass
 @MethodSource("clusters")
+@Tag("long")
 class MovesTest extends Office {
   private static final List<String> NAMES = IntStream.range(0, 20).mapToObj(i -> "w" + i).toList();
 

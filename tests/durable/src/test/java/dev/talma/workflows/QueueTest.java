@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ParameterizedClass
 @MethodSource("setups")
 @Tag("WF-13")
+@Tag("long")
 class QueueTest extends Office {
   private final Gate gate = Gate.closed("step", PATIENCE);
 

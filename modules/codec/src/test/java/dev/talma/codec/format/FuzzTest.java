@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 /// value of a registered type. `-Dtalma.fuzz=N` sets the number of attempts. The long timeout is
 /// for runs with a large number of attempts.
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 class FuzzTest {
   private static final int COUNT = Integer.getInteger("talma.fuzz", 200_000);
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Compiles random records in two versions. Each old value must be read right or refused, in the
 /// store and on the wire, and a rollback must keep the newer fields. The classes have no debug
 /// information, so the codec gets no help from the names of parameters.
+@Tag("long")
 class RandomChangesTest {
   private static final long SEED = Long.getLong("talma.seed", 1);
   private static final int CASES = 150 * Integer.getInteger("talma.rounds", 1);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Tests a deployment whose next version adds a role to an actor type.
+@Tag("long")
 class AddedRoleTest {
 
   /// The next version of a program can add a role to an actor type. While the nodes are replaced

@@ -1,9 +1,11 @@
 package dev.talma.verification.faults;
 
 import dev.talma.cluster.Cluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests named actors that move to another node. No node crashes, so no actor may lose its state.
+@Tag("long")
 class FirstNodeTest {
   /// The counters keep their values when the first node, which has no seeds, leaves in good order
   /// and starts again. While the first node is stopped, the counters run on the other node.

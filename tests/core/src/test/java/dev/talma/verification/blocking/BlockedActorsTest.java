@@ -9,6 +9,7 @@ import dev.talma.Request;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,6 +33,7 @@ class BlockedActorsTest {
   @ParameterizedTest
   @EnumSource(Obstacle.Kind.class)
   @Timeout(120)
+  @Tag("long")
   void blockedHandlersDoNotBlockOtherActors(Obstacle.Kind kind) throws Exception {
     holdNobodyUp(kind, Style.HANDLER);
   }
@@ -39,6 +41,7 @@ class BlockedActorsTest {
   @ParameterizedTest
   @EnumSource(Obstacle.Kind.class)
   @Timeout(120)
+  @Tag("long")
   void blockedLoopsDoNotBlockOtherActors(Obstacle.Kind kind) throws Exception {
     holdNobodyUp(kind, Style.LOOP);
   }

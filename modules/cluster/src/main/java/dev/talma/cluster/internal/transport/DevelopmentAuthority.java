@@ -108,6 +108,7 @@ public final class DevelopmentAuthority {
   private static void keytool(Path store, String subject, String options) throws IOException {
     Path tool = Path.of(System.getProperty("java.home"), "bin", "keytool");
     List<String> command = new ArrayList<>(List.of(tool.toString(), "-genkeypair"));
+    command.add("-J-XX:TieredStopAtLevel=1"); // the tool ends before optimized code would help
     Collections.addAll(command, options.split(" ", -1));
     Collections.addAll(command, "-alias", "new", "-dname", "CN=" + subject);
     Collections.addAll(command, "-keyalg", "EC", "-groupname", "secp256r1");

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Counts the frames of idle members on real sockets. Each node begins one probe in each interval,
 /// so the frames for each probe are the frames for each node and interval.
+@Tag("long")
 class IdleTrafficTest {
   private final List<NettyNetwork> networks = new CopyOnWriteArrayList<>();
   private final Set<UUID> probes = ConcurrentHashMap.newKeySet();

@@ -17,11 +17,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Many threads send frames while the session is closed. Each frame of [Lane#MESSAGES] must be
 /// refused, must arrive, or must be reported as lost before the end of the session.
 /// `-Dtalma.seed=N` repeats a run.
+@Tag("long")
 final class ConservationTest {
   private static final int SENDERS = 4;
   private static final int EACH = 4000;

@@ -9,6 +9,7 @@ import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests the first frame of a connection, also with random bytes.
@@ -45,6 +46,7 @@ final class HelloTest {
   }
 
   @Test
+  @Tag("long")
   void brokenBytesGiveHelloOrMalformed() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     System.out.println("seed " + seed);

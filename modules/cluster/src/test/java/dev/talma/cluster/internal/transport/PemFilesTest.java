@@ -15,6 +15,7 @@ import java.security.KeyPairGenerator;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class PemFilesTest {
   }
 
   @Test
+  @Tag("long")
   void certificateAndKeyMayShareFileInAnyOrder() throws Exception {
     Tls apart = Certificates.create(folder, List.of(Certificates.Node.parse("a"))).getFirst();
     String certificate = Files.readString(apart.certificate());

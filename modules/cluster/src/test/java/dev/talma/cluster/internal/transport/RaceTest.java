@@ -15,9 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests events that happen at the same time.
+@Tag("long")
 final class RaceTest {
   private final Nodes nodes = new Nodes();
   private final long seed = Long.getLong("talma.seed", System.nanoTime());
