@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Tests senders with more stored messages than they keep in memory.
 @ParameterizedClass
 @EnumSource
+@Tag("long")
 class BacklogTest extends AtDesk {
   private static final int MANY = 2_500;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
