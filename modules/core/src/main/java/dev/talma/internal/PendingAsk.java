@@ -1,9 +1,8 @@
 package dev.talma.internal;
 
-import dev.talma.Request;
-import dev.talma.internal.work.Work;
 import dev.talma.AskException;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Tracing.Trace;

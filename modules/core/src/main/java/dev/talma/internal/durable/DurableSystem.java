@@ -77,8 +77,6 @@ public final class DurableSystem {
     return new StoredParkedWork(store, host);
   }
 
-  /// {@return a value that stays the same as long as the store works and answers within a second;
-
   /// Closes the store when all changes are stored. Called after all actors have ended.
   public void close() {
     jobs.close();
