@@ -95,6 +95,19 @@ class ClassesTest {
         assertEquals("a", (snapshot.restored().state() as Basket).owner)
     }
 
+    data class Gaps(val all: Map<String, MutableList<Guest?>?>)
+
+    @Test
+    fun `elements are null where their type allows it`() {
+        val gaps = Gaps(mapOf("a" to mutableListOf(null, Guest("x")), "b" to null))
+        assertEquals("""{"all":{"a":[null,"x"],"b":null}}""", json(gaps))
+        assertBecomes(gaps, gaps)
+        val snapshot = stored(Gaps::class.java).snapshot(gaps, false).get()
+        assertFalse(snapshot.hasChanged())
+        gaps.all["a"]?.add(null)
+        assertTrue(snapshot.hasChanged())
+    }
+
     data class Old(val name: String)
     @KnownAs("Old") data class Grown(val limit: Int = 7, val name: String, val label: String = "$name!", val age: Int?, val fee: Cents = Cents(3), val zero: Int)
     @KnownAs("Old") data class Renamed(@KnownAs("name") val guest: Guest)
@@ -137,12 +150,16 @@ class ClassesTest {
         var count: Int by Delegates.notNull()
     }
     inner class Inner(val count: Int)
-    open class Open(val count: Int)
+    open class Open(private val count: Int)
+    data class Hiding(val count: Int) : Open(1)
+    class Names : MutableList<String> by mutableListOf()
 
     @Test
     fun `classes that are more than their properties are refused`() {
         assertFails("has the variable count") { stored(Shared::class.java) }
         assertFails("has a delegate") { stored(Delegating::class.java) }
+        assertFails("has a delegate") { stored(Names::class.java) }
+        assertFails("both have a property count") { stored(Hiding::class.java) }
         assertFails("neither inner nor local") { stored(Inner::class.java) }
         assertFails("Make it a data class") { stored(Open::class.java) }
     }

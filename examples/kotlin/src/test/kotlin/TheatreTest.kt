@@ -11,6 +11,7 @@ import dev.talma.workflow.WorkflowType
 import java.nio.file.Path
 import java.time.Duration
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
 
@@ -72,6 +73,7 @@ class TheatreTest {
     }
 
     @Test
+    @Tag("long")
     fun `messages and states pass between nodes`() {
         DevelopmentCluster.start(2, tally).use { cluster ->
             val names = (1..20).map { "tally-$it" }

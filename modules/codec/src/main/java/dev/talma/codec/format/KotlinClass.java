@@ -5,6 +5,7 @@ import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ final class KotlinClass {
   private static final int SIGNATURE_DESCRIPTOR = 2;
   private static final int PROPERTY_RECEIVER = 5;
   private static final int PROPERTY_FLAGS = 11;
+  private static final int ARGUMENT_TYPE = 2;
+  private static final int TYPE_ARGUMENTS = 2;
   private static final int TYPE_NULLABLE = 3;
   private static final int TYPE_UPPER_BOUND = 5;
   private static final int TYPE_CLASS = 6;
@@ -56,7 +59,10 @@ final class KotlinClass {
   /// @param isNullable whether the type has a question mark
   /// @param takesNull also true for a type variable, and for `lateinit`
   /// @param descriptor names the class; empty for Kotlin's basic types
-  record Declared(boolean isNullable, boolean takesNull, String descriptor) {}
+  /// @param nullableElements for each level of nested generic types, whether the last type argument
+  ///   has a question mark
+  record Declared(
+      boolean isNullable, boolean takesNull, String descriptor, List<Boolean> nullableElements) {}
 
   /// A constructor.
   ///
@@ -130,7 +136,22 @@ final class KotlinClass {
     boolean isFromJava = !declared.messages(TYPE_UPPER_BOUND).isEmpty();
     boolean isLate = (property.number(PROPERTY_FLAGS, 0) & LATEINIT) != 0;
     return new Declared(
-        isNullable, isNullable || isVariable || isFromJava || isLate, text(declared, TYPE_CLASS));
+        isNullable,
+        isNullable || isVariable || isFromJava || isLate,
+        text(declared, TYPE_CLASS),
+        nullableElements(declared));
+  }
+
+  private static List<Boolean> nullableElements(Protobuf declared) {
+    List<Boolean> levels = new ArrayList<>();
+    List<Protobuf> arguments = declared.messages(TYPE_ARGUMENTS);
+    if (!arguments.isEmpty()) {
+      for (Protobuf element : arguments.getLast().messages(ARGUMENT_TYPE)) { // none for a star
+        levels.add(element.number(TYPE_NULLABLE, 0) != 0);
+        levels.addAll(nullableElements(element));
+      }
+    }
+    return levels;
   }
 
   Optional<Declared> property(String name) {

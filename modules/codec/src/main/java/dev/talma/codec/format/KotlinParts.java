@@ -38,7 +38,7 @@ final class KotlinParts implements Parts {
             each ->
                 new LocalRecord.Component(
                     TypeNames.name(each.field, each.name()),
-                    resolve.apply(TypeNames.normal(each.type(), known), each.name()),
+                    resolve.apply(each.type(known), each.name()),
                     each.accessor(),
                     each.field,
                     nulls(each),

@@ -5,19 +5,15 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A property of a Kotlin class that has a backing field. If its type is a value class, the field
@@ -26,6 +22,7 @@ final class KotlinProperty {
   final Field field;
   final KotlinClass.Declared declared;
   private final @Nullable Boxing boxing;
+  private final KotlinCollections collections;
 
   private record Boxing(Class<?> type, Method box, Method unbox) {}
 
@@ -40,6 +37,7 @@ final class KotlinProperty {
                     new IllegalArgumentException(
                         "The property %s of %s has a delegate, which can neither be sent nor stored. Make it a plain property, or write @delegate:Transient before it"
                             .formatted(field.getName().split("\\$")[0], owner.type.getName())));
+    this.collections = new KotlinCollections(field.getGenericType(), declared.nullableElements());
     this.boxing =
         owner
             .load(declared.descriptor())
@@ -61,7 +59,13 @@ final class KotlinProperty {
     for (Field each : Reflection.fields(kotlin.type)) {
       if (!each.getName().endsWith("$delegate")
           || !each.getType().getName().equals("kotlin.Lazy")) {
-        others.putIfAbsent(each.getName(), new KotlinProperty(each)); // an override comes first
+        // An override comes first. A private property has no getter, and cannot be overridden.
+        if (others.putIfAbsent(each.getName(), new KotlinProperty(each)) != null
+            && !hasGetter(each)) {
+          throw new IllegalArgumentException(
+              "%s and its superclass both have a property %s. Rename one of them"
+                  .formatted(kotlin.type.getName(), each.getName()));
+        }
       }
     }
     List<KotlinProperty> all = new ArrayList<>();
@@ -69,15 +73,30 @@ final class KotlinProperty {
       Optional.ofNullable(others.remove(name)).ifPresent(all::add);
     }
     all.addAll(others.values());
+    for (Field each : kotlin.type.getDeclaredFields()) {
+      if (each.getName().startsWith("$$delegate")
+          && all.stream().noneMatch(it -> each.getType().isAssignableFrom(it.field.getType()))) {
+        throw new IllegalArgumentException(
+            kotlin.type.getName()
+                + " has a delegate that is no property. Make it a property of the constructor");
+      }
+    }
     return all;
+  }
+
+  private static boolean hasGetter(Field field) {
+    return Stream.of(field.getDeclaringClass().getDeclaredMethods())
+        .anyMatch(it -> !Modifier.isFinal(it.getModifiers()) && Reflection.isGetter(it, field));
   }
 
   String name() {
     return field.getName();
   }
 
-  Type type() {
-    return boxing == null ? field.getGenericType() : boxing.type;
+  Type type(Map<TypeVariable<?>, Type> known) {
+    return boxing == null
+        ? collections.type(TypeNames.normal(field.getGenericType(), known), 0)
+        : boxing.type;
   }
 
   /// {@return a handle that returns the property of a given object}
@@ -89,19 +108,22 @@ final class KotlinProperty {
           field.trySetAccessible() ? Optional.empty() : Reflection.getter(field);
       MethodHandle plain =
           getter.isPresent() ? lookup.unreflect(getter.get()) : lookup.unreflectGetter(field);
-      return boxing == null
+      return boxing == null && !collections.hasNulls()
           ? plain
           : MethodHandles.filterReturnValue(
               plain.asType(MethodType.genericMethodType(1)),
-              MethodHandles.lookup().bind(this, "boxed", MethodType.genericMethodType(1)));
+              MethodHandles.lookup().bind(this, "value", MethodType.genericMethodType(1)));
     } catch (ReflectiveOperationException e) {
       throw Reflection.unreachable(owner, e);
     }
   }
 
   /// {@return the value of the property for the content of its field}
-  @Nullable Object boxed(@Nullable Object content) {
-    return boxing == null || (content == null && declared.takesNull())
+  @Nullable Object value(@Nullable Object content) {
+    if (boxing == null) {
+      return collections.toCodec(content, 0);
+    }
+    return content == null && declared.takesNull()
         ? content
         : Reflection.call(boxing.box, null, content);
   }
@@ -111,27 +133,7 @@ final class KotlinProperty {
     if (value == null) {
       return null;
     }
-    return boxing == null ? changeable(value) : Reflection.call(boxing.unbox, value);
-  }
-
-  /// The codec reads unmodifiable collections, and a `List` of the JVM may be a `MutableList`.
-  private static Object changeable(Object value) {
-    if (!value.getClass().getName().startsWith("java.util.Collections$Unmodifiable")) {
-      return value;
-    }
-    if (value instanceof Map<?, ?> map) {
-      Map<Object, Object> copy = map instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
-      map.forEach((key, each) -> copy.put(key, changeable(each)));
-      return copy;
-    }
-    Collection<Object> copy =
-        switch (value) {
-          case SortedSet<?> _ -> new TreeSet<>();
-          case Set<?> _ -> new LinkedHashSet<>();
-          default -> new ArrayList<>();
-        };
-    ((Collection<?>) value).forEach(each -> copy.add(changeable(each)));
-    return copy;
+    return boxing == null ? collections.toKotlin(value, 0) : Reflection.call(boxing.unbox, value);
   }
 
   void set(Object owner, @Nullable Object value) {

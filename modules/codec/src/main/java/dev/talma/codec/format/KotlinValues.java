@@ -44,7 +44,7 @@ final class KotlinValues {
             kotlin, kotlin.primary().orElseThrow(), List.of(only.name()), List.of(only));
     return new Conversion(
         kotlin.type,
-        TypeNames.normal(only.type(), Map.of()),
+        only.type(Map.of()),
         false,
         value -> JsonRecord.get(getter, value),
         value -> constructor.create(new Object[] {value}));

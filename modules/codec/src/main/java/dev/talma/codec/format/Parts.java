@@ -6,6 +6,8 @@ import java.util.function.BiFunction;
 
 /// Takes apart a class that the codec treats as a record.
 interface Parts {
+  /// {@return the components, in their order}
+  ///
   /// @param resolve converts the type and the name of a component
   List<LocalRecord.Component> components(BiFunction<Type, String, JavaType> resolve);
 

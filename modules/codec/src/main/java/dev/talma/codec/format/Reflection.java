@@ -83,12 +83,17 @@ final class Reflection {
 
   /// {@return the public method that returns a field, by the conventions of beans and of Kotlin}
   static Optional<Method> getter(Field field) {
-    String name = field.getName();
-    List<String> names = List.of("get" + name, name.startsWith("is") ? name : "is" + name);
     return Stream.of(field.getDeclaringClass().getMethods())
-        .filter(it -> it.getParameterCount() == 0 && !it.isBridge())
-        .filter(it -> names.stream().anyMatch(it.getName().split("-")[0]::equalsIgnoreCase))
+        .filter(it -> isGetter(it, field))
         .findFirst();
+  }
+
+  static boolean isGetter(Method method, Field field) {
+    String name = field.getName();
+    return method.getParameterCount() == 0
+        && Stream.of("get" + name, "is" + name, name.startsWith("is") ? name : "get" + name)
+            .anyMatch(
+                method.getName().split("[-$]", 2)[0]::equalsIgnoreCase); // Kotlin adds suffixes
   }
 
   static IllegalArgumentException unreachable(Class<?> type, ReflectiveOperationException cause) {
