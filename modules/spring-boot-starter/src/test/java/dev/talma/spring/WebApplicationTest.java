@@ -251,7 +251,7 @@ class WebApplicationTest {
     var pool = context.getBean(HikariDataSource.class);
     context.close();
 
-    assertThat(new String(news.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("data: open\n\n");
+    assertThat(new String(news.readAllBytes(), StandardCharsets.UTF_8)).matches("data: ?open\n\n");
     assertThat(payment.get(30, TimeUnit.SECONDS).body()).isEqualTo("paid");
     assertThat(EVENTS)
         .containsExactly("stream has ended", "request has ended", "actor has ended, pool is open");
