@@ -6,6 +6,7 @@ import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
 import dev.talma.benchmarks.durable.InPlaceProbe;
+import dev.talma.benchmarks.durable.RehearsalProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,7 +16,7 @@ final class DataRows {
   private DataRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(events(), inPlace(), find());
+    return Stream.of(events(), inPlace(), find(), rehearsal());
   }
 
   private static Row events() {
@@ -81,5 +82,31 @@ final class DataRows {
         Line.of(name + "-growth", "  ratio", "x")
             .with(EVENTS, job, "growth")
             .target(EVENTS, new Target.AtMost(2)));
+  }
+
+  private static Row rehearsal() {
+    return new Row(
+        "durable-size-rehearsal",
+        "a rehearsal in a heap of 256 MB",
+        Row.Group.DURABLE_SIZE,
+        Row.Processes.ONE,
+        Stream.concat(rehearsal("sqlite", "SQLite"), rehearsal("postgres", "PostgreSQL")).toList());
+  }
+
+  private static Stream<Line> rehearsal(String database, String title) {
+    var job =
+        new Job.Probe(
+            RehearsalProbe.class.getName(),
+            List.of(database),
+            Stream.concat(DurableRows.NATIVE.stream(), Stream.of("-Xms256m", "-Xmx256m")).toList(),
+            Duration.ofMinutes(10));
+    String name = "durable-size-rehearsal-" + database;
+    return Stream.of(
+        Line.of(name + "-large", title + ", 1,000,000 states, 100,000 workflows", "s")
+            .with(EVENTS, job, "large"),
+        Line.of(name + "-small", "  a tenth of them", "s").with(EVENTS, job, "small"),
+        Line.of(name + "-growth", "  ratio", "x")
+            .with(EVENTS, job, "growth")
+            .target(EVENTS, new Target.AtMost(12)));
   }
 }

@@ -1,6 +1,8 @@
 package dev.talma.benchmarks.durable;
 
+import dev.talma.ActorType;
 import dev.talma.durable.Store;
+import dev.talma.store.Rehearsal;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -26,6 +28,8 @@ interface Database extends AutoCloseable {
 
   /// {@return a new store}
   Store store();
+
+  Rehearsal rehearsal(ActorType<?>... types);
 
   /// {@return a new connection}
   Connection connect() throws SQLException;

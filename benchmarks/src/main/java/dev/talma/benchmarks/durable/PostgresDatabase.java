@@ -1,8 +1,10 @@
 package dev.talma.benchmarks.durable;
 
 import com.zaxxer.hikari.HikariDataSource;
+import dev.talma.ActorType;
 import dev.talma.durable.Store;
 import dev.talma.postgres.PostgresServer;
+import dev.talma.store.Rehearsal;
 import dev.talma.store.Stores;
 import java.io.IOException;
 import java.sql.Connection;
@@ -71,6 +73,11 @@ final class PostgresDatabase implements Database {
     pool.setDataSource(source);
     pool.setMaximumPoolSize(size);
     return pool;
+  }
+
+  @Override
+  public Rehearsal rehearsal(ActorType<?>... types) {
+    return Rehearsal.of(source, types);
   }
 
   @Override

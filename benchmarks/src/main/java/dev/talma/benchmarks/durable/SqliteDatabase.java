@@ -1,6 +1,8 @@
 package dev.talma.benchmarks.durable;
 
+import dev.talma.ActorType;
 import dev.talma.durable.Store;
+import dev.talma.store.Rehearsal;
 import dev.talma.store.Stores;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +25,11 @@ final class SqliteDatabase implements Database {
   SqliteDatabase() throws IOException {
     directory = Files.createTempDirectory("talma-bench-");
     file = directory.resolve("bank.db");
+  }
+
+  @Override
+  public Rehearsal rehearsal(ActorType<?>... types) {
+    return Rehearsal.of(file, types);
   }
 
   @Override

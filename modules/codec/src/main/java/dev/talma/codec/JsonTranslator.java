@@ -216,8 +216,35 @@ public final class JsonTranslator implements Translator {
   /// Includes the former name that [KnownAs] gives.
   @Override
   public List<String> namesOf(Request<?, ?> request) {
-    List<String> names = new ArrayList<>(Translator.super.namesOf(request));
-    KnownAs former = declarationOf(request).getAnnotation(KnownAs.class);
+    return withFormer(Translator.super.namesOf(request), declarationOf(request));
+  }
+
+  /// {@return a stored reply whose request is not at hand; empty if the type has no such request}
+  ///
+  /// @param kind one of the [names][#namesOf] of the request; empty if it may be any request
+  /// @param text a result of [#writeReply]
+  /// @throws UnreadableStateException if the text is no reply to such a request
+  public Optional<Object> readReplyTo(Optional<String> kind, String text) {
+    UnreadableStateException failure = null;
+    for (var each : json.replies().entrySet()) {
+      List<String> names = withFormer(List.of(each.getKey().getSimpleName()), each.getKey());
+      try {
+        if (kind.map(names::contains).orElse(true)) {
+          return Optional.of(read(each.getValue(), text));
+        }
+      } catch (UnreadableStateException e) {
+        failure = e;
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+    return Optional.empty();
+  }
+
+  private static List<String> withFormer(List<String> present, AnnotatedElement request) {
+    List<String> names = new ArrayList<>(present);
+    KnownAs former = request.getAnnotation(KnownAs.class);
     if (former != null) {
       String name = former.value();
       names.add(name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1));

@@ -1,6 +1,7 @@
 package dev.talma.durable;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /// The one object that a system keeps for a [type][dev.talma.ActorType#withCompanion] of durable
@@ -26,4 +27,25 @@ public interface Companion {
   ///   timeout][dev.talma.SystemSettings#withShutdownTimeout] that the program has set
   /// @return completes when no work runs; at the latest after the timeout
   CompletableFuture<?> drain(Duration timeout);
+
+  /// {@return whether a rehearsal has to read the journal of an actor} The default is false.
+  ///
+  /// @param state the stored state of the actor
+  default boolean needsJournal(Object state) {
+    return false;
+  }
+
+  /// Checks that the present code can go on with a stored actor. Has no effect, and runs in the
+  /// calling thread. By default, it does nothing.
+  ///
+  /// @param name the name of the actor
+  /// @param state its state
+  /// @param journal the journal that belongs to this state; may be empty unless [#needsJournal]
+  /// @throws Exception the failure that the actor would have
+  default void rehearse(String name, Object state, List<JournalEntry> journal) throws Exception {}
+
+  /// As [#rehearse], for a stored message that carries encoded values.
+  ///
+  /// @param message a message to an actor of the type
+  default void rehearseMessage(Object message) {}
 }

@@ -89,4 +89,13 @@ public interface Storage {
   default Instant openedAt() {
     throw new UnsupportedOperationException(getClass().getName() + " was not made by Talma");
   }
+
+  /// {@return the message of a stored reminder} A calendar reminder has its schedule in the text.
+  ///
+  /// @param type the name of the actor's type
+  /// @param text see [StoredTimer#message()]
+  /// @throws UnreadableStateException if the message or its schedule cannot be read
+  default Object readReminder(String type, String text) {
+    throw new UnsupportedOperationException(getClass().getName() + " was not made by Talma");
+  }
 }

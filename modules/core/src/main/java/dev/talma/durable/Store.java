@@ -134,6 +134,12 @@ public interface Store extends AutoCloseable {
   /// is false, the runtime need not call [#isOwner(List)].
   boolean isShared();
 
+  /// {@return whether this store serves a rehearsal} A system with such a store starts no actor,
+  /// and asks the store only for translators and codecs. The default is false.
+  default boolean isForRehearsal() {
+    return false;
+  }
+
   /// {@return how many calls may run at the same time} The default is 1.
   default int lanes() {
     return 1;

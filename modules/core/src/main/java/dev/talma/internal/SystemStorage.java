@@ -16,6 +16,7 @@ import dev.talma.durable.ValueType;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.DurableSystem;
+import dev.talma.internal.durable.actor.ScheduledMessages;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
@@ -117,6 +118,11 @@ public final class SystemStorage implements Storage {
   @Override
   public Translator translator(String type) {
     return resultOf(durable.writer.translator(system.typedActors().known(new ActorId(type, "*"))));
+  }
+
+  @Override
+  public Object readReminder(String type, String text) {
+    return ScheduledMessages.decode(text, translator(type));
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Store;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.UnnamedActorException;
@@ -43,14 +44,22 @@ final class TypedActors {
 
   private volatile boolean runsNone;
 
+  /// See [Store#isForRehearsal()].
+  private final boolean isRehearsal;
+
   TypedActors(LocalSystem system, ActorCell<?> owner) {
     this.system = system;
     this.owner = owner;
+    this.isRehearsal = system.settings().store().filter(Store::isForRehearsal).isPresent();
   }
 
   /// Called when the system is complete. After this call, the system starts the actors that have to
   /// run even if they get no messages.
   void begin() {
+    if (isRehearsal) {
+      runNone();
+      owner.closeChildren();
+    }
     if (!runsNone) {
       system.settings().types().forEach(type -> type.startCheck().ifPresent(Runnable::run));
     }
@@ -324,7 +333,7 @@ final class TypedActors {
     try {
       reference.start(type);
     } catch (RuntimeException notStarted) {
-      if (!SystemStorage.keepsMessagesOf(Runner.currentCell())) {
+      if (!isRehearsal && !SystemStorage.keepsMessagesOf(Runner.currentCell())) {
         throw notStarted;
       }
     }

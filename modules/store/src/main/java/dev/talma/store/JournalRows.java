@@ -95,7 +95,7 @@ final class JournalRows {
     return page;
   }
 
-  private static String tagOf(ResultSet row) throws SQLException {
+  static String tagOf(ResultSet row) throws SQLException {
     String times = row.getString(4);
     return Texts.read(row.getString(2)) + (times == null ? "" : BEFORE_TIMES + Texts.read(times));
   }

@@ -3,26 +3,29 @@ package dev.talma.store;
 import dev.talma.codec.JsonTranslator;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /// The table `talma_schema`: the classes under which the values of each actor type were stored.
 final class Schemas {
   private static final String SCHEMAS =
       "select number, body from talma_schema where type = ? order by number";
-  private static final String HAS_VALUES =
-      """
-      select 1
-      where exists (select 1 from talma_state where type = ? and body is not null)
-        or exists (select 1 from talma_timer where type = ?)
-        or exists (select 1 from talma_message where target_type = ?)
-        or exists (select 1 from talma_reply where type = ?)
-        or exists (select 1 from talma_event where type = ? and body is not null)
-        or exists (select 1 from talma_inbox where type = ?)
-        or exists (select 1 from talma_failure where target_type = ?)\
-      """;
+
+  /// The rows that have values of a type. Each text begins with the name of its table.
+  private static final List<String> VALUES =
+      List.of(
+          "talma_state where type = ? and body is not null",
+          "talma_timer where type = ?",
+          "talma_message where target_type = ?",
+          "talma_reply where type = ?",
+          "talma_event where type = ? and body is not null",
+          "talma_inbox where type = ?",
+          "talma_failure where target_type = ?");
+
   private static final String FORGET_SCHEMAS = "delete from talma_schema where type = ?";
   private static final String ADD_SCHEMA =
       """
@@ -58,16 +61,9 @@ final class Schemas {
     JsonTranslator informed = translator.withHistory(List.copyOf(schemas.values()));
     JsonTranslator.Refusal refusal = informed.refusal().orElse(null);
     if (refusal != null) {
-      if (session.finds(HAS_VALUES, type, type, type, type, type, type, type)) {
-        long row = List.copyOf(schemas.keySet()).get(refusal.schema());
-        String problem =
-            """
-            The store %s has values of the type %s that the present classes cannot read: %s. \
-            If you do not need any value of this store, delete the database. \
-            If no such value is left, delete row %d of this type in talma_schema\
-            """
-                .formatted(database.name(), key, refusal.reason(), row);
-        return new Comparison(informed, Optional.of(problem));
+      if (hasValues(session, type, _ -> true)) {
+        return new Comparison(
+            informed, Optional.of(problem(database.name(), key, schemas, refusal)));
       }
       session.write(FORGET_SCHEMAS, key);
       schemas.clear();
@@ -80,5 +76,33 @@ final class Schemas {
       session.write(ADD_SCHEMA, rows);
     }
     return new Comparison(informed, Optional.empty());
+  }
+
+  /// Whether the store has a value of a type. Only then does a refusal count.
+  static boolean hasValues(Session session, String type, Predicate<String> hasTable)
+      throws SQLException {
+    List<String> tests =
+        VALUES.stream()
+            .filter(rows -> hasTable.test(rows.substring(0, rows.indexOf(' '))))
+            .map(rows -> "exists (select 1 from " + rows + ")")
+            .toList();
+    return session.finds(
+        "select 1 where " + String.join(" or ", tests),
+        Collections.nCopies(tests.size(), type).toArray());
+  }
+
+  /// {@return a refusal in words}
+  static String problem(
+      String store,
+      String key,
+      NavigableMap<Long, String> schemas,
+      JsonTranslator.Refusal refusal) {
+    long row = List.copyOf(schemas.keySet()).get(refusal.schema());
+    return """
+            The store %s has values of the type %s that the present classes cannot read: %s. \
+            If you do not need any value of this store, delete the database. \
+            If no such value is left, delete row %d of this type in talma_schema\
+            """
+        .formatted(store, key, refusal.reason(), row);
   }
 }

@@ -67,7 +67,7 @@ public final class Stores {
   }
 
   /// A program on PostgreSQL may leave out the driver.
-  private static void requireSqlite(Path file) {
+  static void requireSqlite(Path file) {
     try {
       Class<?> _ = Class.forName("org.sqlite.SQLiteConfig");
     } catch (ClassNotFoundException _) {

@@ -206,6 +206,14 @@ final class Tables {
   ///
   /// @throws IllegalStateException if the tables need a later version of Talma
   static void prepare(Sessions sessions, Database database) {
+    int needed = requireKnown(sessions, database);
+    if (sessions.read("read its tables", Tables::applied) < MIGRATIONS.size()) {
+      sessions.write("create or change its tables", session -> migrate(session, needed));
+    }
+  }
+
+  /// {@return the number in `talma_version`} Refuses the tables of a later version of Talma.
+  static int requireKnown(Sessions sessions, Database database) {
     int needed =
         sessions.read("read its tables", session -> highest(session, "talma_version", "version"));
     if (needed > MIGRATIONS.size()) {
@@ -213,9 +221,7 @@ final class Tables {
           "The store %s has tables of version %d, but this version of Talma knows only %d. Use a later version of Talma"
               .formatted(database.name(), needed, MIGRATIONS.size()));
     }
-    if (sessions.read("read its tables", Tables::applied) < MIGRATIONS.size()) {
-      sessions.write("create or change its tables", session -> migrate(session, needed));
-    }
+    return needed;
   }
 
   private static int migrate(Session session, int needed) throws SQLException {
@@ -225,6 +231,10 @@ final class Tables {
       execute(session, after(Math.max(applied, needed)));
     }
     return applied;
+  }
+
+  static boolean hasEntryTimes(Session session) throws SQLException {
+    return applied(session) > MIGRATIONS.indexOf(ENTRY_TIMES);
   }
 
   private static int applied(Session session) throws SQLException {

@@ -129,7 +129,7 @@ final class Attempts<T> {
     calls.inside = Optional.of(before);
     calls.attempts = before.attempts() + 1;
     long begin = calls.time.nanoTime();
-    Span span = flow.instruments.begin(call);
+    Span span = flow.instruments().begin(call);
     T result = null;
     Throwable thrown = null;
     try {
@@ -147,7 +147,7 @@ final class Attempts<T> {
     link.release();
     pending = calls.inside.orElseThrow();
     calls.inside = Optional.empty();
-    flow.instruments.end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
+    flow.instruments().end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
     link.requireLive();
     if (thrown != null) {
       fail(thrown);

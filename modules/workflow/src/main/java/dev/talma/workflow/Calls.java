@@ -150,6 +150,9 @@ final class Calls {
     if (link.size() >= self.type().maxEntries() && !isEnding && !isCancelDue()) {
       throw link.fault(new IllegalStateException(self.type().journalIsFull(self)));
     }
+    if (link.isDry()) {
+      throw link.stop();
+    }
     Encoded result = live.get();
     link.add(entry(call, result));
     return result;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /// The [Workflow] of one execution of the function.
@@ -29,7 +30,7 @@ final class Flow implements Workflow {
   private static final ValueType<Instant> INSTANT = ValueType.of(Instant.class);
 
   final Calls calls;
-  final Instruments instruments;
+  private final @Nullable Instruments instruments;
   final Parallel parallel;
   private final Link link;
   private final Codecs codecs;
@@ -47,7 +48,7 @@ final class Flow implements Workflow {
   private record Plan<T>(
       Step<T> code, Function<T, Encoded> encode, Function<Encoded, T> decode, Undo<T> undo) {}
 
-  Flow(Calls calls, Instruments instruments) {
+  Flow(Calls calls, @Nullable Instruments instruments) {
     this.calls = calls;
     this.instruments = instruments;
     this.link = calls.link;
@@ -55,6 +56,10 @@ final class Flow implements Workflow {
     this.waits = new Waits(calls);
     this.parallel = new Parallel(calls, waits);
     this.undos = new Undos(this, calls);
+  }
+
+  Instruments instruments() {
+    return Objects.requireNonNull(instruments, "a dry run makes no attempt");
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.talma.durable.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -24,8 +25,11 @@ final class Link {
 
   final Run run;
   final LocalRuns runs;
-  private final Mailbox<Run.Signal> mailbox;
-  private final Context<Run.Signal> ctx;
+
+  // Both are null in a dry run.
+  private final @Nullable Mailbox<Run.Signal> mailbox;
+  private final @Nullable Context<Run.Signal> ctx;
+
   private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
 
   /// All entries, also those that are not stored yet.
@@ -75,7 +79,17 @@ final class Link {
       List<Entry> journal,
       LocalRuns runs) {}
 
-  Link(Start start, Run run, Mailbox<Run.Signal> mailbox, Context<Run.Signal> ctx) {
+  /// The link of a [DryRun], which has no runner and no keeper.
+  Link(Start start, Run run, Run.Cancel cancel) {
+    this(start, run, null, null);
+    this.cancel = cancel;
+  }
+
+  Link(
+      Start start,
+      Run run,
+      @Nullable Mailbox<Run.Signal> mailbox,
+      @Nullable Context<Run.Signal> ctx) {
     this.run = run;
     this.runs = start.runs;
     this.self = start.self;
@@ -95,6 +109,10 @@ final class Link {
     inbox = new Inbox();
     journal.forEach(inbox::add);
     return new Replay(id, lineage, journal, pending);
+  }
+
+  boolean isDry() {
+    return ctx == null;
   }
 
   Inbox inbox() {
@@ -230,6 +248,7 @@ final class Link {
 
   /// Waits until the keeper has stored all reports, or the beginning of the run.
   void awaitKeeper() {
+    Objects.requireNonNull(mailbox);
     try {
       Optional<Run.Signal> signal;
       do {
@@ -252,6 +271,9 @@ final class Link {
       try {
         return conversion.get();
       } catch (StoreException outage) {
+        if (isDry()) {
+          throw fault(outage);
+        }
         requireRunning();
         boolean _ = Thread.interrupted();
         LockSupport.parkNanos(PAUSE.toNanos());
@@ -305,6 +327,9 @@ final class Link {
   /// Whether Talma has interrupted this thread, or is about to. The [Run] and the runtime both set
   /// their mark before the interrupt, so code that has noticed the interrupt cannot hide it.
   private boolean isInterrupted() {
+    if (ctx == null) {
+      return false;
+    }
     try {
       var _ = ctx.sender(); // a killed actor can make no call of its context
       return run.isCutOff();

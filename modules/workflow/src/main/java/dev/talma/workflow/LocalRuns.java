@@ -6,6 +6,7 @@ import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
+import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -263,5 +264,24 @@ final class LocalRuns implements Companion, RunQueue.Effects {
 
   private synchronized CompletableFuture<?> handoffs() {
     return CompletableFuture.allOf(handoffs.values().toArray(CompletableFuture<?>[]::new));
+  }
+
+  // --- rehearsals
+
+  @Override
+  public boolean needsJournal(Object state) {
+    return ((Progress) state).isOpen();
+  }
+
+  @Override
+  public void rehearse(String name, Object state, List<JournalEntry> journal) throws Exception {
+    new DryRun<>(type.on(system, name), this).check((Progress) state, journal);
+  }
+
+  @Override
+  public void rehearseMessage(Object message) {
+    if (message instanceof Command.Launch launch) {
+      Object _ = new Codecs(storage, type.actors()).read(type.input(), launch.input());
+    }
   }
 }

@@ -113,6 +113,13 @@ record Progress(
         .isPresent();
   }
 
+  /// @param place the number of the function's calls in the journal
+  Frontier frontierAt(long place) {
+    return frontier
+        .filter(stored -> stored.place() == place)
+        .orElseGet(() -> Frontier.implied(place, phase() == Phase.STUCK));
+  }
+
   End end() {
     return new End(status, result);
   }

@@ -67,17 +67,20 @@ sealed interface Recipient {
   ///   cannot read the message
   @SuppressWarnings("unchecked") // the message is of the protocol of the recipient's type
   default <R> void tell(Codecs codecs, WorkflowType<?, R> type, String name, End end) {
-    Translator translator = codecs.storage().translator(actor().type());
-    Object message =
-        switch (this) {
-          case Parent parent -> new Command.Ended(parent.key, end);
-          case Starter starter -> {
-            Optional<R> result = end.result().map(value -> codecs.read(type.result(), value));
-            Encoded outcome =
-                codecs.write(type.outcome(), new Outcome<>(name, end.status(), result));
-            yield translator.readMessage(starter.before + outcome.json() + starter.after);
-          }
-        };
+    Object message = message(codecs, type, name, end);
     ((ActorRef<Object>) codecs.storage().references().refer(actor())).send(message);
+  }
+
+  /// {@return the message that tells of an end}
+  default <R> Object message(Codecs codecs, WorkflowType<?, R> type, String name, End end) {
+    Translator translator = codecs.storage().translator(actor().type());
+    return switch (this) {
+      case Parent parent -> new Command.Ended(parent.key, end);
+      case Starter starter -> {
+        Optional<R> result = end.result().map(value -> codecs.read(type.result(), value));
+        Encoded outcome = codecs.write(type.outcome(), new Outcome<>(name, end.status(), result));
+        yield translator.readMessage(starter.before + outcome.json() + starter.after);
+      }
+    };
   }
 }

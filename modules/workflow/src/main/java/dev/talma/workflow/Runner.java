@@ -7,6 +7,7 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The actor that runs the function for a [Keeper]: from its beginning to its end, or to a long
 /// wait.
@@ -67,7 +68,7 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
     return true;
   }
 
-  private I input(Link link) {
+  I input(Link link) {
     return link.converted(
         () -> self.codecs().read(self.type().input(), start.journal().getFirst().value()));
   }
@@ -85,7 +86,7 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
     }
   }
 
-  private End execute(Link link, Instruments instruments) throws Throwable {
+  End execute(Link link, @Nullable Instruments instruments) throws Throwable {
     WorkflowType<I, R> type = self.type();
     Codecs codecs = self.codecs();
     var calls = new Calls(self, start.progress().id(), link);

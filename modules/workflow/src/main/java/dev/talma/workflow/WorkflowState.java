@@ -112,11 +112,7 @@ final class WorkflowState {
 
   /// {@return what the store knows of the next call} Reads the journal.
   Frontier frontier() {
-    long place = notebook.calls();
-    return progress
-        .frontier()
-        .filter(stored -> stored.place() == place)
-        .orElseGet(() -> Frontier.implied(place, phase() == Phase.STUCK));
+    return progress.frontierAt(notebook.calls());
   }
 
   /// Changes the state only if the journal does not imply the frontier.
@@ -130,7 +126,7 @@ final class WorkflowState {
     if (!progress.isCancelled()) {
       return Run.Cancel.NO;
     }
-    return frontier().isCancelledStuck() ? Run.Cancel.WHILE_STUCK : Run.Cancel.YES;
+    return frontier().cancel();
   }
 
   void delete() {

@@ -385,6 +385,10 @@ public final class WorkflowType<I, R> {
             .formatted(name, options.messages.keySet(), message.getClass().getName()));
   }
 
+  Optional<Class<?>> declaredProgress() {
+    return options.progress;
+  }
+
   boolean waitsForHelp() {
     return options.waitsForHelp;
   }

@@ -5,6 +5,7 @@ import dev.talma.durable.References;
 import dev.talma.durable.Translator.LoadedState;
 import dev.talma.durable.Translator.Snapshot;
 import java.lang.reflect.Type;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +101,11 @@ public final class Json {
   /// @param request the class of the request
   public Optional<Kind> replies(Class<?> request) {
     return Optional.ofNullable(replies.get(request));
+  }
+
+  /// {@return the replies of all requests, by the class of the request}
+  public Map<Class<?>, Kind> replies() {
+    return Collections.unmodifiableMap(replies);
   }
 
   /// {@return a description of all types within the states, messages and replies, as JSON}

@@ -9,7 +9,6 @@ import dev.talma.internal.durable.delivery.RetryDecision;
 import dev.talma.internal.durable.io.ErrorTexts;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.WakeUpTimes;
-import dev.talma.spi.Schedule;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -96,8 +95,7 @@ public final class Reminders implements StepPart {
 
   private Object messageOf(StoredTimer timer, StoreWriter.Data data) {
     try {
-      Optional<Schedule> _ = ScheduledMessages.schedule(timer.message()); // before it is needed
-      return data.translator().readMessage(ScheduledMessages.message(timer.message()));
+      return ScheduledMessages.decode(timer.message(), data.translator());
     } catch (UnreadableStateException e) {
       throw new UnreadableStateException(
           "The stored reminder \"%s\" of %s cannot be read. %s"

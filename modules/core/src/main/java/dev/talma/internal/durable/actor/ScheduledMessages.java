@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.Schedule;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The stored text of a calendar reminder: its schedule, around the text of its message. So each
 /// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
-final class ScheduledMessages {
+public final class ScheduledMessages {
   private static final String BEGIN = "{\"on schedule\":\"";
   private static final String MIDDLE = "\",\"message\":";
 
@@ -26,6 +27,12 @@ final class ScheduledMessages {
               + text);
     }
     return BEGIN + text + MIDDLE + message + "}";
+  }
+
+  /// {@return the message of any reminder} Also reads its schedule, before that is needed.
+  public static Object decode(String stored, Translator translator) {
+    Optional<Schedule> _ = schedule(stored);
+    return translator.readMessage(message(stored));
   }
 
   /// {@return the text of the message of any reminder}

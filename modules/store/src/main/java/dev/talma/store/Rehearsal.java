@@ -1,0 +1,200 @@
+package dev.talma.store;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.SystemSettings;
+import dev.talma.durable.StoreException;
+import dev.talma.store.RehearsalRows.Table;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.sqlite.SQLiteOpenMode;
+
+/// Checks, before a deploy, that new code fits the work in a database. A rehearsal
+///
+/// - compares the classes with the stored schemas, as the start of a system does;
+/// - decodes each state, message, reminder, reply, event and parked item;
+/// - replays each open workflow up to its present place, and runs no step;
+/// - names stored work whose type or class the program no longer has.
+///
+/// It writes nothing, joins no cluster, and starts no actor. The service may run meanwhile, and its
+/// tables may be those of an earlier release. Each page of rows is one short transaction.
+///
+/// *Limits*: the functions of workflows do run, so their effects outside of steps happen again.
+/// Handlers, steps, and code after a workflow's present place are not checked. Nor is work that the
+/// service stores after its page was read. A replay that takes more than a minute is a break.
+///
+/// *Threading*: immutable. Each `with` method returns a changed copy.
+public final class Rehearsal {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final Duration LOG_PERIOD = Duration.ofSeconds(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  /// A smaller sample would skip too many rows in one statement.
+  private static final double LEAST_SAMPLE = 0.001;
+
+  private final Supplier<Database> database;
+  private final SystemSettings settings;
+  private final Set<String> ignored;
+  private final double sample;
+
+  private Rehearsal(
+      Supplier<Database> database, SystemSettings settings, Set<String> ignored, double sample) {
+    this.database = database;
+    this.settings = settings;
+    this.ignored = ignored;
+    this.sample = sample;
+  }
+
+  /// {@return a rehearsal on PostgreSQL}
+  ///
+  /// @param source as for [Stores#postgres]. Its role needs only `select` on the tables
+  /// @param types all types of the new code, as for [SystemSettings#withTypes]
+  public static Rehearsal of(DataSource source, ActorType<?>... types) {
+    Objects.requireNonNull(source, "source");
+    return on(() -> new Postgres(source), types);
+  }
+
+  /// {@return a rehearsal on a file of SQLite}
+  ///
+  /// @param file the file of the store
+  /// @param types all types of the new code, as for [SystemSettings#withTypes]
+  public static Rehearsal of(Path file, ActorType<?>... types) {
+    Stores.requireSqlite(Objects.requireNonNull(file, "file"));
+    return on(
+        () -> {
+          if (!Files.isRegularFile(file)) {
+            throw new StoreException("There is no file " + file + ", so nothing was rehearsed");
+          }
+          return new Sqlite(file, SQLiteOpenMode.READONLY);
+        },
+        types);
+  }
+
+  private static Rehearsal on(Supplier<Database> database, ActorType<?>... types) {
+    return new Rehearsal(
+        database, SystemSettings.defaults().withTypes(types).withAskTimeout(TIMEOUT), Set.of(), 1);
+  }
+
+  /// {@return a copy that reads only a share of the rows} It reads runs of up to 100 rows, at even
+  /// distances in the order of the names. It reads the first run of each type in each table, and
+  /// compares the classes of each type.
+  ///
+  /// @param share from 0.001 to 1; the default is 1
+  /// @throws IllegalArgumentException if the share is outside of this range
+  public Rehearsal withSample(double share) {
+    if (!(share >= LEAST_SAMPLE && share <= 1)) {
+      throw new IllegalArgumentException(
+          "A sample is a share from 0.001 to 1, such as 0.1 for a tenth, and not " + share);
+    }
+    return new Rehearsal(database, settings, ignored, share);
+  }
+
+  /// {@return a copy that skips the rows of some types, and the messages to them}
+  ///
+  /// @param types the names of retired types, and of the types of other services in these tables
+  public Rehearsal withIgnored(String... types) {
+    return new Rehearsal(database, settings, Set.copyOf(List.of(types)), sample);
+  }
+
+  /// {@return a new system that gives references, but has no actors and no database} Give it to
+  /// objects of the program that need a system during the rehearsal, and close it afterwards.
+  public ActorSystem idleSystem() {
+    return system(new RehearsalStore("", Map.of(), Set.of()));
+  }
+
+  private ActorSystem system(RehearsalStore store) {
+    return ActorSystem.create("rehearsal", _ -> settings.withStore(store));
+  }
+
+  /// Rehearses, and logs the progress every 5 s.
+  ///
+  /// @return the report
+  /// @throws StoreException if the database cannot be read or has no tables of Talma, or if the
+  ///   thread is interrupted
+  /// @throws IllegalStateException if the tables need a later version of Talma
+  public RehearsalReport run() {
+    AtomicLong logged = new AtomicLong(System.nanoTime());
+    return run(
+        soFar -> {
+          if (System.nanoTime() - logged.get() >= LOG_PERIOD.toNanos()) {
+            logged.set(System.nanoTime());
+            LOG.info("The rehearsal goes on. {}", soFar.summary());
+          }
+        });
+  }
+
+  /// As [#run()], with a listener in place of the log.
+  ///
+  /// @param progress gets the report so far after each page, in the calling thread
+  /// @return the report
+  public RehearsalReport run(Consumer<? super RehearsalReport> progress) {
+    Objects.requireNonNull(progress, "progress");
+    Database opened = database.get();
+    try (var sessions = new Sessions(opened)) {
+      var rows =
+          new RehearsalRows(
+              sessions,
+              opened,
+              settings.types().stream()
+                  .filter(ActorType::isDurable)
+                  .map(ActorType::name)
+                  .collect(Collectors.toSet()));
+      try (ActorSystem system = system(rows.schemas());
+          var checks = new RehearsalChecks(system, rows, ignored, TIMEOUT)) {
+        settings.types().forEach(checks::checkClasses);
+        for (Table table : Table.values()) {
+          scan(table, rows, checks, progress);
+        }
+        return checks.findings.report(sample);
+      }
+    } catch (Sessions.FailedException failed) {
+      if (failed.getCause() instanceof SQLException cause && "42501".equals(cause.getSQLState())) {
+        throw lacksGrant(opened, cause);
+      }
+      throw failed;
+    }
+  }
+
+  /// The usual advice of the store names the rights to write, too.
+  private static StoreException lacksGrant(Database database, SQLException cause) {
+    return new StoreException(
+        "The rehearsal may not read %s: %s. Grant its role select on all tables of Talma"
+            .formatted(database.name(), cause.getMessage()),
+        cause);
+  }
+
+  private void scan(
+      Table table,
+      RehearsalRows rows,
+      RehearsalChecks checks,
+      Consumer<? super RehearsalReport> progress) {
+    for (String type : rows.types(table)) {
+      if (!ignored.contains(type)) {
+        rows.scan(
+            table,
+            type,
+            sample,
+            page -> {
+              if (Thread.currentThread().isInterrupted()) {
+                throw new StoreException("The rehearsal was interrupted, and has no result");
+              }
+              checks.check(table, page);
+              progress.accept(checks.findings.report(sample));
+            });
+      }
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package dev.talma.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Rehearses on the databases of released versions, with their old tables.
+@ParameterizedClass
+@MethodSource("databases")
+class ReleasedRehearsalTest extends ReleasedDatabase {
+  static List<Path> databases() throws IOException {
+    return since(1);
+  }
+
+  @Test
+  void oldTablesAreReadAndStayAsTheyAre() throws SQLException {
+    List<Object> attempts = new CopyOnWriteArrayList<>();
+    var jobs = new Jobs(attempt -> String.valueOf(attempts.add(attempt)));
+    var parcels = new Parcels();
+    List<String> before = RehearsalTest.dump(source);
+
+    var report =
+        RehearsalTest.readOnly(
+                source,
+                Wallet.TYPE,
+                Wallet.GUEST,
+                jobs.type.actors(),
+                jobs.limited.actors(),
+                jobs.closed.actors(),
+                jobs.clients,
+                parcels.type,
+                parcels.log.actors())
+            .run();
+
+    assertEquals(List.of(), report.findings());
+    assertTrue(
+        report.checked().keySet().containsAll(Set.of("states", "reminders", "messages", "replies")),
+        report::toString);
+    assertEquals(
+        !released.getParent().endsWith("version-1"),
+        report.checked().containsKey("open workflows"));
+    assertEquals(List.of(), attempts);
+    assertEquals(before, RehearsalTest.dump(source));
+  }
+}
