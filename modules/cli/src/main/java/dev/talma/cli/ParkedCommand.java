@@ -3,6 +3,7 @@ package dev.talma.cli;
 import dev.talma.durable.Intervention.Action;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,21 @@ final class ParkedCommand {
     try (StoreAdmin store = database.open()) {
       StoredFailure work = find(store, id);
       output.details(fields(work).and(Output.TRACE, work.trace().map(Fields.Lines::new)));
+    }
+  }
+
+  @Command(description = "Writes parked work with its receiver's state to a new file, for a test.")
+  void export(
+      @Parameters(paramLabel = "ID") String id,
+      @Parameters(paramLabel = "FILE") Path file,
+      @Mixin Database database,
+      @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      StoredFailure work = find(store, id);
+      ExportFile export = ExportFile.of(store, work.receiver());
+      export.put("message", work.message());
+      export.put("error", work.summary());
+      export.write(file, output);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.talma.observer.stored.Remedy;
 import dev.talma.observer.stored.Step;
 import dev.talma.observer.stored.Timeline;
 import dev.talma.observer.stored.WorkflowFilter;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -99,6 +100,21 @@ final class WorkflowsCommand {
               .and("timeline", timeline.steps().stream().map(WorkflowsCommand::fields).toList())
               .and("open", timeline.open().stream().map(WorkflowsCommand::fields).toList())
               .and(Output.TRACE, timeline.trace().map(Fields.Lines::new)));
+    }
+  }
+
+  @Command(description = "Writes a workflow with its journal to a new file, for a test.")
+  void export(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "FILE") Path file,
+      @Mixin Database database,
+      @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      var workflow = new ActorId(type, name);
+      ExportFile export = ExportFile.of(store, workflow);
+      export.put("label", find(store, workflow, 1).status().phase());
+      export.write(file, output);
     }
   }
 

@@ -1,0 +1,102 @@
+package dev.talma.cli;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoredTimer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/// The file that the testkit's `ExportedWork` reads: [java.util.Properties] in UTF-8. The stored
+/// JSON stays readable, so that people can replace private data.
+final class ExportFile {
+  private static final int PAGE = 1_000;
+  private static final int ATTEMPTS = 20;
+
+  private final List<String> lines = new ArrayList<>();
+
+  private ExportFile(ActorId actor) {
+    put("talma-export", 1);
+    put("time", Instant.now());
+    put("type", actor.type());
+    put("name", actor.name());
+  }
+
+  /// {@return the state, the reminders and the journal of an actor at one instant}
+  static ExportFile of(StoreAdmin store, ActorId actor) {
+    for (int i = 0; i < ATTEMPTS; i++) {
+      var file = new ExportFile(actor);
+      Optional<Loaded> data = store.read(actor);
+      data.ifPresent(file::putData);
+      List<JournalEntry> page = store.entries(actor, 0, PAGE);
+      while (!page.isEmpty()) {
+        for (JournalEntry entry : page) {
+          file.put("entry." + entry.number() + ".tag", entry.tag());
+          file.put("entry." + entry.number() + ".value", entry.json());
+        }
+        page = store.entries(actor, page.getLast().number(), PAGE);
+      }
+      if (!file.hasJournal()
+          || store.read(actor).map(Loaded::revision).equals(data.map(Loaded::revision))) {
+        return file;
+      }
+    }
+    throw CommandFailure.failed(
+        actor + " changes faster than it can be read. Try again when it waits");
+  }
+
+  private boolean hasJournal() {
+    return lines.getLast().startsWith("entry.");
+  }
+
+  private void putData(Loaded data) {
+    data.state().ifPresent(state -> put("state", state));
+    for (int i = 0; i < data.timers().size(); i++) {
+      StoredTimer timer = data.timers().get(i);
+      String prefix = "reminder." + (i + 1);
+      put(prefix + ".key", timer.key());
+      put(prefix + ".due", timer.due());
+      timer.period().ifPresent(period -> put(prefix + ".period", period));
+      put(prefix + ".message", timer.message());
+    }
+  }
+
+  void put(String key, Object value) {
+    String text =
+        value
+            .toString()
+            .replace("\\", "\\\\")
+            .chars()
+            .mapToObj(
+                c ->
+                    Character.isISOControl(c) || Character.isSurrogate((char) c)
+                        ? "\\u%04x".formatted(c)
+                        : Character.toString(c))
+            .collect(Collectors.joining());
+    lines.add(key + (text.startsWith(" ") ? "=\\" : "=") + text);
+  }
+
+  void write(Path file, Output output) {
+    try {
+      Files.write(file, lines, StandardOpenOption.CREATE_NEW);
+    } catch (FileAlreadyExistsException _) {
+      throw CommandFailure.failed(
+          "The file " + file + " exists, and stays as it is. Name another file");
+    } catch (IOException e) {
+      throw new UncheckedIOException("Cannot write " + file, e);
+    }
+    output.details(new Fields().and("file", file));
+    output.remark(
+        "The file has real data: look at it before you share it. The testkit runs it with ExportedWork.");
+  }
+}

@@ -1,0 +1,149 @@
+package dev.talma.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.durable.Store;
+import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
+import dev.talma.testkit.ExportedWork;
+import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.TestWorkflows;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ExportTest {
+  private static final String NAME = " o\\1=\né😀";
+
+  @TempDir Path folder;
+  private final List<String> effects = new CopyOnWriteArrayList<>();
+  private volatile boolean isMended;
+
+  private final WorkflowType<String, String> checkout =
+      WorkflowType.of(
+          "checkout",
+          String.class,
+          String.class,
+          (input, flow) -> {
+            flow.run("charge", _ -> effects.add("charge"));
+            flow.sleep("pause", Duration.ZERO);
+            failUnlessMended(input);
+            flow.run("ship", _ -> effects.add("ship"));
+            return input;
+          });
+
+  private final ActorType<Integer> counter =
+      ActorType.of(
+              "counter",
+              Integer.class,
+              () ->
+                  Actor.<Integer, Integer>stateful(
+                      () -> 0,
+                      (sum, number, ctx) -> {
+                        if (number > 0) {
+                          ctx.remind("later", Duration.ofSeconds(1), -1);
+                        } else {
+                          failUnlessMended("at " + sum);
+                          effects.add("handled at " + sum);
+                        }
+                        return sum + number;
+                      }))
+          .withState(Integer.class)
+          .durable();
+
+  private void failUnlessMended(String text) {
+    if (!isMended) {
+      throw new IllegalStateException(text);
+    }
+  }
+
+  private TestSystem start(Store store) {
+    return TestSystem.create(
+        "shop",
+        test ->
+            test.withVirtualTime()
+                .withSystem(s -> s.withStore(store).withTypes(counter, checkout.actors())));
+  }
+
+  @Test
+  void stuckWorkflowFailsInATestAndGoesOnWithMendedCode() {
+    Path database = folder.resolve("shop.db");
+    Path file = folder.resolve("order.talma");
+    try (var system = start(Stores.sqlite(database))) {
+      system.crashes().tolerateAll();
+      var order = checkout.on(system, NAME).start(NAME);
+      system.await("it is stuck", () -> order.status().phase() == Phase.STUCK);
+    }
+    Run.of("workflows", "export", "checkout", "typo", file, "--sqlite", database).fails(3, "typo");
+    Run.of("workflows", "export", "checkout", NAME, file, "--sqlite", database)
+        .prints("order.talma");
+    Run.of("workflows", "export", "checkout", NAME, file, "--sqlite", database).fails(1, "exists");
+
+    try (var system = start(new MemoryStore())) {
+      ExportedWork work = ExportedWork.read(file);
+      assertEquals(
+          NAME, assertThrows(AssertionError.class, () -> work.run(system)).getCause().getMessage());
+      isMended = true;
+      ExportedWork.read(file).run(system);
+      assertEquals(List.of("charge"), effects);
+
+      work.restore(system);
+      var order = checkout.on(system, work.name());
+      order.retry();
+      assertEquals(NAME, TestWorkflows.finish(system, order));
+      assertEquals(List.of("charge", "ship"), effects);
+      assertThrows(IllegalStateException.class, () -> work.restore(system));
+    }
+  }
+
+  @Test
+  void parkedWorkMeetsTheStateOfItsReceiver() {
+    Path database = folder.resolve("shop.db");
+    Path file = folder.resolve("parked.talma");
+    try (var system = start(Stores.sqlite(database))) {
+      system.crashes().tolerateAll();
+      system.actor(counter, "c").send(41);
+      system.await(
+          "it is parked",
+          () -> {
+            system.advance(Duration.ofSeconds(5));
+            return system.parkedWork().count() == 1;
+          });
+      Run.of(
+              "parked",
+              "export",
+              system.parkedWork().list(1).getFirst().id(),
+              file,
+              "--sqlite",
+              database)
+          .prints();
+    }
+    ExportedWork work = ExportedWork.read(file);
+    try (var system = start(new MemoryStore())) {
+      assertEquals(
+          "at 41",
+          assertThrows(AssertionError.class, () -> work.run(system)).getCause().getMessage());
+    }
+    isMended = true;
+    try (var system = start(new MemoryStore())) {
+      work.run(system);
+      assertEquals(List.of("handled at 41"), effects);
+    }
+  }
+
+  @Test
+  void otherFileIsRefused() throws IOException {
+    Path file = Files.writeString(folder.resolve("other.json"), "{}");
+    assertThrows(IllegalArgumentException.class, () -> ExportedWork.read(file));
+  }
+}
