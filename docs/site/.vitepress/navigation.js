@@ -16,6 +16,7 @@ const PARTS = {
     'OTP behaviours': 'docs/manual/otp.md',
     Recipes: 'docs/manual/recipes.md',
     'Go to production': 'docs/manual/production.md',
+    'Rehearse a deploy': 'docs/manual/rehearsal.md',
     'Watch and mend': 'docs/manual/operations.md',
     Upgrading: 'docs/manual/upgrading.md',
     Performance: 'docs/manual/performance.md',

@@ -95,7 +95,7 @@ class StoreConfiguration {
             .formatted(product));
   }
 
-  private static Path file(Connection connection) throws SQLException {
+  static Path file(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet row =
             statement.executeQuery("select file from pragma_database_list where name = 'main'")) {
