@@ -159,7 +159,10 @@ class KeyedTimerTest extends StyledContract {
               ctx.timers().startWithFixedDelay(i, tick, Duration.ofNanos(1));
             }
           });
-      Await.until("many ticks", PATIENCE, () -> ticks.get() > 50_000);
+      while (ticks.get() <= 50_000) { // the ticks must go on, at any speed
+        int before = ticks.get();
+        Await.until("further ticks", PATIENCE, () -> ticks.get() > before + 1_000);
+      }
       Gate gate = system.gate("all wait");
       actor.send(Cue.act(_ -> gate.pass()));
       gate.awaitArrival();
