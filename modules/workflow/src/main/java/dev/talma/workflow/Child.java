@@ -103,6 +103,7 @@ final class Child {
 
   /// Frees the thread of a function when it waits.
   void stop() {
+    run.isDismissed = true;
     runner.stop();
   }
 }

@@ -254,6 +254,9 @@ final class Link {
       do {
         run.remind();
         signal = mailbox.poll(REMIND_AFTER);
+        if (signal.isEmpty() && (run.isDismissed || run.ended.isDone())) {
+          throw stop();
+        }
       } while (signal.isEmpty());
       signal.get().arrivals().forEach(inbox::add);
       journal.addAll(signal.get().arrivals());

@@ -53,6 +53,9 @@ final class Run {
   /// The ticket for which the runner asks a limit, or has a permit.
   volatile Optional<String> ticket = Optional.empty();
 
+  /// Whether the keeper has stopped the runner. That signal is lost if its commit is refused.
+  volatile boolean isDismissed;
+
   /// The message of a runner: all that it has reported is stored.
   ///
   /// @param arrivals the entries that have arrived since the last such message
