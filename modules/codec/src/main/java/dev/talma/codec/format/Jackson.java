@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,12 @@ public final class Jackson {
   private static final List<String> PACKAGES =
       List.of("tools.jackson.databind.", "com.fasterxml.jackson.databind.");
 
+  private static final List<String> READING =
+      List.of("DeserializationFeature", "cfg.DateTimeFeature");
+  private static final List<String> WRITING =
+      List.of("SerializationFeature", "cfg.DateTimeFeature");
+  private static final List<String> TREES = List.of("cfg.JsonNodeFeature");
+
   /// Null while the program has not turned Jackson on.
   static volatile @Nullable Jackson chosen;
 
@@ -26,7 +33,6 @@ public final class Jackson {
   private final String prefix;
 
   private Jackson(Object mapper) {
-    this.mapper = mapper;
     this.mapperClass =
         Reflection.lineage(mapper.getClass())
             .filter(
@@ -39,6 +45,32 @@ public final class Jackson {
                         mapper.getClass().getName()
                             + " is no ObjectMapper of Jackson 2 or 3. Pass a JsonMapper"));
     this.prefix = mapperClass.getPackageName() + ".";
+    this.mapper = withAllProperties(mapper);
+  }
+
+  /// {@return a copy that also writes null and empty properties} Without them, a property would get
+  /// its initial value back.
+  private Object withAllProperties(Object original) {
+    String include = "com.fasterxml.jackson.annotation.JsonInclude$";
+    Class<?> kind = load(include + "Include", mapperClass).orElseThrow();
+    Class<?> pair = load(include + "Value", mapperClass).orElseThrow();
+    Object always = Reflection.constant(kind, "ALWAYS");
+    Object both =
+        Reflection.call(Reflection.method(pair, "construct", kind, kind), null, always, always);
+    UnaryOperator<Object> change = _ -> both;
+    try {
+      return prefix.equals(PACKAGES.getFirst())
+          ? call(
+              call(
+                  call(original, "rebuild"),
+                  "changeDefaultPropertyInclusion",
+                  UnaryOperator.class,
+                  change),
+              "build")
+          : call(call(original, "copy"), "setDefaultPropertyInclusion", pair, both);
+    } catch (IllegalStateException _) {
+      return original; // a subclass that cannot be copied; JacksonLosses refuses what it would lose
+    }
   }
 
   /// Implements [dev.talma.codec.Converters#useJackson(Object)].
@@ -106,32 +138,36 @@ public final class Jackson {
   }
 
   private Conversion convert(Type type, Class<?> raw) {
-    Class<?> features = own("DeserializationFeature");
     Object writer = call(mapper, "writerFor", own("JavaType"), javaType(type));
     Object reader = call(mapper, "readerFor", own("JavaType"), javaType(type));
     // As in a record, a field may be removed, a number may be new, and a message may be empty.
-    for (String each : List.of("FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES")) {
-      reader = call(reader, "without", features, Reflection.constant(features, each));
-    }
-    if (own("JsonNode").isAssignableFrom(raw)) { // a double would round an amount
-      Class<?> trees = own("cfg.JsonNodeFeature");
-      reader =
-          call(
-              reader,
-              "with",
-              features,
-              Reflection.constant(features, "USE_BIG_DECIMAL_FOR_FLOATS"));
-      reader =
-          call(
-              reader,
-              "without",
-              own("cfg.DatatypeFeature"),
-              Reflection.constant(trees, "STRIP_TRAILING_BIGDECIMAL_ZEROES"));
-    }
+    reader =
+        set(
+            reader,
+            "without",
+            READING,
+            "FAIL_ON_UNKNOWN_PROPERTIES",
+            "FAIL_ON_NULL_FOR_PRIMITIVES");
     if (!raw.isInterface() && Reflection.fields(raw).isEmpty()) {
-      Class<?> others = own("SerializationFeature");
-      writer = call(writer, "without", others, Reflection.constant(others, "FAIL_ON_EMPTY_BEANS"));
+      writer = set(writer, "without", WRITING, "FAIL_ON_EMPTY_BEANS");
     }
+    // An amount in a tree keeps its digits, and a time keeps its zone.
+    reader =
+        set(
+            reader,
+            "with",
+            own("JsonNode").isAssignableFrom(raw) ? READING : TREES,
+            "USE_BIG_DECIMAL_FOR_FLOATS");
+    reader = set(reader, "without", TREES, "STRIP_TRAILING_BIGDECIMAL_ZEROES");
+    reader = set(reader, "without", READING, "ADJUST_DATES_TO_CONTEXT_TIME_ZONE");
+    writer =
+        set(
+            writer,
+            "without",
+            WRITING,
+            "WRITE_DATES_AS_TIMESTAMPS",
+            "WRITE_DATES_WITH_CONTEXT_TIME_ZONE");
+    writer = set(writer, "with", WRITING, "WRITE_DATES_WITH_ZONE_ID");
     UnaryOperator<Object> write = function(writer, "writeValueAsString", Object.class);
     UnaryOperator<Object> read = function(reader, "readValue", String.class);
     return new Conversion(
@@ -140,16 +176,28 @@ public final class Jackson {
         true,
         value -> {
           Object json = write.apply(value);
-          if (value.getClass() != raw
-              && isBean(raw)
-              && !value.getClass().isInstance(read.apply(json))) {
-            throw new IllegalArgumentException(
-                "Jackson would read a %s as another class. Write @JsonTypeInfo before %s"
-                    .formatted(value.getClass().getName(), raw.getSimpleName()));
-          }
+          JacksonLosses.check(value, read.apply(json), raw.getSimpleName());
           return json;
         },
         read);
+  }
+
+  /// {@return a reader or writer with or without features, as far as this version has them}
+  ///
+  /// @param enums the enums that have the features in any version
+  private Object set(Object target, String method, List<String> enums, String... features) {
+    Object result = target;
+    for (String name : enums) {
+      for (Class<?> type : load(prefix + name, mapperClass).stream().toList()) {
+        Class<?> parameter = name.startsWith("cfg.") ? own("cfg.DatatypeFeature") : type;
+        for (Object each : Objects.requireNonNull(type.getEnumConstants())) {
+          if (List.of(features).contains(each.toString())) {
+            result = call(result, method, parameter, each);
+          }
+        }
+      }
+    }
+    return result;
   }
 
   private static UnaryOperator<Object> function(Object receiver, String name, Class<?> parameter) {

@@ -91,7 +91,7 @@ final class JacksonProbe {
             .formatted(names, type.getName()));
   }
 
-  private static boolean isHidden(Field field) {
+  static boolean isHidden(Field field) {
     return !Modifier.isPublic(field.getModifiers())
         && !field.getDeclaringClass().isRecord()
         && Reflection.getter(field).isEmpty()

@@ -8,11 +8,15 @@ import static dev.talma.codec.format.Versions.sent;
 import static dev.talma.codec.format.Versions.upgraded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import java.math.BigDecimal;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Classes that only Jackson can convert, with both of its versions.
 @ParameterizedClass
@@ -156,6 +161,45 @@ class JacksonTest {
     assertFails(refused, "Jackson cannot convert Closed", () -> plain(Closed.class));
     assertFails(refused, "@JsonTypeInfo", () -> plain(Cart.class).writeState(new GiftCart()));
     assertFails(refused, "is no ObjectMapper", () -> Converters.useJackson("mapper"));
+  }
+
+  static class Note {
+    public String text = "initial";
+
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public String sparse = "initial";
+  }
+
+  static class Meeting {
+    public ZonedDateTime at = ZonedDateTime.parse("2030-07-01T12:00+02:00[Europe/Berlin]");
+    public tools.jackson.databind.JsonNode extra;
+  }
+
+  @Test
+  void valuesAreKeptOrTheWriteIsRefused() {
+    var refused = IllegalArgumentException.class;
+    Order order = new Order(new Box<>(), Map.of("price", new BigDecimal("0.10")));
+    assertFails(refused, "BigDecimal in Map", () -> plain(Order.class).writeState(order));
+    order.box.content = new GiftCart();
+    assertFails(refused, "GiftCart in Box.content", () -> plain(Order.class).writeState(order));
+
+    var sparse =
+        JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.NON_NULL);
+    Converters.useJackson(
+        version == 3
+            ? JsonMapper.builder().changeDefaultPropertyInclusion(_ -> sparse).build()
+            : new com.fasterxml.jackson.databind.ObjectMapper()
+                .setDefaultPropertyInclusion(sparse));
+    Note note = new Note();
+    note.text = null;
+    assertNull(((Note) upgraded(note, Note.class)).text);
+    note.sparse = null;
+    assertFails(refused, "another value for Note.sparse", () -> plain(Note.class).writeState(note));
+
+    Converters.useJackson(); // version 2 needs a module for times
+    assertEquals(new Meeting().at, ((Meeting) upgraded(new Meeting(), Meeting.class)).at);
+    assertEquals(
+        "19.90", ((Meeting) plain(Meeting.class).readState("{\"extra\":19.90}")).extra.toString());
   }
 
   @Test
