@@ -152,7 +152,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   @Override
   public final boolean trySend(M message) {
     ActorCell<?> self = Runner.currentCell();
-    return self == null || self.gate == null
+    return (self == null || self.gate == null)
         ? offer(Envelope.sent(system, message(message), self, self, false))
         : self.gate.trySend(self, this, message(message));
   }

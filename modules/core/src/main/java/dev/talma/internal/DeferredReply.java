@@ -1,7 +1,6 @@
 package dev.talma.internal;
 
 import dev.talma.ReplyTo;
-import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
@@ -36,19 +35,7 @@ final class DeferredReply<R> implements ReplyTo<R> {
     } else if (self == null || self == actor || self.gate == null) {
       pending.answerFrom(actor, value);
     } else {
-      self.gate.replyForOther(new ForOther(actor, pending, value));
-    }
-  }
-
-  private record ForOther(ActorCell<?> actor, PendingAsk pending, Object value) implements Output {
-    @Override
-    public void release() {
-      pending.answerFrom(actor, value);
-    }
-
-    @Override
-    public void discard(AskFailure failure) {
-      pending.answerFrom(actor, failure);
+      self.gate.replyForOther(actor, pending, value);
     }
   }
 

@@ -6,7 +6,6 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.DurableActor;
-import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.Cast;
 import org.jspecify.annotations.Nullable;
@@ -93,7 +92,7 @@ record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements Eff
     if (withId != null) {
       steps.data().requests.reply(withId, reply);
     }
-    steps.outputs().buffer(null, new Outputs.Reply(ask, reply));
+    steps.outputs().buffer(null, new Outputs.Reply(null, ask, reply));
     ask.isReplyHeld = true;
   }
 
@@ -117,7 +116,7 @@ record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements Eff
   }
 
   @Override
-  public void replyForOther(Output reply) {
-    steps.outputs().buffer(null, reply);
+  public void replyForOther(ActorCell<?> other, PendingAsk ask, Object value) {
+    steps.outputs().buffer(null, new Outputs.Reply(other, ask, steps.detached(ask.request, value)));
   }
 }

@@ -2,7 +2,6 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
-import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Steps;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +52,7 @@ interface EffectGate {
   void stop(ActorCell<?> self, AbstractActorRef<?> target, ExitReason reason);
 
   /// Passes on a reply that another actor has deferred. The gate of that actor checks its lease.
-  void replyForOther(Output reply);
+  void replyForOther(ActorCell<?> other, PendingAsk ask, Object value);
 
   /// {@return the object that has to know of the actor's steps} Any thread may call this.
   Steps steps();

@@ -4,7 +4,6 @@ import dev.talma.ActorRef;
 import dev.talma.ExitReason;
 import dev.talma.SendInterruptedException;
 import dev.talma.internal.dispatch.Dispatcher;
-import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Steps;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
@@ -93,8 +92,8 @@ final class LeaseGate implements EffectGate {
   }
 
   @Override
-  public void replyForOther(Output reply) {
-    reply.release();
+  public void replyForOther(ActorCell<?> other, PendingAsk ask, Object value) {
+    ask.answerFrom(other, value);
   }
 
   @Override

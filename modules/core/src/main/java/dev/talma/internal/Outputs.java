@@ -5,6 +5,7 @@ import dev.talma.TalmaException;
 import dev.talma.internal.work.Output;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
+import org.jspecify.annotations.Nullable;
 
 /// The messages, replies and signals of a durable actor that the store does not keep.
 final class Outputs {
@@ -59,15 +60,18 @@ final class Outputs {
   }
 
   /// The reply to a request, or the failure of the request.
-  record Reply(PendingAsk pending, Object value) implements Output {
+  ///
+  /// @param deferrer another actor whose gate the reply has to pass, too; null if there is none
+  record Reply(@Nullable ActorCell<?> deferrer, PendingAsk pending, Object value)
+      implements Output {
     @Override
     public void release() {
-      pending.answer(value);
+      pending.answerFrom(deferrer, value);
     }
 
     @Override
     public void discard(AskFailure failure) {
-      pending.answer(failure);
+      pending.answerFrom(deferrer, failure);
     }
   }
 }

@@ -33,10 +33,13 @@ final class PostgresSession extends Session {
   /// such scans, one plan fits tables and groups of all sizes, and the server can keep it.
   static final String BY_KEY = "/* by key */ ";
 
-  /// These settings last until the commit, so only a transaction of one statement gets them. A
-  /// disabled scan in a trigger of the user would look expensive enough for the JIT compiler.
+  /// A disabled scan in a trigger of the user would look expensive enough for the JIT compiler.
   private static final String KEEP_PLAN =
       ", set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+
+  /// Ends [#KEEP_PLAN] for the further statements of a transaction.
+  private static final String PLAN_AS_USUAL =
+      "set_config('plan_cache_mode', null, true), set_config('enable_seqscan', null, true)";
 
   private final Postgres postgres;
   private final PostgresSettings settings;
@@ -53,6 +56,9 @@ final class PostgresSession extends Session {
 
   /// Whether the next statement is for a group with few rows.
   private boolean hasFewRows;
+
+  /// Whether the last statement has set [#KEEP_PLAN].
+  private boolean keepsPlan;
 
   PostgresSession(
       Connection connection,
@@ -92,9 +98,13 @@ final class PostgresSession extends Session {
     String before;
     int skipped;
     if (isFirst) {
-      boolean keepsPlan = isLast && sql.startsWith(BY_KEY);
+      keepsPlan = sql.startsWith(BY_KEY);
       before = opening + (keepsPlan ? KEEP_PLAN : hasFewRows ? "" : ", " + PLAN_AGAIN) + "; ";
       skipped = PostgresSettings.OPENING_STATEMENTS;
+    } else if (keepsPlan) {
+      keepsPlan = false;
+      before = "select " + PLAN_AS_USUAL + (hasFewRows ? "" : ", " + PLAN_AGAIN) + "; ";
+      skipped = 1;
     } else {
       before = hasFewRows ? "" : "select " + PLAN_AGAIN + "; ";
       skipped = hasFewRows ? 0 : 1;

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -220,6 +221,36 @@ class EffectsTest {
     assertInstanceOf(
         TargetStoppedException.class,
         assertThrows(CompletionException.class, reply::join).getCause());
+  }
+
+  record Add(String item) implements Request<Add, Basket> {}
+
+  record Basket(List<String> items) {}
+
+  @Test
+  void replyThatAnotherActorHasDeferredShowsNoLaterChangeOfReplier() {
+    open(Kind.LEASED);
+    var deferred = new CompletableFuture<ReplyTo<Basket>>();
+    Actor<Add> front = Actor.handler(() -> (add, ctx) -> deferred.complete(ctx.deferReply(add)));
+    Actor<Add> back =
+        Actor.stateful(
+            () -> new Basket(new ArrayList<>()),
+            (basket, add, ctx) -> {
+              basket.items().add(add.item());
+              deferred.join().reply(basket);
+              ctx.reply(add, basket);
+              return basket;
+            });
+    CompletableFuture<Basket> reply =
+        system.actor(ActorType.of("front", Add.class, () -> front), "a").askAsync(new Add(""));
+    ActorRef<Add> basket =
+        system.actor(
+            ActorType.of("back", Add.class, () -> back).withState(Basket.class).durable(), "b");
+
+    basket.send(new Add("first"));
+
+    assertEquals(List.of("first", "second"), basket.ask(new Add("second")).items());
+    assertEquals(List.of("first"), reply.join().items());
   }
 
   private static void perform(

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Checks the work that a change causes in PostgreSQL, by the server's own counters.
@@ -53,8 +54,9 @@ class PostgresCostsTest {
         "costs", s -> s.withStore(Stores.postgres(source)).withAskTimeout(Duration.ofMinutes(1)));
   }
 
-  @Test
-  void planFromTinyTableReadsNoOtherRowsWhenTheTableHasGrown() throws SQLException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void planFromTinyTableReadsNoOtherRowsWhenTheTableHasGrown(boolean withIds) throws SQLException {
     int rows = 5_000;
     int changes = 100;
     try (var system = open()) {
@@ -62,7 +64,8 @@ class PostgresCostsTest {
       assertEquals("", note.ask(new Put("0")));
       execute("alter table talma_state set (autovacuum_enabled = off); analyze talma_state");
       for (int i = 1; i <= changes; i++) {
-        assertEquals("" + (i - 1), note.ask(new Put("" + i)));
+        Put put = new Put("" + i);
+        assertEquals("" + (i - 1), withIds ? note.askOnce(put.text(), put) : note.ask(put));
         if (i == changes / 2) {
           execute(
               "insert into talma_state (type, name, epoch, revision, changed) select 'note', n, 1, 1, now() from generate_series(1, %d) as n"

@@ -71,6 +71,8 @@ public final class ActorData {
     return events;
   }
 
+  /// {@return the calls of the program for its reminders}
+  ///
   /// @param isStarting whether the actor has not begun to take messages
   public ReminderCalls reminderCalls(boolean isStarting) {
     return new ReminderCalls(actor, reminders, state, isStarting);

@@ -34,6 +34,8 @@ public sealed interface CommitEvent {
 
   // --- the results of the load and of commands
 
+  /// The load has ended.
+  ///
   /// @param failure null if the data are loaded
   record Loaded(@Nullable Throwable failure) implements CommitEvent {}
 

@@ -69,6 +69,8 @@ public final class Step {
   /// How many steps of the actor's code this object contains; 0 for an internal step.
   public int count;
 
+  /// When the first reminder is due.
+  ///
   /// @param time empty if the actor has no reminder
   public record Wake(Optional<Instant> time) {}
 

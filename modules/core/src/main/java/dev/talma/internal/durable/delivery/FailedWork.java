@@ -26,6 +26,8 @@ public final class FailedWork {
     this.log = log;
   }
 
+  /// {@return what follows a failed attempt}
+  ///
   /// @param receiver the type that handles the work; null if it is unknown
   public static RetryDecision decide(
       RetryDecision.Cause cause, int attempts, int interruptions, @Nullable ActorType<?> receiver) {

@@ -164,6 +164,8 @@ public final class DurableLog {
                 plain(actor)));
   }
 
+  /// Logs work that the store has parked.
+  ///
   /// @param advice how the work can come again
   public void parked(StoredFailure work, String advice) {
     String what =

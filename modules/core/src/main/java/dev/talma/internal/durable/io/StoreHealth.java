@@ -74,6 +74,8 @@ public final class StoreHealth {
     }
   }
 
+  /// Called regularly, to find a slow or silent store.
+  ///
   /// @param health see [StoreWriter#health()]
   public synchronized void look(OptionalLong health) {
     long now = host.time().nanoTime();
