@@ -14,7 +14,7 @@ import java.util.List;
 /// Rehearses a million states with 100,000 open workflows, and a tenth of them.
 public final class RehearsalProbe {
   private static final int STATES = 1_000_000;
-  private static final int ROUNDS = 3;
+  private static final int MOST_ROUNDS = 3;
 
   private record Account(String owner, long cents) {}
 
@@ -44,14 +44,15 @@ public final class RehearsalProbe {
 
   /// Prints the samples.
   ///
-  /// @param args `sqlite` or `postgres`
+  /// @param args `sqlite` or `postgres`, and the number of rounds
   /// @throws Exception if the database fails
   public static void main(String... args) throws Exception {
     try (var small = Database.open(args[0]);
         var large = Database.open(args[0])) {
       fill(small, STATES / 10);
       fill(large, STATES);
-      for (int i = -1; i < ROUNDS; i++) {
+      double _ = seconds(small, STATES / 10); // warms the JVM up
+      for (int i = 0; i < Math.min(MOST_ROUNDS, Integer.parseInt(args[1])); i++) {
         double tenth = seconds(small, STATES / 10);
         double whole = seconds(large, STATES);
         DurableProbe.print(i, "small", tenth);
@@ -64,7 +65,9 @@ public final class RehearsalProbe {
   /// Runs one workflow up to its sleep, and copies its rows.
   private static void fill(Database database, int states)
       throws SQLException, InterruptedException {
-    try (var system = ActorSystem.create("shop", s -> s.withStore(database.store()))) {
+    try (var system =
+        ActorSystem.create(
+            "shop", s -> s.withStore(database.store()).withAskTimeout(Duration.ofMinutes(1)))) {
       var order = ORDER.on(system, "0").start("owner");
       while (order.status().phase() == Phase.RUNNING) {
         Thread.sleep(10);

@@ -105,7 +105,8 @@ class RehearsalPropertyTest {
     } finally {
       process.destroyForcibly();
     }
-    assertThat(new JsonMapper().readTree(json).get("findings").size()).isEqualTo(exitCode);
+    var report = new JsonMapper().readTree(Files.readString(json));
+    assertThat(report.get("findings").size()).isEqualTo(exitCode);
     assertThat(file).hasBinaryContent(before);
   }
 }

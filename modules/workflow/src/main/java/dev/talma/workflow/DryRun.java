@@ -68,7 +68,8 @@ record DryRun<I, R>(WorkflowHandle<I, R> self, LocalRuns runs) {
         case Replay.MismatchException changed ->
             throw new UnreadableStateException("In the replay, " + changed.getMessage(), changed);
         case Exception failure -> throw failure;
-        case Throwable error -> throw new IllegalStateException(error);
+        case Error error -> throw error;
+        case Throwable other -> throw new IllegalStateException(other);
       }
     }
   }

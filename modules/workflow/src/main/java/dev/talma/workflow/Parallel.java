@@ -93,6 +93,9 @@ final class Parallel {
       this.target = target;
       this.end = end;
       this.decode = decode;
+      if (link.isDry()) { // the function may read a stored result only after its present place
+        Optional<T> _ = link.inbox().end(end).filter(it -> !it.isMark()).map(decode);
+      }
     }
 
     @Override

@@ -21,6 +21,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -243,6 +244,31 @@ class RehearsalTest {
     var asks = checkout(flow -> flow.system().actor(ACCOUNT, "bob").ask(new Pay(1)));
     String report = readOnly(source, ACCOUNT, asks.actors()).run().toString();
     assertTrue(report.contains("A rehearsal has no actors"), report);
+  }
+
+  private static <T> WorkflowType<String, String> readsLater(Class<T> type, T value) {
+    return WorkflowType.of(
+        "later",
+        String.class,
+        String.class,
+        (_, flow) -> {
+          var price = flow.any(List.of(flow.async("price", type, _ -> value)));
+          flow.sleep("pause", Duration.ofDays(1));
+          return price.get().toString();
+        });
+  }
+
+  @Test
+  void unreadResultOfAParallelStepIsDecoded() throws SQLException {
+    var old = readsLater(String.class, "five");
+    try (var system = start()) {
+      var flow = old.on(system, "l-1").start("");
+      system.await("it sleeps", () -> flow.status().detail().contains("pause"));
+    }
+    assertEquals(Set.of(), found(readOnly(source, ACCOUNT, CHECKOUT.actors(), old.actors()).run()));
+    var changed = readsLater(Amount.class, new Amount(5));
+    var report = readOnly(source, ACCOUNT, CHECKOUT.actors(), changed.actors()).run();
+    assertEquals(Set.of("later open workflows 1"), found(report));
   }
 
   @Test
