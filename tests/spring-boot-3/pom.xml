@@ -22,6 +22,8 @@
   <properties>
     <java.version>25</java.version>
     <talma.version>0.1.0-SNAPSHOT</talma.version>
+    <!-- The browser takes long, and other tests make its requests. -->
+    <test>*Test,!GuardedObserverTest#operatorLogsInAndRetriesParkedWork</test>
     <argLine>-XX:TieredStopAtLevel=1 -Dtalma.patience=PT15S --enable-native-access=ALL-UNNAMED</argLine>
   </properties>
 
