@@ -34,6 +34,7 @@ class ClusterNodeTest {
           .withBean("device", ActorType.class, Device::type);
 
   @Test
+  @Tag("long")
   void applicationJoinsClusterWithTls(@TempDir Path folder) throws Exception {
     Tls tls = Certificates.create(folder, List.of(Certificates.Node.parse("nodes"))).getFirst();
     try (Cluster first =

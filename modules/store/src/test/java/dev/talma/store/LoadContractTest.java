@@ -146,6 +146,7 @@ class LoadContractTest extends OnEachStore {
   /// its accepted changes. If an owner could still store changes of an actor after the other owner
   /// has loaded the actor, the number of accepted changes would be wrong.
   @Test
+  @Tag("long")
   void twoOwnersThatWriteTheSameActorsNeitherBlockNorOverwriteEachOther() throws Exception {
     int actors = 100;
     AtomicIntegerArray accepted = new AtomicIntegerArray(actors);

@@ -125,6 +125,7 @@ class BackoffTest extends StyledContract {
 
   @Test
   @Tag("S-6")
+  @Tag("long")
   void standardBackoffNeverSpins() {
     AtomicInteger runs = new AtomicInteger();
     Actor<Cue> hopeless =

@@ -229,6 +229,7 @@ class EventTest extends StyledContract {
 
   @Test
   @Tag("V-11")
+  @Tag("long")
   void listenerDoesNotGetDeadLettersThatItCausesItself() {
     ActorRef<Cue> ended = ended();
     for (int i = 0; i < 2; i++) {

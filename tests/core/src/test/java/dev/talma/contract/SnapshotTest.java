@@ -147,6 +147,7 @@ class SnapshotTest extends StyledContract {
 
   @Test
   @Tag("V-5")
+  @Tag("long")
   void treeMayBeDeeperThanStack() throws InterruptedException {
     int levels = 20_000;
     CountDownLatch built = new CountDownLatch(levels + 1);

@@ -199,6 +199,7 @@ class TopicsTest {
 
   @Test
   @Tag("DA-14")
+  @Tag("long")
   void moveLosesNothingAndSubscriptionOutlivesLostNode() throws Exception {
     try (var cluster = DevelopmentCluster.start(4, PRICES.actors())) {
       Cluster first = ownerOf(cluster, "gold");

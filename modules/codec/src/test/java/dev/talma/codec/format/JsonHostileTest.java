@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -86,6 +87,7 @@ class JsonHostileTest {
   }
 
   @Test
+  @Tag("long")
   void brokenTextsGiveOnlyUnreadableStateException() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests mistakes in a `GenServer` that the compiler must find. Each snippet has one mistake, and
 /// the test expects exactly one error. Without the mistake, the snippet must compile.
+@Tag("long")
 class OtpCompileErrorTest {
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
   private static final StandardJavaFileManager FILES =

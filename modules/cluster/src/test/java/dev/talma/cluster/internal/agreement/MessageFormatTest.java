@@ -133,6 +133,7 @@ class MessageFormatTest {
 
   @Test
   @Tag("C-28")
+  @Tag("long")
   void brokenMessagesGiveOnlyMalformedException() {
     List<byte[]> all = messages().stream().map(MessageFormat::bytes).toList();
     Random random = new Random(1);

@@ -87,6 +87,7 @@ class WireFuzzTest {
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES) // -Dtalma.fuzz can make this test long
   @Tag("C-28")
+  @Tag("long")
   void brokenFramesAreRefused() {
     long seed = Long.getLong("talma.seed", System.nanoTime());
     Random random = new Random(seed);
