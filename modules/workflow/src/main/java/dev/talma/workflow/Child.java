@@ -35,6 +35,9 @@ final class Child {
   /// Whether a limit has offered a permit that the runner may have missed.
   boolean hasOffer;
 
+  /// Whether an operator has asked for a retry while this run had not reached its wait.
+  boolean hasRetry;
+
   /// Starts a runner, which waits for [#go].
   ///
   /// @param next how far earlier runs have come with the next call

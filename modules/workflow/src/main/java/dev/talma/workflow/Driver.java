@@ -158,7 +158,12 @@ final class Driver {
   /// See [WorkflowHandle#retry()].
   void retryNow() {
     branches.retryNow();
+    retryFunction();
+  }
+
+  private void retryFunction() {
     freeThread();
+    Optional.ofNullable(child).ifPresent(replaying -> replaying.hasRetry = true);
     if (child == null && finishing().isEmpty() && !progress().isQueued()) {
       Optional<Pending> due =
           progress()
@@ -403,7 +408,10 @@ final class Driver {
 
   private void await(Child present, Report.Waiting waiting) {
     Pending pending = waiting.pending();
-    if (!progress().pending().equals(Optional.of(pending))) {
+    boolean isKnown = progress().pending().equals(Optional.of(pending));
+    boolean owesAttempt = present.hasRetry && isKnown && pending.failure().isPresent();
+    present.hasRetry = false;
+    if (!isKnown) {
       var parent = new Recipient.Parent(state.self.id(), pending.key());
       waiting.awaited().ifPresent(other -> other.actor().send(new Command.Watch(parent)));
       if (waiting.needsHelp()) {
@@ -424,7 +432,9 @@ final class Driver {
         pending.toCall().kind() != Call.Kind.RECEIVE
             && pending.toCall().kind() != Call.Kind.JOIN
             && pending.until().filter(ctx.now().plus(SHORT_WAIT)::isBefore).isPresent();
-    if (present.hasArrivals() || !present.knows(state.cancel())) {
+    if (owesAttempt) {
+      retryFunction();
+    } else if (present.hasArrivals() || !present.knows(state.cancel())) {
       resume();
     } else if (isLong || state.notebook.size() <= SHORT_JOURNAL) {
       freeThread();

@@ -38,6 +38,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -133,6 +134,7 @@ class EffectsTest {
 
   @ParameterizedTest(name = "{0} of {1} at {2}; loop: {3}, named target: {4}")
   @MethodSource("table")
+  @Tag("DU-2")
   void effectLeavesOnlyIfAllowed(Effect effect, Kind kind, End end, boolean isLoop, boolean isNamed)
       throws InterruptedException {
     open(kind);
@@ -188,6 +190,7 @@ class EffectsTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("DU-2")
   void replyThatAnotherActorHasDeferredWaitsForCommitOfReplier(Kind deferrer) {
     open(deferrer);
     var deferred = new CompletableFuture<ReplyTo<String>>();
@@ -228,6 +231,7 @@ class EffectsTest {
   record Basket(List<String> items) {}
 
   @Test
+  @Tag("DU-2")
   void replyThatAnotherActorHasDeferredShowsNoLaterChangeOfReplier() {
     open(Kind.LEASED);
     var deferred = new CompletableFuture<ReplyTo<Basket>>();

@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class PostgresCostsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("DU-42")
   void planFromTinyTableReadsNoOtherRowsWhenTheTableHasGrown(boolean withIds) throws SQLException {
     int rows = 5_000;
     int changes = 100;
@@ -83,6 +85,7 @@ class PostgresCostsTest {
 
   @ParameterizedTest
   @CsvSource({"'', lz4", "-c default_toast_compression=pglz, pglz"})
+  @Tag("DU-42")
   void largeStateGetsLz4UnlessTheUserHasChosen(String options, String method) throws SQLException {
     assumeTrue(
         number(
@@ -107,6 +110,7 @@ class PostgresCostsTest {
   }
 
   @Test
+  @Tag("DU-43")
   void largeStateIsLoggedOnceWithTheRemedy() {
     try (var log = new LoggedErrors(Level.WARN)) {
       try (var system = open()) {

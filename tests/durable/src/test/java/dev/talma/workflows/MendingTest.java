@@ -2,12 +2,14 @@ package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -16,8 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,6 +84,35 @@ class MendingTest extends Office {
     assertEquals(List.of("quote", "charge", "ship", "ship", "ship"), effects);
     assertEquals(List.of(1), distinctKeys("ship"));
     assertRefused("has ended", job()::retry);
+  }
+
+  @Test
+  @Tag("WF-27")
+  void retryThatMeetsReplayMakesItsAttempt() {
+    type = type.withWaitingForHelp();
+    var mayReplay = new AtomicReference<>(CompletableFuture.completedFuture(true));
+    start(
+        (_, flow) -> {
+          assertTrue(mayReplay.get().join());
+          try {
+            flow.sleep("wait", Duration.ofDays(1));
+            return "slept";
+          } catch (WorkflowCancelledException _) {
+            return flow.step("ship", String.class, ONCE, this::ship);
+          }
+        });
+    await(Phase.WAITING, "wait");
+    job().cancel();
+    await(Phase.STUCK, "waits for help");
+    mayReplay.set(new CompletableFuture<>());
+    crashAndRestart();
+    isDown = false;
+
+    job().retry();
+    mayReplay.get().complete(true);
+
+    assertEquals("ship", job().result(LONG));
+    assertEquals(List.of("ship", "ship"), effects);
   }
 
   @Test
