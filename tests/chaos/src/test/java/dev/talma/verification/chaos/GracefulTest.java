@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class GracefulTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("C-7")
+  @Timeout(600) // as in a soak; each wait has a limit of its own
   void allNodesRestartOneAfterAnother(long seed) {
     try (var arena = new Arena("rolling restart", seed, Optional.empty(), ASK, 1, "a", "b", "c")) {
       arena.start("a", "b", "c");
