@@ -95,6 +95,20 @@ class ClassesTest {
         assertEquals("a", (snapshot.restored().state() as Basket).owner)
     }
 
+    class Backed {
+        val own = mutableListOf<Int>()
+        val shown: List<Int> = own
+    }
+    data class Viewing(val all: MutableMap<Int, Int>) {
+        val keys = all.keys
+    }
+
+    @Test
+    fun `a shared collection stays shared, and a view is refused`() {
+        copies(Backed().apply { own += 1 }).forEach { assertEquals(listOf(1, 2), it.apply { own += 2 }.shown) }
+        assertFails("Write get()") { copies(Viewing(mutableMapOf())) }
+    }
+
     data class Gaps(val all: Map<String, MutableList<Guest?>?>)
 
     @Test

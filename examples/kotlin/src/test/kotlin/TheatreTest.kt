@@ -10,6 +10,7 @@ import dev.talma.store.Stores
 import dev.talma.workflow.WorkflowType
 import java.nio.file.Path
 import java.time.Duration
+import kotlin.random.Random
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
@@ -70,6 +71,24 @@ class TheatreTest {
                 assertEquals(50, flow.progress(Int::class.java).get())
             }
         }
+    }
+
+    data class Drawn(val count: Int = 0, val lot: Int = Random.nextInt())
+
+    @Test
+    fun `a default value that a caller has seen is stored`() {
+        val drawn =
+            ActorType.of("tally", Next::class.java) { ->
+                Actor.stateful({ Drawn() }) { drawn: Drawn, next: Next, ctx: Context<Next> ->
+                    drawn.also { ctx.reply(next, it.lot) }
+                }
+            }.withState(Drawn::class.java)
+        val replies =
+            listOf(tally, drawn, drawn).map { type ->
+                ActorSystem.create("test") { it.withStore(Stores.sqlite(folder.resolve("db"))) }
+                    .use { it.actor(type.durable(), "a").ask(Next) }
+            }
+        assertEquals(replies[1], replies[2])
     }
 
     @Test

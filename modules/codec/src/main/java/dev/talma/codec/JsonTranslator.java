@@ -158,12 +158,20 @@ public final class JsonTranslator implements Translator {
   }
 
   private static StateWriter withPublicExceptions(StateWriter writer) {
-    return state -> {
-      try {
-        WrittenState written = writer.write(state);
-        return new WrittenState(written.text(), withPublicExceptions(written.next()));
-      } catch (UnwritableException e) {
-        throw unwritable(e);
+    return new StateWriter() {
+      @Override
+      public boolean hasUnstoredDefaults() {
+        return writer.hasUnstoredDefaults();
+      }
+
+      @Override
+      public WrittenState write(Object state) {
+        try {
+          WrittenState written = writer.write(state);
+          return new WrittenState(written.text(), withPublicExceptions(written.next()));
+        } catch (UnwritableException e) {
+          throw unwritable(e);
+        }
       }
     };
   }

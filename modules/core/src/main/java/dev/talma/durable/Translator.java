@@ -35,6 +35,12 @@ public interface Translator {
     ///
     /// @param state the next state
     WrittenState write(Object state);
+
+    /// {@return whether the loaded state has default values that another load may not repeat, such
+    /// as a random id} The runtime then stores it before the first output. False by default.
+    default boolean hasUnstoredDefaults() {
+      return false;
+    }
   }
 
   /// A state as text.

@@ -117,7 +117,8 @@ final class Copiers {
 
     @Override
     public boolean hasSameParts(Object value, Object copy) {
-      return substitute.isSame(conversion.toSubstitute(value), conversion.toSubstitute(copy));
+      return (conversion.isJson && SameFields.test(value, copy, 0))
+          || substitute.isSame(conversion.toSubstitute(value), conversion.toSubstitute(copy));
     }
   }
 }

@@ -6,10 +6,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -59,17 +61,40 @@ public final class Jackson {
         Reflection.call(Reflection.method(pair, "construct", kind, kind), null, always, always);
     UnaryOperator<Object> change = _ -> both;
     try {
-      return prefix.equals(PACKAGES.getFirst())
-          ? call(
-              call(
-                  call(original, "rebuild"),
-                  "changeDefaultPropertyInclusion",
-                  UnaryOperator.class,
-                  change),
-              "build")
-          : call(call(original, "copy"), "setDefaultPropertyInclusion", pair, both);
+      if (prefix.equals(PACKAGES.getFirst())) {
+        Object builder = fillingFields(call(original, "rebuild"));
+        builder = call(builder, "changeDefaultPropertyInclusion", UnaryOperator.class, change);
+        return call(call(builder, "addModule", own("JacksonModule"), orderedSets()), "build");
+      }
+      Object copy =
+          call(fillingFields(call(original, "copy")), "setDefaultPropertyInclusion", pair, both);
+      return call(copy, "registerModule", own("Module"), orderedSets());
     } catch (IllegalStateException _) {
       return original; // a subclass that cannot be copied; JacksonLosses refuses what it would lose
+    }
+  }
+
+  /// A list with only a getter is read into its field. A getter may return a derived list.
+  private Object fillingFields(Object target) {
+    Class<?> features = own("MapperFeature");
+    Method configure = Reflection.method(target.getClass(), "configure", features, boolean.class);
+    Map.of("ALLOW_FINAL_FIELDS_AS_MUTATORS", true, "USE_GETTERS_AS_SETTERS", false)
+        .forEach(
+            (name, isOn) ->
+                Reflection.call(configure, target, Reflection.constant(features, name), isOn));
+    return target;
+  }
+
+  private Object orderedSets() {
+    Class<?> type = own("module.SimpleModule");
+    try {
+      return Reflection.call(
+          Reflection.method(type, "addAbstractTypeMapping", Class.class, Class.class),
+          type.getConstructor(String.class).newInstance("talma"),
+          Set.class,
+          LinkedHashSet.class);
+    } catch (ReflectiveOperationException e) {
+      throw Reflection.unreachable(type, e);
     }
   }
 

@@ -4,6 +4,8 @@ import dev.talma.ActorType;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator.LoadedState;
 import dev.talma.durable.Translator.Snapshot;
+import dev.talma.durable.Translator.StateWriter;
+import dev.talma.durable.Translator.WrittenState;
 import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.HashMap;
@@ -144,6 +146,14 @@ public final class Json {
         "The stored schema" + actors + " cannot be read: " + e.getMessage(), e);
   }
 
+  private record FirstWriter(StateWriter writer, boolean hasUnstoredDefaults)
+      implements StateWriter {
+    @Override
+    public WrittenState write(Object state) {
+      return writer.write(state);
+    }
+  }
+
   /// Converts the values of one type to JSON, and back.
   public static final class Kind {
     private final JsonConverter converter;
@@ -243,7 +253,8 @@ public final class Json {
     public LoadedState load(String text, History history) {
       UnknownFields.Found found = new UnknownFields.Found(history);
       Object value = read(text, found);
-      return new LoadedState(value, UnknownFields.after(this, value, found));
+      return new LoadedState(
+          value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
     }
 
     private Object read(String text, UnknownFields.@Nullable Found unknown) {

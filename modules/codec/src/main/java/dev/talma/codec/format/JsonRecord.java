@@ -175,6 +175,9 @@ final class JsonRecord implements JsonConverter {
       if (field == null) {
         arguments[i] =
             part.isNullOptional(fields) ? null : record.components().get(place).ifAbsent();
+        if (from.unknown != null && arguments[i] == LocalRecord.ABSENT) {
+          from.unknown.hasDefaults = true;
+        }
       } else if (field != JsonNode.Null.NULL || part.isOptional || !part.isNullable) {
         arguments[i] = JsonConverters.read(part.converter, field, "." + part.name, from);
       }

@@ -7,6 +7,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -168,11 +169,28 @@ final class KotlinConstructor {
     }
     Object result =
         Reflection.call(chosen, null, Arrays.copyOf(arguments, chosen.getParameterCount()));
-    for (int i : later) {
-      if (values[i] != LocalRecord.ABSENT) {
-        properties.get(i).set(result, values[i]);
-      }
+    if (later.length > 0) {
+      setBody(result, values);
     }
     return box == null ? result : Reflection.call(box, null, result);
+  }
+
+  /// Two `val`s to which the class gives one mutable collection go on sharing it.
+  private void setBody(Object result, @Nullable Object[] values) {
+    IdentityHashMap<Object, KotlinProperty> holders = new IdentityHashMap<>();
+    for (int i = 0; i < values.length; i++) {
+      KotlinProperty property = properties.get(i);
+      Object collection = property.fixedCollection(result);
+      KotlinProperty first = collection == null ? null : holders.putIfAbsent(collection, property);
+      if (Arrays.binarySearch(later, i) < 0) {
+        continue;
+      }
+      if (first != null) {
+        property.set(result, first.get(result));
+      } else if (values[i] != LocalRecord.ABSENT) {
+        property.refuseView(result);
+        property.set(result, property.content(values[i]));
+      }
+    }
   }
 }

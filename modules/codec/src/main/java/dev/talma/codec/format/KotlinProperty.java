@@ -9,16 +9,21 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A property of a Kotlin class that has a backing field. If its type is a value class, the field
 /// often contains only the underlying value. The codec always gets the value class.
 final class KotlinProperty {
+  private static final Pattern VIEW =
+      Pattern.compile("java\\.util\\.(Collections\\$Unmodifiable|\\w+Map\\$)");
+
   final Field field;
   final KotlinClass.Declared declared;
   private final @Nullable Boxing boxing;
@@ -136,9 +141,35 @@ final class KotlinProperty {
     return boxing == null ? collections.toKotlin(value, 0) : Reflection.call(boxing.unbox, value);
   }
 
-  void set(Object owner, @Nullable Object value) {
+  /// {@return the mutable collection in a `val`; null for any other property}
+  @Nullable Object fixedCollection(Object owner) {
+    Object content = get(owner);
+    // Of the JDK's collections, the usual mutable ones can be cloned, and no immutable one.
+    boolean isMutable =
+        (content instanceof Collection || content instanceof Map) && content instanceof Cloneable;
+    return isMutable && Modifier.isFinal(field.getModifiers()) ? content : null;
+  }
+
+  void refuseView(Object owner) {
+    Object content = get(owner);
+    if (content != null && VIEW.matcher(content.getClass().getName()).lookingAt()) {
+      throw new IllegalArgumentException(
+          "The property %s of %s is a view of another collection, which its stored copy would not follow. Write get() before its ="
+              .formatted(name(), owner.getClass().getName()));
+    }
+  }
+
+  @Nullable Object get(Object owner) {
     try {
-      field.set(owner, content(value));
+      return field.get(owner);
+    } catch (IllegalAccessException e) {
+      throw Reflection.unreachable(field.getDeclaringClass(), e);
+    }
+  }
+
+  void set(Object owner, @Nullable Object content) {
+    try {
+      field.set(owner, content);
     } catch (IllegalAccessException e) {
       throw Reflection.unreachable(field.getDeclaringClass(), e);
     }

@@ -93,6 +93,13 @@ final class Refusal {
   }
 
   static IllegalArgumentException raw(Class<?> type, String where) {
+    if (KotlinClass.of(type).filter(KotlinClass::isValue).isPresent()) {
+      return of(
+          "is of the generic value class "
+              + type.getName()
+              + ", whose type argument the JVM does not keep. Make it a data class",
+          where);
+    }
     return of(
         "names "
             + type.getSimpleName()

@@ -18,8 +18,10 @@ import dev.talma.codec.Converters;
 import java.math.BigDecimal;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +202,31 @@ class JacksonTest {
     assertEquals(new Meeting().at, ((Meeting) upgraded(new Meeting(), Meeting.class)).at);
     assertEquals(
         "19.90", ((Meeting) plain(Meeting.class).readState("{\"extra\":19.90}")).extra.toString());
+  }
+
+  static class Board {
+    private static int clock;
+    private final Set<String> cards = new LinkedHashSet<>();
+
+    public Set<String> getCards() {
+      return cards;
+    }
+
+    public List<String> getSorted() {
+      return cards.stream().sorted().toList();
+    }
+
+    public int getAge() {
+      return clock++;
+    }
+  }
+
+  @Test
+  void finalCollectionsAndDerivedGettersWork() {
+    Board board = new Board();
+    board.cards.addAll(List.of("z", "a"));
+    assertEquals(List.of("z", "a"), List.copyOf(((Board) upgraded(board, Board.class)).cards));
+    assertFalse(plain(Board.class).snapshot(board, false).orElseThrow().hasChanged());
   }
 
   @Test

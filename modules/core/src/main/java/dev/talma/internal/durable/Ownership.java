@@ -64,6 +64,9 @@ final class Ownership implements Committer.Owner {
     var state =
         new StoredState(
             type, id, data.translator(), system.unsaved, loaded == null ? null : loaded.state());
+    if (loaded != null && loaded.writer().hasUnstoredDefaults()) {
+      state.storeBeforeOutput();
+    }
     var reminders = new Reminders(self, retries);
     Step repairs = new Step();
     reminders.load(data, repairs);

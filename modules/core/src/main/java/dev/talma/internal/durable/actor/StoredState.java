@@ -79,6 +79,11 @@ public final class StoredState implements StepPart {
     }
   }
 
+  /// Called if the store lacks a part of the loaded state.
+  public void storeBeforeOutput() {
+    isMissing = true;
+  }
+
   private void replace(@Nullable Object next) {
     try {
       if (next == null) {
