@@ -97,10 +97,12 @@ final class Boot3HealthAutoConfiguration {
     return proxy(
         ClassUtils.getAllInterfaces(group),
         group,
-        (_, method, arguments) ->
-            method.getName().equals("isMember") && arguments[0].equals("talma")
-                ? Boolean.TRUE
-                : ReflectionUtils.invokeMethod(method, group, arguments));
+        (_, method, arguments) -> {
+          if (method.getName().equals("isMember") && arguments[0].equals("talma")) {
+            return true;
+          }
+          return ReflectionUtils.invokeMethod(method, group, arguments);
+        });
   }
 
   /// {@return a bean that implements an interface with one abstract method}
