@@ -80,7 +80,7 @@ class PostgresCostsTest {
     Await.until("the server has counted", () -> number("select n_tup_upd" + table) > changes);
     long read = number("select seq_tup_read + idx_tup_fetch" + table);
     // a background job may scan the table a few times; a bad plan does it for each change
-    assertTrue(read < 10 * rows, read + " rows were read");
+    assertTrue(read < 10L * rows, read + " rows were read");
   }
 
   @ParameterizedTest
