@@ -1,12 +1,14 @@
 package dev.talma.durable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
 import dev.talma.store.MemoryStore;
@@ -199,9 +201,10 @@ class RemindersTest {
   @Tag("DU-12")
   void reminderThatCrashesItsActorStaysStored() {
     alarm("a").ask(new Alarm.CrashWhenRung(HOUR));
-    ActorRef<Alarm> first = alarm("a");
+    var ended = alarm("a").onExit(); // the search for due actors may start the next actor at once
     time.advance(HOUR);
-    Await.until("the actor has crashed", () -> !first.isAlive());
+    Await.until("the actor has crashed", ended::isDone);
+    assertInstanceOf(ExitReason.Crashed.class, ended.join());
     assertEquals(1, store.read(new ActorId("alarm", "a")).orElseThrow().timers().size());
   }
 

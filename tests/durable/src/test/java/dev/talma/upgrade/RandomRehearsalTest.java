@@ -108,7 +108,7 @@ class RandomRehearsalTest {
   record Line(Kind kind, String name, int value, int least) {
     static Line of(Random random, int kinds) {
       return new Line(
-          Kind.values()[random.nextInt(kinds)],
+          List.of(Kind.values()).get(random.nextInt(kinds)),
           "s" + random.nextInt(3),
           random.nextInt(3),
           random.nextInt(3));
