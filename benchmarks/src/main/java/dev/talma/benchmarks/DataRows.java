@@ -76,12 +76,9 @@ final class DataRows {
             Duration.ofMinutes(5));
     String name = "durable-size-find-" + database;
     return Stream.of(
-        Line.of(name + "-small", title + ", a page of find among 100,000", "ms")
-            .with(EVENTS, job, "small"),
-        Line.of(name + "-large", "  among 1,000,000", "ms").with(EVENTS, job, "large"),
-        Line.of(name + "-growth", "  ratio", "x")
-            .with(EVENTS, job, "growth")
-            .target(EVENTS, new Target.AtMost(2)));
+        DurableRows.line(name, job, "small", title + ", a page of find among 100,000", "ms"),
+        DurableRows.line(name, job, "large", "  among 1,000,000", "ms"),
+        DurableRows.line(name, job, "growth", "  ratio", "x").target(EVENTS, new Target.AtMost(2)));
   }
 
   private static Row rehearsal() {
@@ -102,11 +99,9 @@ final class DataRows {
             Duration.ofMinutes(10));
     String name = "durable-size-rehearsal-" + database;
     return Stream.of(
-        Line.of(name + "-large", title + ", 1,000,000 states, 100,000 workflows", "s")
-            .with(EVENTS, job, "large"),
-        Line.of(name + "-small", "  a tenth of them", "s").with(EVENTS, job, "small"),
-        Line.of(name + "-growth", "  ratio", "x")
-            .with(EVENTS, job, "growth")
+        DurableRows.line(name, job, "large", title + ", 1,000,000 states, 100,000 workflows", "s"),
+        DurableRows.line(name, job, "small", "  a tenth of them", "s"),
+        DurableRows.line(name, job, "growth", "  ratio", "x")
             .target(EVENTS, new Target.AtMost(12)));
   }
 }

@@ -79,7 +79,7 @@ final class ActorRows {
   private static final Comparator<StoredTimer> BY_TIME =
       Comparator.comparing(StoredTimer::due).thenComparing(StoredTimer::key);
 
-  /// A page of messages ends when it has about this many characters.
+  /// A page ends when it has about this many characters.
   private static final long PAGE_SIZE = 4 * 1024 * 1024;
 
   private ActorRows() {}
@@ -186,10 +186,7 @@ final class ActorRows {
         "select length(cast(m.message as text))" + rest,
         row -> sizes.add(row.getLong(1)),
         parameters.toArray());
-    int count = 0;
-    for (long size = 0; count < sizes.size() && size < PAGE_SIZE; count++) {
-      size += sizes.get(count);
-    }
+    int count = fitting(sizes);
     List<StoredMessage> page = new ArrayList<>();
     if (count > 0) {
       parameters.set(parameters.size() - 1, count);
@@ -199,6 +196,15 @@ final class ActorRows {
           parameters.toArray());
     }
     return page;
+  }
+
+  /// {@return how many of the first values make one page}
+  static int fitting(List<Long> sizes) {
+    int count = 0;
+    for (long size = 0; count < sizes.size() && size < PAGE_SIZE; count++) {
+      size += sizes.get(count);
+    }
+    return count;
   }
 
   /// See [Store#lastMessage].

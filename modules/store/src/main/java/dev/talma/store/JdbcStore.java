@@ -105,10 +105,7 @@ final class JdbcStore implements Store, Replicated {
         sessions.write(
             "read the schemas of " + key,
             session -> Schemas.compare(session, database, type.name(), key, translator));
-    if (comparison.problem().isPresent()) {
-      throw new UnreadableStateException(comparison.problem().get());
-    }
-    return comparison.translator();
+    return comparison.accepted();
   }
 
   // --- calls for groups of actors

@@ -26,9 +26,6 @@ final class RehearsalRows {
   private static final int PAGE_OF_SAMPLE = 100;
   private static final int JOURNALS = 200;
 
-  /// A page ends when it has about this many characters.
-  private static final long PAGE_SIZE = 4 * 1024 * 1024;
-
   private static final String JOURNAL_SIZES =
       """
       select r.type, r.name, (select sum(length(cast(e.body as text)) + length(e.tag) + 100)
@@ -179,7 +176,7 @@ final class RehearsalRows {
     List<Object> after = List.of();
     while (true) {
       int count =
-          fitting(
+          ActorRows.fitting(
               list(
                   select("length(cast(" + table.value + " as text))", table, after),
                   parameters(type, after, limit, 0),
@@ -234,15 +231,6 @@ final class RehearsalRows {
     return key;
   }
 
-  /// {@return how many of the first values make one page}
-  private static int fitting(List<Long> sizes) {
-    int count = 0;
-    for (long size = 0; count < sizes.size() && size < PAGE_SIZE; count++) {
-      size += sizes.get(count);
-    }
-    return count;
-  }
-
   private Optional<Item> item(Table table, String type, ResultSet row) throws SQLException {
     String text = row.getString(1);
     Optional<String> note = Optional.ofNullable(row.getString(4)).map(Texts::read);
@@ -278,7 +266,7 @@ final class RehearsalRows {
         JOURNAL_SIZES,
         ActorRows.names(actors),
         row -> sizes.put(ActorRows.actor(row), row.getLong(3)));
-    int count = fitting(actors.stream().map(it -> sizes.getOrDefault(it, 0L)).toList());
+    int count = ActorRows.fitting(actors.stream().map(it -> sizes.getOrDefault(it, 0L)).toList());
     Map<String, String> states = new HashMap<>();
     Map<String, List<JournalEntry>> journals = new HashMap<>();
     session.read(

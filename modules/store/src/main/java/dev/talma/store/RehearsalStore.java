@@ -9,7 +9,6 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredReply;
-import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import java.time.Instant;
@@ -53,20 +52,22 @@ final class RehearsalStore implements Store {
 
   @Override
   public JsonTranslator translator(ActorType<?> type, References references) {
-    return accepted(
-        compared.computeIfAbsent(
+    return compared
+        .computeIfAbsent(
             List.of(type.name()),
-            _ -> compare(type, type.name(), JsonTranslator.of(type, references))));
+            _ -> compare(type, type.name(), JsonTranslator.of(type, references)))
+        .accepted();
   }
 
   @Override
   public <T> ValueCodec<T> codec(
       ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
     String key = Schemas.keyOfValues(owner.name(), storedAs);
-    return accepted(
-            compared.computeIfAbsent(
-                List.of(key, type),
-                _ -> compare(owner, key, JsonTranslator.ofValues(owner, type, references))))
+    return compared
+        .computeIfAbsent(
+            List.of(key, type),
+            _ -> compare(owner, key, JsonTranslator.ofValues(owner, type, references)))
+        .accepted()
         .values();
   }
 
@@ -78,13 +79,6 @@ final class RehearsalStore implements Store {
     JsonTranslator informed = present.withHistory(List.copyOf(stored.values()));
     return new Schemas.Comparison(
         informed, informed.refusal().map(it -> Schemas.problem(name, key, stored, it)));
-  }
-
-  private static JsonTranslator accepted(Schemas.Comparison comparison) {
-    if (comparison.problem().isPresent()) {
-      throw new UnreadableStateException(comparison.problem().get());
-    }
-    return comparison.translator();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.talma.store;
 
 import dev.talma.codec.JsonTranslator;
+import dev.talma.durable.UnreadableStateException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collections;
@@ -44,7 +45,15 @@ final class Schemas {
   ///
   /// @param translator knows the stored schemas
   /// @param problem why the present classes must not run; empty if they may run
-  record Comparison(JsonTranslator translator, Optional<String> problem) {}
+  record Comparison(JsonTranslator translator, Optional<String> problem) {
+    /// {@return the translator} Throws an exception if the present classes must not run.
+    JsonTranslator accepted() {
+      if (problem.isPresent()) {
+        throw new UnreadableStateException(problem.get());
+      }
+      return translator;
+    }
+  }
 
   /// Compares the present schema of an actor type with the schemas under which values of the type
   /// were stored. Stores the present schema if it is new, and not refused.
