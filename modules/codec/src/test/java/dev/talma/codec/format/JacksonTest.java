@@ -18,6 +18,7 @@ import dev.talma.codec.Converters;
 import java.math.BigDecimal;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -244,5 +245,52 @@ class JacksonTest {
         "The field balance of",
         new CodecCheck().check(HalfClosed.class, "the state", true).getFirst());
     assertEquals(List.of(), new CodecCheck().check(Order.class, "the state", true));
+  }
+
+  static class Notes {
+    public Note pinned;
+    public Set<Note> ordered = new LinkedHashSet<>();
+    public HashSet<Note> hashed = new HashSet<>();
+  }
+
+  @Test
+  void lostFieldOfABeanInASetIsRefused() {
+    Notes notes = new Notes();
+    for (int i = 0; i < 50; i++) {
+      notes.pinned = new Note();
+      notes.pinned.text = "text " + i % 20;
+      notes.ordered.add(notes.pinned);
+      notes.hashed.add(notes.pinned);
+    }
+    assertEquals(50, ((Notes) upgraded(notes, Notes.class)).hashed.size());
+
+    var refused = IllegalArgumentException.class;
+    Note lossy = new Note();
+    lossy.sparse = null;
+    notes.hashed.add(lossy);
+    assertFails(refused, "for Notes.hashed.sparse", () -> plain(Notes.class).writeState(notes));
+    notes.ordered.add(lossy);
+    assertFails(refused, "for Notes.ordered.sparse", () -> plain(Notes.class).writeState(notes));
+  }
+
+  static class Attributes {
+    public Map<String, Object> all;
+    public Map<String, Long> counts = Map.of("a", 1L);
+  }
+
+  @Test
+  void untypedValueKeepsItsClassOrIsRefused() {
+    Attributes bean = new Attributes();
+    bean.all = Map.of("int", 1, "long", Long.MAX_VALUE, "double", 0.5, "list", List.of(1));
+    Attributes read = (Attributes) upgraded(bean, Attributes.class);
+    assertEquals(bean.all, read.all);
+    assertEquals(bean.counts, read.counts);
+    for (Object each : List.of(1L, (short) 1, 0.5f, List.of(1L), Set.of(1), Map.of(1, List.of()))) {
+      bean.all = Map.of("value", each);
+      assertFails(
+          IllegalArgumentException.class,
+          "in Attributes.all as",
+          () -> plain(Attributes.class).writeState(bean));
+    }
   }
 }
