@@ -69,6 +69,20 @@ class ClassesTest {
         assertEquals("5", stored(Unit::class.java).writeReply(query, Cents(5)))
     }
 
+    data class Diary(val lines: MutableList<String> = mutableListOf()) {
+        init {
+            lines.add("created")
+        }
+    }
+    data class Shelf(val diaries: List<Diary>)
+
+    @Test
+    fun `an init that adds to a list of the constructor is refused`() {
+        val empty = stored(Shelf::class.java).snapshot(Shelf(listOf()), false).orElseThrow()
+        val why = runCatching { empty.next(Shelf(listOf(Diary()))) }.exceptionOrNull().toString()
+        assertTrue("Diary changes its property lines" in why, why)
+    }
+
     data class Basket(var owner: String, @Transient val cache: Any = "new") {
         val lines = mutableMapOf<String, MutableList<Int>>()
         lateinit var late: String

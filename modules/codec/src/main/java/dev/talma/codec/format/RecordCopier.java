@@ -5,7 +5,9 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,7 @@ final class RecordCopier implements Copier {
   private final Class<?> type;
   private final boolean canChange;
   private final boolean hasVariables;
+  private final boolean isKotlin;
   private final List<Part> parts = new ArrayList<>();
   private final MethodHandle constructor;
 
@@ -30,6 +33,7 @@ final class RecordCopier implements Copier {
     this.record = record;
     this.type = TypeNames.raw(record.type);
     this.canChange = canChange;
+    this.isKotlin = !type.isRecord() && KotlinClass.of(type).isPresent();
     this.hasVariables = record.hasVariables();
     this.constructor =
         record.constructors().getFirst().ofArray().asType(MethodType.genericMethodType(1));
@@ -83,9 +87,31 @@ final class RecordCopier implements Copier {
     Object copy = pass.earlier().get(value);
     if (copy == null || !hasSameParts(value, copy)) {
       copy = Objects.requireNonNull(JsonRecord.get(constructor, arguments));
+      if (isKotlin) {
+        requireSameSizes(value, copy);
+      }
     }
     pass.copies().put(value, copy);
     return copy;
+  }
+
+  /// Each copy and each load runs `init` again, so a list to which it adds would keep growing.
+  private void requireSameSizes(Object value, Object copy) {
+    for (int i = 0; i < parts.size(); i++) {
+      if (size(parts.get(i).of(value)) != size(parts.get(i).of(copy))) {
+        throw new IllegalArgumentException(
+            "The init block of %s changes its property %s, and would do so again at each load. Move the change to a default value or a factory function"
+                .formatted(type.getName(), record.components().get(i).name()));
+      }
+    }
+  }
+
+  private static int size(@Nullable Object part) {
+    return switch (part) {
+      case Collection<?> all -> all.size();
+      case Map<?, ?> all -> all.size();
+      case null, default -> 0;
+    };
   }
 
   @Override

@@ -12,13 +12,15 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// *Threading*: any thread.
 public final class InitialStates {
-  /// The first initial state of each type; empty if the type makes a new one for each actor.
+  /// The first initial state of each type; empty if the type makes a new one for each actor. Also
+  /// empty if a constructor or converter makes each copy differ, because no change shows then.
   private final Map<String, Optional<Translator.Snapshot>> firsts = new ConcurrentHashMap<>();
 
   /// Called when an actor without a stored state begins.
   void check(ActorId actor, Translator.Snapshot initial) {
     Optional<Translator.Snapshot> first =
-        firsts.computeIfAbsent(actor.type(), _ -> Optional.of(initial));
+        firsts.computeIfAbsent(
+            actor.type(), _ -> Optional.of(initial).filter(it -> !it.hasChanged()));
     if (first.isEmpty()) {
       return;
     }
