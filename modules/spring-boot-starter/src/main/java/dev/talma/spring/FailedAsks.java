@@ -36,7 +36,7 @@ final class FailedAsks {
     return switch (failure) {
       case CompletionException _, ExecutionException _ ->
           Optional.ofNullable(failure.getCause()).flatMap(FailedAsks::status);
-      case RequestFailedException _ when isReusedId(failure.getCause()) ->
+      case RequestFailedException _, IllegalStateException _ when isReusedId(failure.getCause()) ->
           Optional.of(HttpStatusCode.valueOf(422));
       case AskTimeoutException _ -> Optional.of(HttpStatus.GATEWAY_TIMEOUT);
       case TargetStoppedException _ when failure.getCause() != null -> Optional.empty(); // a crash

@@ -13,6 +13,7 @@ import dev.talma.Request;
 import dev.talma.RequestFailedException;
 import dev.talma.codec.RemoteCause;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -57,15 +58,34 @@ class ReusedIdTest {
     for (Exception each :
         List.of(
             local, new CompletionException(local), new RequestFailedException("failed", remote))) {
-      var response = new MockHttpServletResponse();
-      new AskExceptionResolver()
-          .resolveException(new MockHttpServletRequest(), response, null, each);
-      assertEquals(422, response.getStatus());
-      var reactive = new TalmaWebFluxAutoConfiguration().talmaExceptionHandler().handle(null, each);
-      assertEquals(
-          422,
-          assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
+      assertStatusIs422(each);
     }
+  }
+
+  @Test
+  void workflowWithAnotherInputGives422() {
+    var type = WorkflowType.of("order", String.class, String.class, (input, _) -> input);
+    try (var system =
+        ActorSystem.create(
+            "test", s -> s.withStore(new MemoryStore()).withAskTimeout(Duration.ofSeconds(30)))) {
+      var order = type.on(system, "1").start("tea");
+      var refusal = assertThrows(IllegalStateException.class, () -> order.start("milk"));
+      assertStatusIs422(refusal);
+      assertStatusIs422(new CompletionException(refusal));
+    }
+    var other = new IllegalStateException();
+    assertThat(FailedAsks.withStatus(other)).isSameAs(other);
+  }
+
+  private static void assertStatusIs422(Exception failure) {
+    var response = new MockHttpServletResponse();
+    new AskExceptionResolver()
+        .resolveException(new MockHttpServletRequest(), response, null, failure);
+    assertEquals(422, response.getStatus());
+    var reactive =
+        new TalmaWebFluxAutoConfiguration().talmaExceptionHandler().handle(null, failure);
+    assertEquals(
+        422, assertThrows(ResponseStatusException.class, reactive::block).getStatusCode().value());
   }
 
   @Test

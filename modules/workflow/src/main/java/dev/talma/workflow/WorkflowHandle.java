@@ -10,6 +10,7 @@ import dev.talma.NodeLostException;
 import dev.talma.Request;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.ReusedIdException;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Transactions;
 import dev.talma.durable.UnreadableStateException;
@@ -62,9 +63,13 @@ public final class WorkflowHandle<I, R> {
   /// @param input the input
   /// @return this handle
   /// @throws IllegalArgumentException if the input or the type of the result cannot be stored
-  /// @throws IllegalStateException if the workflow was started with another input
+  /// @throws IllegalStateException if the workflow was started with another input. Its cause is a
+  ///   [ReusedIdException]
   public WorkflowHandle<I, R> start(I input) {
-    require(tryStart(input, Optional.empty()));
+    Optional<String> refusal = tryStart(input, Optional.empty());
+    if (refusal.isPresent()) {
+      throw new IllegalStateException(refusal.get(), new ReusedIdException(refusal.get()));
+    }
     return this;
   }
 
