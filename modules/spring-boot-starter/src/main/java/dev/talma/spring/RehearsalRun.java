@@ -85,7 +85,7 @@ final class RehearsalRun
   @Override
   @SuppressWarnings("SystemExitOutsideMain") // the rest of the application must not start
   public void initialize(ListableBeanFactory beans) {
-    beans.getBean(SystemLifecycle.class).start();
+    Rehearsal.prepare(() -> beans.getBean(SystemLifecycle.class).start());
     RehearsalReport report = rehearsal.orElseThrow().run();
     IO.println(report);
     Path json = properties.json();

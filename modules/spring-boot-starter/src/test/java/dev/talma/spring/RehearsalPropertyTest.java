@@ -11,6 +11,7 @@ import dev.talma.testkit.TestWorkflows;
 import dev.talma.workflow.WorkflowType;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,12 @@ class RehearsalPropertyTest {
     }
 
     @Bean
+    SystemSettingsCustomizer ownStore(Environment environment) {
+      String file = environment.getProperty("talma.store.file");
+      return settings -> file == null ? settings : settings.withStore(Stores.sqlite(Path.of(file)));
+    }
+
+    @Bean
     String otherBean() {
       throw new AssertionError("no type needs this bean");
     }
@@ -66,15 +73,19 @@ class RehearsalPropertyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"old, 0", "renamed, 1"})
-  void propertyRehearsesInsteadOfServing(String pause, int exitCode, @TempDir Path folder)
-      throws Exception {
+  @CsvSource({"old, 0, false", "renamed, 1, true"})
+  void propertyRehearsesInsteadOfServing(
+      String pause, int exitCode, boolean hasOwnStore, @TempDir Path folder) throws Exception {
     Path file = folder.resolve("shop.db");
     Path json = folder.resolve("report.json");
     Path log = folder.resolve("log");
     try (var system =
         TestSystem.create("shop", test -> test.withSystem(s -> s.withStore(Stores.sqlite(file))))) {
       TestWorkflows.settle(system, sleeping(() -> "old").on(system, "o-1").start(""));
+    }
+    try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        var sql = connection.createStatement()) {
+      sql.execute("pragma journal_mode = delete"); // as in a backup; a store would change this
     }
     byte[] before = Files.readAllBytes(file);
     Path script = Files.writeString(folder.resolve("schema.sql"), "create table added (id int);");
@@ -87,6 +98,7 @@ class RehearsalPropertyTest {
                     "--talma.rehearsal.enabled=true",
                     "--talma.rehearsal.json=" + json,
                     "--pause=" + pause,
+                    hasOwnStore ? "--talma.store.file=" + file : "--talma.store.enabled=true",
                     "--spring.datasource.url=jdbc:sqlite:" + file,
                     "--spring.sql.init.mode=always",
                     "--spring.sql.init.schema-locations=file:" + script,

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,6 +43,9 @@ public final class Rehearsal {
 
   /// A smaller sample would skip too many rows in one statement.
   private static final double LEAST_SAMPLE = 0.001;
+
+  /// Bound within [#prepare].
+  static final ScopedValue<Boolean> PREPARING = ScopedValue.newInstance();
 
   private final Supplier<Database> database;
   private final SystemSettings settings;
@@ -83,6 +85,15 @@ public final class Rehearsal {
         types);
   }
 
+  /// Runs code that builds the program's settings for a rehearsal. Meanwhile, in the calling
+  /// thread, [Stores#sqlite] and its shared kinds neither create, lock nor migrate a file. They
+  /// return a store without a database, whose system starts no actor.
+  ///
+  /// @param setup the code
+  public static void prepare(Runnable setup) {
+    ScopedValue.where(PREPARING, true).run(Objects.requireNonNull(setup, "setup"));
+  }
+
   private static Rehearsal on(Supplier<Database> database, ActorType<?>... types) {
     return new Rehearsal(
         database, SystemSettings.defaults().withTypes(types).withAskTimeout(TIMEOUT), Set.of(), 1);
@@ -112,7 +123,7 @@ public final class Rehearsal {
   /// {@return a new system that gives references, but has no actors and no database} Give it to
   /// objects of the program that need a system during the rehearsal, and close it afterwards.
   public ActorSystem idleSystem() {
-    return system(new RehearsalStore("", Map.of(), Set.of()));
+    return system(RehearsalStore.empty());
   }
 
   private ActorSystem system(RehearsalStore store) {

@@ -40,6 +40,10 @@ final class RehearsalStore implements Store {
     this.withValues = withValues;
   }
 
+  static RehearsalStore empty() {
+    return new RehearsalStore("", Map.of(), Set.of());
+  }
+
   @Override
   public boolean isForRehearsal() {
     return true;

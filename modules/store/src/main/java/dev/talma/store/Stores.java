@@ -79,6 +79,9 @@ public final class Stores {
 
   private static Store open(Path file, boolean shared, boolean flushes) {
     requireSqlite(file);
+    if (Rehearsal.PREPARING.isBound()) {
+      return RehearsalStore.empty();
+    }
     JdbcStore store = new JdbcStore(new Sqlite(file, shared, flushes));
     try {
       store.open();
