@@ -11,6 +11,7 @@ import dev.talma.store.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GrowingStateTest {
@@ -23,6 +24,7 @@ class GrowingStateTest {
   record Count() implements Request<Count, Integer> {}
 
   @Test
+  @Tag("DU-1")
   void constructorThatAddsToItsListIsNotTakenForASharedState() {
     var type =
         ActorType.of(
