@@ -9,7 +9,7 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.ChannelFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,7 +42,7 @@ public final class NettyNetwork implements Network {
   private final Entrance entrance;
   private final Connector connector;
   private final EventLoopGroup loops;
-  private final Channel port;
+  private final ListeningPort port;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private NettyNetwork(
@@ -50,7 +50,7 @@ public final class NettyNetwork implements Network {
       Entrance entrance,
       Connector connector,
       EventLoopGroup loops,
-      Channel port) {
+      ListeningPort port) {
     this.scope = scope;
     this.entrance = entrance;
     this.connector = connector;
@@ -102,7 +102,7 @@ public final class NettyNetwork implements Network {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
-            .channel(NioServerSocketChannel.class)
+            .channelFactory((ChannelFactory<ListeningPort>) ListeningPort::new)
             .option(ChannelOption.SO_BACKLOG, 256)
             .option(ChannelOption.AUTO_READ, false)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -125,9 +125,9 @@ public final class NettyNetwork implements Network {
           "Cannot listen on " + settings.bind() + ": " + Connections.reason(cause) + advice(cause),
           cause);
     }
-    Channel port = bound.channel();
+    var port = (ListeningPort) bound.channel();
     try {
-      Address address = settings.reachedAt(((InetSocketAddress) port.localAddress()).getPort());
+      Address address = settings.reachedAt(port.localAddress().getPort());
       var hello =
           new Hello(
               settings.versions(), settings.cluster(), self, address, settings.limits().maxFrame());
@@ -170,7 +170,7 @@ public final class NettyNetwork implements Network {
 
   @Override
   public boolean listensAt(InetSocketAddress there) {
-    if (!(port.localAddress() instanceof InetSocketAddress bound)
+    InetSocketAddress bound = port.localAddress(); if (bound == null
         || bound.getPort() != there.getPort()) {
       return false;
     }
@@ -259,17 +259,17 @@ public final class NettyNetwork implements Network {
       return;
     }
     List<TcpSession> sessions = scope.peers().close();
-    var portClosed = port.close();
+    CompletableFuture<Void> portFree = port.release();
     entrance.relays().close();
     for (TcpSession session : sessions) {
       session.close(self() + " is shutting down");
     }
     if (!onEventLoop()) {
-      var _ = portClosed.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+      
       try {
         CompletableFuture.allOf(
                 sessions.stream().map(TcpSession::whenEnded).toArray(CompletableFuture<?>[]::new))
-            .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+            .thenCompose(_ -> portFree).orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
             .join();
       } catch (CompletionException e) {
         Complaints.aside("Some connections were still open when their network was closed: {}", e);

@@ -1,0 +1,25 @@
+package dev.talma.cluster.internal.transport;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+
+/// The channel at which a node accepts connections.
+final class ListeningPort extends NioServerSocketChannel {
+  /// Closes the channel. {@return a future that completes when the port is free} The JDK keeps the
+  /// socket of a closed channel until its selector runs again, which [#close()] does not wait for.
+  CompletableFuture<Void> release() {
+    var free = new CompletableFuture<Void>();
+    var _ = close().addListener(_ -> completeWhenFree(free));
+    return free;
+  }
+
+  /// Runs on the thread of the selector, which deregisters and closes the socket in one step.
+  private void completeWhenFree(CompletableFuture<Void> free) {
+    if (javaChannel().isRegistered() && !eventLoop().isShuttingDown()) {
+      var _ = eventLoop().schedule(() -> completeWhenFree(free), 1, TimeUnit.MILLISECONDS);
+    } else {
+      free.complete(null);
+    }
+  }
+}
