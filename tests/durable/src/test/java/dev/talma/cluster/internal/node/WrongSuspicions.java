@@ -3,6 +3,7 @@ package dev.talma.cluster.internal.node;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Suspicion;
+import dev.talma.cluster.internal.agreement.Owners;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -18,12 +19,11 @@ public final class WrongSuspicions {
     ((ClusterNode) reporter).parts().views.say(report -> report.withSuspects(all));
   }
 
-  /// Returns whether the view of a node has taken the durable actors from a member.
+  /// Returns whether a node routes no durable actors to a member. A node knows a view a moment before it routes by it.
   public static boolean isSuspected(Cluster observer, NodeId member) {
     return ((ClusterNode) observer)
         .parts()
-        .views
-        .view()
+        .mover.routing().owners().map(Owners::view)
         .flatMap(view -> view.find(member))
         .filter(each -> each.suspected() > 0)
         .isPresent();
