@@ -43,6 +43,16 @@ public interface TimeSource {
     return schedule(period, task);
   }
 
+  /// As [#schedule(Duration, Runnable)], for the regular search of the store for due work. A clock
+  /// that can read the store may postpone the search while nothing is due.
+  ///
+  /// @param period the time until the next search; positive
+  /// @param task the task; it is quick and does not throw
+  /// @return cancels the task
+  default Cancellable scheduleSearch(Duration period, Runnable task) {
+    return schedule(period, task);
+  }
+
   /// Tells the clock that the current thread begins to wait for a reply. The clock may end this
   /// wait before the timeout. A clock that a test moves by hand ends the wait if the test itself
   /// waits, because then nothing would move the clock to the timeout. This method does nothing by

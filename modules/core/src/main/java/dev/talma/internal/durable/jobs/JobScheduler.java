@@ -179,7 +179,7 @@ public final class JobScheduler {
     }
     // In the background, or a test that moves its clock by a year would wait for each period.
     Runnable later = () -> host.inBackground("talma-reminders", this::requestAll);
-    next = isClosed ? null : host.time().schedule(pause, later);
+    next = isClosed ? null : host.time().scheduleSearch(pause, later);
     return !isClosed;
   }
 
