@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// The [StoreAdmin] of a [MemoryStore], whose lock guards all data.
 final class MemoryAdmin implements StoreAdmin {
-  private final MemoryStore store;
+  final MemoryStore store;
   private final Map<ActorId, MemoryRows> actors;
   private final List<Intervention> requested = new ArrayList<>();
   private final Map<Intervention, String> answers = new HashMap<>();

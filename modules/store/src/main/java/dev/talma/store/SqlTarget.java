@@ -3,6 +3,7 @@ package dev.talma.store;
 import dev.talma.ActorSystem;
 import dev.talma.durable.Event;
 import dev.talma.durable.OwnTransaction;
+import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.RecordTable;
 import java.sql.Connection;
@@ -48,9 +49,10 @@ final class SqlTarget<E> implements ProjectionTarget {
 
   /// The positions of two types have nothing in common, so the row belongs to the type, too.
   private String key(ActorSystem system) {
+    // A wrapper, such as that of a simulation, hides the class of the store, but not its admin.
     String suffix =
-        system.settings().store().orElse(null) instanceof MemoryStore store
-            ? store.positionSuffix
+        system.settings().store().flatMap(Store::admin).orElse(null) instanceof MemoryAdmin admin
+            ? admin.store.positionSuffix
             : "";
     return feed.type().name() + ":" + feed.name() + suffix;
   }
