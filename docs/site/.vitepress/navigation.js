@@ -42,6 +42,7 @@ const PARTS = {
       'Failure detection': 'docs/reference/cluster/failure-detection.md',
     },
     'Streams and topics': 'docs/reference/streams.md',
+    Simulation: 'docs/reference/simulation.md',
     OTP: 'docs/reference/otp.md',
     'Spring Boot': 'docs/reference/spring.md',
     'Spring properties': 'docs/reference/properties.md',

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.NotAnsweredException;
@@ -17,6 +18,9 @@ import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Fault;
+import dev.talma.testkit.Simulation;
+import dev.talma.testkit.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +35,8 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -57,6 +60,8 @@ import org.sqlite.SQLiteDataSource;
 class BankTest {
   private static final int CALLERS = 8;
   private static final int FAULTS = 5;
+  private static final int COMMITS_PER_FAULT = 300;
+  private static final int MOST_ROUNDS = 50;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Pattern ID = Pattern.compile("\"id\":(\\d+)");
 
@@ -64,6 +69,7 @@ class BankTest {
   private final Map<Integer, Transfer> transfers = new ConcurrentHashMap<>();
   private final Map<Integer, Integer> confirmed = new ConcurrentHashMap<>();
   private volatile boolean isOpen = true;
+  private Site site;
   private Ledger ledger;
   private boolean isInMemory;
 
@@ -79,19 +85,35 @@ class BankTest {
   @Tag("DA-17")
   @Tag("long")
   @Timeout(300)
-  void moneyAddsUpAfterRandomFaults(long seed) throws Exception {
-    run(seed, FAULTS);
+  void moneyAddsUpAfterRandomFaults(long seed) {
+    simulate(seed, FAULTS);
   }
 
   /// The short form, for each run of the tests: one system on SQLite.
   @Test
   @Tag("DU-33")
   @Timeout(300)
-  void moneyAddsUpAfterTwoFaults() throws Exception {
-    run(7, 2);
+  void moneyAddsUpAfterTwoFaults() {
+    simulate(7, 2);
   }
 
-  private void run(long seed, int faultCount) throws Exception {
+  /// The callers repeat one request in five themselves, and compare the replies.
+  private static void simulate(long seed, int faultCount) {
+    List<Fault> faults = new ArrayList<>();
+    Simulation.defaults()
+        .withSeed(seed)
+        .withFaults(faultCount, COMMITS_PER_FAULT)
+        .without(Fault.REPEATED_REQUEST)
+        .withPatience(Duration.ofSeconds(280))
+        .check(
+            trial -> {
+              new BankTest().run(trial, seed, faultCount);
+              faults.addAll(trial.faults());
+            });
+    assertEquals(faultCount, faults.size(), faults::toString);
+  }
+
+  private void run(Trial trial, long seed, int faultCount) throws Exception {
     Nodes.Engine byTurns =
         (seed / 2 + seed / 8) % 2 == 0 ? Nodes.Engine.POSTGRES : Nodes.Engine.SEEDS;
     Optional<Nodes.Engine> engine = Optional.of(byTurns).filter(_ -> seed % 2 == 0);
@@ -99,41 +121,46 @@ class BankTest {
     Supplier<Store> stores = stores(seed);
     ActorType<?>[] types =
         Stream.concat(Stream.of(branches.types()), ledger.types()).toArray(ActorType<?>[]::new);
-    try (Site site = new Site(stores, types, engine);
-        Store reader = stores.get()) {
-      trade(site, new SplittableRandom(seed), hasHardCases, faultCount);
-      Set<Integer> parked = awaitRest(site);
+    trial.startNodes(
+        new FastClock(),
+        faulty -> {
+          site =
+              new Site(
+                  trial, settings -> faulty.apply(settings.withStore(stores.get())), types, engine);
+          return site;
+        });
+    try (Store reader = stores.get()) {
+      trade(trial, hasHardCases, faultCount);
+      Set<Integer> parked = awaitRest();
       for (int id : parked) {
         assertTrue(
             transfers.get(id).mayBeParked(),
             () ->
                 transfers.get(id)
                     + " is parked: "
-                    + parkedWork(site).stream().filter(item -> transferOf(item) == id).toList());
+                    + parkedWork().stream().filter(item -> transferOf(item) == id).toList());
       }
       branches.mend();
       Await.untilPasses(
           PATIENCE,
           () -> {
-            for (ParkedWork.Item item : parkedWork(site)) {
+            for (ParkedWork.Item item : parkedWork()) {
               assertTrue(transfers.get(transferOf(item)).mayBeParked(), item::toString);
               parked.add(transferOf(item));
               calmly(() -> site.any(0).parkedWork().retry(item.id()));
             }
             assertEquals(List.of(), leftovers(reader));
           });
-      Audit audit = audit(site);
+      Audit audit = audit();
       audit.check(parked);
       branches.wires.check(audit.booked(Transfer.Way.WORKFLOW));
       ledger.check(site.any(0), audit);
       Await.untilPasses(
           PATIENCE,
           () -> assertEquals(0, Wires.SCREENINGS.status(site.any(0)).running(), "leaked permits"));
-      assertEquals(List.of(), parkedWork(site));
+      assertEquals(List.of(), parkedWork());
       assertTrue(
           confirmed.size() > 50, () -> "only " + confirmed.size() + " transfers were confirmed");
-    } catch (AssertionError failure) {
-      throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
     }
   }
 
@@ -156,33 +183,34 @@ class BankTest {
     };
   }
 
-  private void trade(Site site, SplittableRandom random, boolean hasHardCases, int faultCount)
-      throws Exception {
-    List<Site.Fault> faults = List.of(Site.Fault.values());
-    List<Future<?>> callers = new ArrayList<>();
-    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (int i = 0; i < CALLERS; i++) {
-        int first = i;
-        RandomGenerator own = random.split();
-        callers.add(threads.submit(() -> call(site, first, own, hasHardCases)));
-      }
-      try {
-        for (int i = 1; i <= faultCount; i++) {
-          int goal = confirmed.size() + 40 + random.nextInt(80);
-          Await.until("transfers go on", PATIENCE, () -> confirmed.size() >= goal);
-          branches.wires.mend(site.any(i));
-          site.suffer(faults.get(random.nextInt(faults.size())), random.nextInt());
-        }
-      } finally {
-        isOpen = false;
-      }
-    }
-    for (Future<?> caller : callers) {
-      caller.get();
-    }
+  private void trade(Trial trial, boolean hasHardCases, int faultCount) {
+    long[] seeds = trial.random().longs(CALLERS).toArray();
+    trial.clients(
+        CALLERS + 1,
+        i -> {
+          if (i < CALLERS) {
+            call(trial, i, new SplittableRandom(seeds[i]), hasHardCases);
+          } else {
+            operate(trial, faultCount);
+          }
+        });
   }
 
-  private void call(Site site, int first, RandomGenerator random, boolean hasHardCases) {
+  /// Helps the wires now and then, and closes the bank after the last fault. The rounds are
+  /// bounded, because the simulation repeats a failed trial with fewer faults.
+  private void operate(Trial trial, int faultCount) {
+    for (int i = 0;
+        i < faultCount || (trial.faults().size() < faultCount && i < MOST_ROUNDS);
+        i++) {
+      int goal = confirmed.size() + 80;
+      Await.until("transfers go on", PATIENCE, () -> confirmed.size() >= goal);
+      branches.wires.mend(trial.system());
+    }
+    ActorSystem _ = trial.system(); // waits for the end of the fault
+    isOpen = false;
+  }
+
+  private void call(Trial trial, int first, RandomGenerator random, boolean hasHardCases) {
     for (int id = first; isOpen; id += CALLERS) {
       Transfer transfer = Transfer.random(id, random, hasHardCases);
       boolean repeats = random.nextInt(5) == 0;
@@ -191,55 +219,55 @@ class BankTest {
         ledger.transfer(site.any(id), transfer, isInMemory);
         continue;
       }
-      Optional<Integer> reply = pay(site, transfer);
+      Optional<Integer> reply = pay(trial, transfer);
       reply.ifPresent(number -> confirmed.put(transfer.id(), number));
       if (repeats && reply.isPresent()) {
-        assertEquals(reply, pay(site, transfer), () -> "the second reply to " + transfer);
+        assertEquals(reply, pay(trial, transfer), () -> "the second reply to " + transfer);
       }
     }
   }
 
   /// {@return the reply; empty if the outcome is not known} That is possible only for a deferred
   /// reply whose actor has ended after another change.
-  private Optional<Integer> pay(Site site, Transfer transfer) {
+  private Optional<Integer> pay(Trial trial, Transfer transfer) {
     boolean isForwarded = transfer.way() == Transfer.Way.FORWARD;
     Request<Teller, Integer> request =
         isForwarded ? new Teller.PassOn(transfer) : new Teller.Pay(transfer);
     int account = isForwarded ? (transfer.from() + 1) % Transfer.ACCOUNTS : transfer.from();
+    String id = "transfer " + transfer.id();
+    Function<ActorSystem, Integer> ask =
+        system -> branches.account(system, account).askOnce(id, request, Duration.ofSeconds(2));
     TalmaException last = null;
     for (int attempt = 0; attempt < 500; attempt++) {
       try {
-        return Optional.of(
-            branches
-                .account(site.any(transfer.id() + attempt), account)
-                .askOnce("transfer " + transfer.id(), request, Duration.ofSeconds(2)));
+        return Optional.of(trial.request(ask));
       } catch (TalmaException failure) {
         if (failure instanceof NotAnsweredException && transfer.way() == Transfer.Way.DEFER) {
           return Optional.empty();
         }
         last = failure;
-        site.clock.pass(Duration.ofMillis(200));
+        trial.sleep(Duration.ofMillis(200));
       }
     }
     throw new AssertionError(transfer + " has got no reply", last);
   }
 
   /// Waits until each transfer is booked on both sides, or is parked. {@return the parked ones}
-  private Set<Integer> awaitRest(Site site) {
+  private Set<Integer> awaitRest() {
     Set<Integer> parked = new TreeSet<>();
     Await.untilPasses(
         PATIENCE,
         () -> {
           branches.wires.mend(site.any(0));
-          Set<Integer> open = audit(site).open();
-          parkedWork(site).forEach(item -> parked.add(transferOf(item)));
+          Set<Integer> open = audit().open();
+          parkedWork().forEach(item -> parked.add(transferOf(item)));
           open.removeAll(parked);
           assertEquals(List.of(), open.stream().map(transfers::get).toList(), "lost or stuck");
         });
     return parked;
   }
 
-  private static List<ParkedWork.Item> parkedWork(Site site) {
+  private List<ParkedWork.Item> parkedWork() {
     return site.any(0).parkedWork().list(10_000);
   }
 
@@ -266,7 +294,7 @@ class BankTest {
     return left;
   }
 
-  private Audit audit(Site site) {
+  private Audit audit() {
     List<Teller.Book> books = new ArrayList<>();
     for (int i = 0; i < 2 * Transfer.ACCOUNTS; i++) {
       ActorRef<Teller> actor =

@@ -1,11 +1,9 @@
 package dev.talma.durable.bank;
 
 import dev.talma.Cancellable;
-import dev.talma.Done;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 
 /// A clock that runs five times as fast as that of the machine. So a test with real threads and
 /// sockets can keep the default timeouts, retries and searches.
@@ -28,12 +26,5 @@ final class FastClock implements TimeSource {
   @Override
   public Cancellable schedule(Duration delay, Runnable task) {
     return TimeSource.system().schedule(delay.dividedBy(SPEED).plusNanos(1), task);
-  }
-
-  /// Lets a fault last. The test waits for no result here.
-  void pass(Duration time) {
-    CompletableFuture<Done> over = new CompletableFuture<>();
-    Cancellable _ = schedule(time, () -> over.complete(Done.DONE));
-    over.join();
   }
 }
