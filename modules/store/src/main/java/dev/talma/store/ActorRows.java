@@ -63,10 +63,10 @@ final class ActorRows {
       """;
   private static final String LAST =
       "select number from talma_message where type = ? and name = ? order by number desc limit 1";
-  private static final String OWNERS =
+  private static final String OWNERS = PostgresSession.BY_KEY +
       """
       select s.type, s.name, s.epoch, s.revision from $rows as r join talma_state as s
-      on s.type = r.type and s.name = r.name and s.epoch = r.epoch\
+      on s.type = $type and s.name = r.name and s.epoch = r.epoch\
       """;
   private static final String DUE =
       "select type, name from talma_state where type = ? and wake <= ? order by wake limit ?";

@@ -16,11 +16,8 @@ import java.util.Optional;
 /// Divides the changes of one commit into transactions, so that a refused change fails alone.
 final class ChangeGroups {
   /// The greatest number of characters that one transaction writes. A single change with more
-  /// characters gets its own transaction.
-  private static final int MOST = 16 * 1024 * 1024;
-
-  /// A transaction with more characters may take long.
-  private static final int LARGE = 1024 * 1024;
+  /// characters gets its own transaction, which may take long. For larger groups, the driver and the server need more time to get memory than the fewer commits save.
+private static final int MOST = 1024 * 1024;
 
   private final Sessions sessions;
   private final Database database;
@@ -71,7 +68,7 @@ final class ChangeGroups {
           sessions.run(
               "store changes",
               isOneStatement ? Mode.WRITE_EACH : Mode.WRITE,
-              size > LARGE ? Patience.LONG : Patience.of(group.size()),
+              size > MOST ? Patience.LONG : Patience.of(group.size()),
               session -> ChangeRows.write(session, group)));
     } catch (Sessions.FailedException e) {
       if (e.trouble != Database.Trouble.REFUSED) {

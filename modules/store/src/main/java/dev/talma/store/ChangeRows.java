@@ -23,8 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes changes into the tables.
 final class ChangeRows {
-  /// A change that keeps an expired state does not shorten the lease of its row. With a plain
-  /// comparison of the types, the server could also plan to read the whole index in its order.
+  /// A change that keeps an expired state does not shorten the lease of its row. 
   private static final String UPDATE =
       """
       update talma_state set %s
@@ -33,7 +32,7 @@ final class ChangeRows {
           then talma_state.expires else r.expires end,
         body = case when r.kept then talma_state.body else r.body end
       from (select * from $rows as r $order) as r
-      where talma_state.type = any(array[r.type]) and talma_state.name = r.name
+      where talma_state.type = $type and talma_state.name = r.name
         and talma_state.epoch = r.epoch and talma_state.revision = r.revision - 1
       returning talma_state.type, talma_state.name\
       """;

@@ -17,12 +17,12 @@ import java.util.Optional;
 /// Reads the table `talma_reply`: the requests and messages that actors have handled.
 final class ReplyRows {
   /// `cross join` makes SQLite begin with the parameters.
-  private static final String REPLIES =
+  private static final String REPLIES = PostgresSession.BY_KEY +
       """
       with r (type, name, request) as ($values)
       select a.type, a.name, a.request, a.at, a.reply, a.kind, a.body, a.failure
       from r cross join talma_reply as a
-      where a.type = r.type and a.name = r.name and a.request = r.request\
+      where a.type = $type and a.name = r.name and a.request = r.request\
       """;
 
   private ReplyRows() {}

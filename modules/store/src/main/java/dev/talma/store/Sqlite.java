@@ -114,7 +114,8 @@ final class Sqlite implements Database {
       case "random" -> "random()";
       case "schema" -> "select 'main'";
       case "column" -> "column";
-      case "own" -> "instr(?, ',' || type || ',') > 0";
+      case "type" -> "r.type";
+case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "writable" -> "select 1"; // only one transaction writes at a time
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
