@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /// In each round, prints the samples `small`, `workflow` and `large` (microseconds), each also with
 /// `-server` (the server's part), and the last two with `-cost` (in small changes).
 public final class CpuProbe {
-  private static final int WARMUPS = 3;
+  private static final int WARMUPS = 7; // or the time of the JIT compiler would count
   private static final Duration ROUND = Duration.ofSeconds(2);
 
   record Item(UUID id, String title, int amount, long price) {}
