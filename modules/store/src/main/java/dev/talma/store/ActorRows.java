@@ -63,8 +63,9 @@ final class ActorRows {
       """;
   private static final String LAST =
       "select number from talma_message where type = ? and name = ? order by number desc limit 1";
-  private static final String OWNERS = PostgresSession.BY_KEY +
-      """
+  private static final String OWNERS =
+      PostgresSession.BY_KEY
+          + """
       select s.type, s.name, s.epoch, s.revision from $rows as r join talma_state as s
       on s.type = $type and s.name = r.name and s.epoch = r.epoch\
       """;

@@ -16,8 +16,9 @@ import java.util.Optional;
 /// Divides the changes of one commit into transactions, so that a refused change fails alone.
 final class ChangeGroups {
   /// The greatest number of characters that one transaction writes. A single change with more
-  /// characters gets its own transaction, which may take long. For larger groups, the driver and the server need more time to get memory than the fewer commits save.
-private static final int MOST = 1024 * 1024;
+  /// characters gets its own transaction, which may take long. For larger groups, the driver and
+  /// the server need more time to get memory than the fewer commits save.
+  private static final int MOST = 1024 * 1024;
 
   private final Sessions sessions;
   private final Database database;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes changes into the tables.
 final class ChangeRows {
-  /// A change that keeps an expired state does not shorten the lease of its row. 
+  /// A change that keeps an expired state does not shorten the lease of its row.
   private static final String UPDATE =
       """
       update talma_state set %s

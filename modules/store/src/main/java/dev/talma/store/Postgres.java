@@ -141,8 +141,8 @@ final class Postgres implements Database {
       // The collation "C" makes that order the same in every database.
       case "order" -> "order by r.type collate \"C\", r.name collate \"C\"";
       // With a plain comparison, the server could also plan to read a whole index in its order.
-case "type" -> "any(array[r.type])";
-case "epoch" -> "nextval('talma_epoch')";
+      case "type" -> "any(array[r.type])";
+      case "epoch" -> "nextval('talma_epoch')";
       case "epochs" -> "create sequence if not exists talma_epoch";
       case "id" -> "bigint generated always as identity primary key";
       case "random" -> "(random() * 1e15)::bigint";

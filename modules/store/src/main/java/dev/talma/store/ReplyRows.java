@@ -17,8 +17,9 @@ import java.util.Optional;
 /// Reads the table `talma_reply`: the requests and messages that actors have handled.
 final class ReplyRows {
   /// `cross join` makes SQLite begin with the parameters.
-  private static final String REPLIES = PostgresSession.BY_KEY +
-      """
+  private static final String REPLIES =
+      PostgresSession.BY_KEY
+          + """
       with r (type, name, request) as ($values)
       select a.type, a.name, a.request, a.at, a.reply, a.kind, a.body, a.failure
       from r cross join talma_reply as a

@@ -69,7 +69,7 @@ class PostgresCostsTest {
         Put put = new Put("" + i);
         assertEquals("" + (i - 1), withIds ? note.askOnce(put.text(), put) : note.ask(put));
         assertEquals(put.text(), note.ask(put)); // no change, so the store checks the owner
-if (i == changes / 2) {
+        if (i == changes / 2) {
           execute(
               "insert into talma_state (type, name, epoch, revision, changed) select 'note', n, 1, 1, now() from generate_series(1, %d) as n"
                   .formatted(rows));
@@ -85,28 +85,33 @@ if (i == changes / 2) {
   }
 
   @Test
-@Tag("DU-42")
-void planFromEmptyTableFindsIdsByTheirKeys() throws SQLException {
- int rows = 5_000; int requests = 100;
- try (var system = open()) {
-  ActorRef<Put> note = system.actor(NOTE, "z");
-  assertEquals("", note.ask(new Put("0")));
-  execute("alter table talma_reply set (autovacuum_enabled = off); analyze talma_reply");
-  for (int i = 1; i <= requests; i++) {
-   assertEquals("" + (i - 1), note.askOnce("id-" + i, new Put("" + i)));
-   if (i == requests / 2) {
-    execute("insert into talma_reply (type, name, request, at) select 'note', 'a', n, now() from generate_series(1, %d) as n".formatted(rows));
-   }
+  @Tag("DU-42")
+  void planFromEmptyTableFindsIdsByTheirKeys() throws SQLException {
+    int rows = 5_000;
+    int requests = 100;
+    try (var system = open()) {
+      ActorRef<Put> note = system.actor(NOTE, "z");
+      assertEquals("", note.ask(new Put("0")));
+      execute("alter table talma_reply set (autovacuum_enabled = off); analyze talma_reply");
+      for (int i = 1; i <= requests; i++) {
+        assertEquals("" + (i - 1), note.askOnce("id-" + i, new Put("" + i)));
+        if (i == requests / 2) {
+          execute(
+              "insert into talma_reply (type, name, request, at) select 'note', 'a', n, now() from generate_series(1, %d) as n"
+                  .formatted(rows));
+        }
+      }
+    }
+
+    String table = " from pg_stat_user_tables where relid = 'talma_reply'::regclass";
+    Await.until(
+        "the server has counted",
+        () -> number("select n_tup_ins" + table) == (long) rows + requests);
+    long read = number("select seq_tup_read + idx_tup_fetch" + table);
+    assertTrue(read < 10L * rows, read + " rows were read");
   }
- }
 
- String table = " from pg_stat_user_tables where relid = 'talma_reply'::regclass";
- Await.until("the server has counted", () -> number("select n_tup_ins" + table) == (long) rows + requests);
- long read = number("select seq_tup_read + idx_tup_fetch" + table);
- assertTrue(read < 10L * rows, read + " rows were read");
-}
-
-@ParameterizedTest
+  @ParameterizedTest
   @CsvSource({"'', lz4", "-c default_toast_compression=pglz, pglz"})
   @Tag("DU-42")
   void largeStateGetsLz4UnlessTheUserHasChosen(String options, String method) throws SQLException {

@@ -134,14 +134,20 @@ final class JsonText {
   /// there is none}
   private static int halfPair(String text, int start) {
     for (int i = start; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i)) && !beginsPair(text, i) && !beginsPair(text, i - 1)) { return i; }
+      if (Character.isSurrogate(text.charAt(i))
+          && !beginsPair(text, i)
+          && !beginsPair(text, i - 1)) {
+        return i;
+      }
     }
     return -1;
   }
 
-  private static boolean beginsPair(String text, int index) { return index >= 0 && Character.isSupplementaryCodePoint(text.codePointAt(index)); }
+  private static boolean beginsPair(String text, int index) {
+    return index >= 0 && Character.isSupplementaryCodePoint(text.codePointAt(index));
+  }
 
-/// {@return the parsed JSON}
+  /// {@return the parsed JSON}
   ///
   /// @throws MalformedException if the text is not exactly one JSON value
   static JsonNode parse(String text) {

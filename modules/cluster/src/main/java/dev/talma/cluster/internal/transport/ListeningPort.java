@@ -1,8 +1,8 @@
 package dev.talma.cluster.internal.transport;
 
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 
 /// The channel at which a node accepts connections.
 final class ListeningPort extends NioServerSocketChannel {

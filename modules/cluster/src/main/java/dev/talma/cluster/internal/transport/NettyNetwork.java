@@ -4,12 +4,12 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
-import io.netty.channel.ChannelFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -170,8 +170,8 @@ public final class NettyNetwork implements Network {
 
   @Override
   public boolean listensAt(InetSocketAddress there) {
-    InetSocketAddress bound = port.localAddress(); if (bound == null
-        || bound.getPort() != there.getPort()) {
+    InetSocketAddress bound = port.localAddress();
+    if (bound == null || bound.getPort() != there.getPort()) {
       return false;
     }
     InetAddress ip = there.getAddress();
@@ -265,11 +265,12 @@ public final class NettyNetwork implements Network {
       session.close(self() + " is shutting down");
     }
     if (!onEventLoop()) {
-      
+
       try {
         CompletableFuture.allOf(
                 sessions.stream().map(TcpSession::whenEnded).toArray(CompletableFuture<?>[]::new))
-            .thenCompose(_ -> portFree).orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
+            .thenCompose(_ -> portFree)
+            .orTimeout(CLOSE_SECONDS, TimeUnit.SECONDS)
             .join();
       } catch (CompletionException e) {
         Complaints.aside("Some connections were still open when their network was closed: {}", e);

@@ -1,21 +1,25 @@
 package dev.talma.cluster.internal.transport;
 
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import org.junit.jupiter.api.Test;
 
 /// Tests that a program can use the port of a closed network at once.
 final class PortTest {
   @Test
   void portIsFreeWhenCloseReturns() throws Exception {
-    
+
     try (var nodes = new Nodes()) {
       nodes.start("keeps-the-threads");
       for (int round = 0; round < 200; round++) {
-        var network = nodes.start("a").network(); int port = network.address().port(); network.close();
-        assertDoesNotThrow(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close(), "round " + round);
+        var network = nodes.start("a").network();
+        int port = network.address().port();
+        network.close();
+        assertDoesNotThrow(
+            () -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close(),
+            "round " + round);
       }
     }
   }

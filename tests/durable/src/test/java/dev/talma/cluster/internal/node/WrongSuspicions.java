@@ -2,8 +2,8 @@ package dev.talma.cluster.internal.node;
 
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.NodeId;
-import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.agreement.Owners;
+import dev.talma.cluster.internal.agreement.Suspicion;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -19,11 +19,15 @@ public final class WrongSuspicions {
     ((ClusterNode) reporter).parts().views.say(report -> report.withSuspects(all));
   }
 
-  /// Returns whether a node routes no durable actors to a member. A node knows a view a moment before it routes by it.
+  /// Returns whether a node routes no durable actors to a member. A node knows a view a moment
+  /// before it routes by it.
   public static boolean isSuspected(Cluster observer, NodeId member) {
     return ((ClusterNode) observer)
         .parts()
-        .mover.routing().owners().map(Owners::view)
+        .mover
+        .routing()
+        .owners()
+        .map(Owners::view)
         .flatMap(view -> view.find(member))
         .filter(each -> each.suspected() > 0)
         .isPresent();
