@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 ///   trial.request(system -> checkout.on(system, "4711").start(80));
 ///
 ///   Phase phase = checkout.on(trial.settle(), "4711").status().phase();
+///   assertTrue(phase.isEnded(), phase::name);
 ///   assertEquals(phase == Phase.DONE ? 80 : 0, bank.total());
 /// }
 /// }
@@ -148,7 +149,8 @@ public final class Simulation {
                   .map(cause -> new Failure(plan.hits(), cause));
       Optional<Failure> failure = run.apply(FaultPlan.seeded(seed, kinds, most, spacing));
       if (failure.isPresent()) {
-        throw report(seed, failure.get(), shrink(failure.get(), run, deadline));
+        Failure shortest = shrink(failure.get(), run, deadline);
+throw report(seed, failure.get(), shortest, deadline.isOver());
       }
     }
   }
@@ -176,15 +178,15 @@ public final class Simulation {
     return lists.stream().filter(list -> list.size() < hits.size()).distinct().toList();
   }
 
-  private static ExpectationError report(long seed, Failure first, Failure shortest) {
+  private static ExpectationError report(long seed, Failure first, Failure shortest, boolean isCutShort) {
     String faults =
         shortest.hits().isEmpty()
-            ? "It fails without any fault. If its first run passes, create the store and the fakes inside of the scenario.\n"
+            ? "It fails without any fault. Check that the scenario creates its own store and fakes, and calls settle() before it asserts.\n"
             : "The shortest list of faults found (%d of %d):\n"
                     .formatted(shortest.hits().size(), first.hits().size())
                 + shortest.hits().stream()
                     .map(hit -> "  " + hit + "\n")
-                    .collect(Collectors.joining());
+                    .collect(Collectors.joining()) + (isCutShort ? "The search for a shorter list has run out of time, so the failure may need none of them.\n" : "");
     var error =
         new ExpectationError(
             "Seed %d fails: %s\n%sRepeat it with withSeed(%d). Faults repeat with the seed; thread schedules do not."

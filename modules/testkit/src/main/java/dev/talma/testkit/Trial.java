@@ -160,6 +160,7 @@ public final class Trial {
   /// @param <T> the type of the answer
   /// @return the last answer
   /// @throws ExpectationError if the request fails 30 times while no fault is in progress
+  @SuppressWarnings("exports") // a program needs JSpecify only to check for null
   public <T extends @Nullable Object> T request(Function<ActorSystem, T> code) {
     plan.pause(false);
     T answer = insist(code);

@@ -1,6 +1,7 @@
 package dev.talma.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Done;
 import dev.talma.store.MemoryStore;
@@ -29,6 +30,7 @@ class SimulationManualTest {
     trial.request(system -> checkout.on(system, "4711").start(80));
 
     Phase phase = checkout.on(trial.settle(), "4711").status().phase();
+    assertTrue(phase.isEnded(), phase::name);
     assertEquals(phase == Phase.DONE ? 80 : 0, bank.total());
   }
 
