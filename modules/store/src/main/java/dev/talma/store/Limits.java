@@ -121,22 +121,13 @@ final class Limits {
           "%s has %,d characters; a store takes up to %,d. Keep less in one actor, or keep large data elsewhere"
               .formatted(what.get(), text.length(), TEXT));
     }
-    int index = unstorable(text);
-    if (index >= 0) {
-      throw new IllegalArgumentException(
-          "%s has the character \\u%04x at index %d, which a store cannot keep unless it is escaped"
-              .formatted(what.get(), (int) text.charAt(index), index));
-    }
-  }
-
-  /// {@return the index of a character that no column takes; -1 if there is none} A text in Latin-1
-  /// has no surrogates, so the JIT compiler can drop the loop.
-  private static int unstorable(String text) {
     for (int i = 0; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i)) && Texts.isHalf(text, i)) {
-        return i;
+      char c = text.charAt(i);
+      if (c == 0 || (Character.isSurrogate(c) && Texts.isHalf(text, i))) {
+        throw new IllegalArgumentException(
+            "%s has the character \\u%04x at index %d, which a store cannot keep unless it is escaped"
+                .formatted(what.get(), (int) c, i));
       }
     }
-    return text.indexOf(0);
   }
 }

@@ -126,7 +126,7 @@ public final class Simulation {
     return new Simulation(firstSeed, seeds, kinds, most, spacing, Deadline.check(value));
   }
 
-  private static int positive(int value, String what) {
+  static int positive(int value, String what) {
     if (value < 1) {
       throw new IllegalArgumentException("The " + what + " must be positive, but is " + value);
     }
@@ -178,7 +178,8 @@ throw report(seed, failure.get(), shortest, deadline.isOver());
     return lists.stream().filter(list -> list.size() < hits.size()).distinct().toList();
   }
 
-  private static ExpectationError report(long seed, Failure first, Failure shortest, boolean isCutShort) {
+  private static ExpectationError report(
+      long seed, Failure first, Failure shortest, boolean isCutShort) {
     String faults =
         shortest.hits().isEmpty()
             ? "It fails without any fault. Check that the scenario creates its own store and fakes, and calls settle() before it asserts.\n"
@@ -186,7 +187,10 @@ throw report(seed, failure.get(), shortest, deadline.isOver());
                     .formatted(shortest.hits().size(), first.hits().size())
                 + shortest.hits().stream()
                     .map(hit -> "  " + hit + "\n")
-                    .collect(Collectors.joining()) + (isCutShort ? "The search for a shorter list has run out of time, so the failure may need none of them.\n" : "");
+                    .collect(Collectors.joining())
+                + (isCutShort
+                    ? "The search for a shorter list has run out of time, so the failure may need none of them.\n"
+                    : "");
     var error =
         new ExpectationError(
             "Seed %d fails: %s\n%sRepeat it with withSeed(%d). Faults repeat with the seed; thread schedules do not."

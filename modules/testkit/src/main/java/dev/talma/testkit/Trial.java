@@ -227,12 +227,9 @@ public final class Trial {
   /// @param count the number of clients; positive
   /// @param client gets the number of its client, from 0
   public void clients(int count, IntConsumer client) {
-    if (count < 1) {
-      throw new IllegalArgumentException("The number of clients must be positive, but is " + count);
-    }
     clock.await(
         CompletableFuture.allOf(
-            IntStream.range(0, count)
+            IntStream.range(0, Simulation.positive(count, "number of clients"))
                 .mapToObj(i -> clock.fork("client " + i, () -> client.accept(i)))
                 .toArray(CompletableFuture<?>[]::new)));
   }

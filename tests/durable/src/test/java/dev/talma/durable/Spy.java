@@ -18,11 +18,6 @@ public final class Spy {
   }
 
   public static Store on(Store store, Watcher watcher) {
-    return on(Store.class, store, watcher);
-  }
-
-  /// {@return a store, or a part of it, whose calls go through a watcher}
-  public static <T> T on(Class<T> type, Object store, Watcher watcher) {
     InvocationHandler handler =
         (_, method, arguments) ->
             watcher.around(
@@ -35,7 +30,7 @@ public final class Spy {
                     throw e.getCause();
                   }
                 });
-    return type.cast(
-        Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {type}, handler));
+    return (Store)
+        Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, handler);
   }
 }

@@ -134,17 +134,16 @@ final class JsonText {
   /// there is none}
   private static int halfPair(String text, int start) {
     for (int i = start; i < text.length(); i++) {
-      if (Character.isSurrogate(text.charAt(i))
-          && !beginsPair(text, i)
-          && !beginsPair(text, i - 1)) {
+      char c = text.charAt(i);
+      if (Character.isHighSurrogate(c)
+          && i + 1 < text.length()
+          && Character.isLowSurrogate(text.charAt(i + 1))) {
+        i++;
+      } else if (Character.isSurrogate(c)) {
         return i;
       }
     }
     return -1;
-  }
-
-  private static boolean beginsPair(String text, int index) {
-    return index >= 0 && Character.isSupplementaryCodePoint(text.codePointAt(index));
   }
 
   /// {@return the parsed JSON}
