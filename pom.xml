@@ -547,6 +547,8 @@
                 <googleJavaFormat>
                   <version>${google-java-format.version}</version>
                   <style>GOOGLE</style>
+                  <!-- Each pass would add blank lines to snippets, and Spotless skips a file that never settles. -->
+                  <formatJavadoc>false</formatJavadoc>
                 </googleJavaFormat>
               </java>
             </configuration>

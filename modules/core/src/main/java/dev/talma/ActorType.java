@@ -1,12 +1,12 @@
 package dev.talma;
 
-import java.lang.invoke.MethodType;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
 import dev.talma.durable.Retries;
 import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,10 @@
 package dev.talma.streams;
 
-import dev.talma.internal.support.Names;
-import dev.talma.internal.TopicMessages;
-
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.internal.TopicMessages;
+import dev.talma.internal.support.Names;
 import java.time.Duration;
 import java.util.Objects;
 

@@ -102,8 +102,7 @@ public abstract non-sealed class GenStateMachine<M, S, D> extends Server<M> {
   /// @return a transition from [#nextState], [#keepState], [#repeatState], [#stop] or one of their
   ///   variants
   /// @throws Exception any exception; it crashes the machine
-  protected abstract Transition<S, D> handleEvent(Event<M> event, S state, D data)
-      throws Exception;
+  protected abstract Transition<S, D> handleEvent(Event<M> event, S state, D data) throws Exception;
 
   /// {@return whether [#handleEvent] gets an [Event.Enter] when the machine enters a state: the
   /// first state, a new state, or a repeated state} Talma calls this method once, before `init`.

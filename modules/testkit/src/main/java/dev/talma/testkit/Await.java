@@ -160,7 +160,8 @@ public final class Await {
       }
       if (deadline.isOver()) {
         throw failure.apply(
-            "Timed out after %s waiting until %s (checked %d times)" .formatted(deadline.soFar(), description, looks));
+            "Timed out after %s waiting until %s (checked %d times)"
+                .formatted(deadline.soFar(), description, looks));
       }
       pause(looks, "until " + description, deadline);
     }
@@ -178,8 +179,7 @@ public final class Await {
     if (cause instanceof InterruptedException) {
       Thread.currentThread().interrupt();
     }
-    return new ExpectationError(
-        "Checking " + what + " threw an exception: " + cause, cause);
+    return new ExpectationError("Checking " + what + " threw an exception: " + cause, cause);
   }
 
   private static void pause(int looks, String forWhat, Deadline deadline) {

@@ -150,7 +150,7 @@ public final class Simulation {
       Optional<Failure> failure = run.apply(FaultPlan.seeded(seed, kinds, most, spacing));
       if (failure.isPresent()) {
         Failure shortest = shrink(failure.get(), run, deadline);
-throw report(seed, failure.get(), shortest, deadline.isOver());
+        throw report(seed, failure.get(), shortest, deadline.isOver());
       }
     }
   }
