@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.NodeLostException;
 import dev.talma.durable.Account.Balance;
 import dev.talma.durable.Account.Deposit;
 import dev.talma.durable.Account.DepositAndAsk;
@@ -58,11 +59,7 @@ class DeliveryTest {
   }
 
   private int unconfirmed(String name) {
-    return store
-        .load(java.util.List.of(new ActorId(type.name(), name)), time.now())
-        .getFirst()
-        .outbox()
-        .size();
+    return store.read(new ActorId(type.name(), name)).orElseThrow().outbox().size();
   }
 
   @Test
@@ -106,26 +103,29 @@ class DeliveryTest {
     MemoryStore slow = new MemoryStore();
     slow.hold();
     try (ActorSystem elsewhere =
-            ActorSystem.create("elsewhere", s -> s.withStore(slow).withTimeSource(time));
-        ActorSystem next =
-            ActorSystem.create("next", s -> s.withStore(store).withTimeSource(time))) {
+        ActorSystem.create("elsewhere", s -> s.withStore(slow).withTimeSource(time))) {
       account("a").ask(new Deposit(10));
       ActorRef<Account> receiver = account("b");
       CompletableFuture<Integer> busy =
           receiver.askAsync(new DepositAndAsk(0, elsewhere.actor(type, "c")));
+      Await.until("the receiver waits for its answer", () -> slow.waiting() > 0);
       account("a").ask(new Transfer(3, receiver));
-      assertEquals(7, next.actor(type, "a").ask(new Balance()));
-      awaitStored("b", 3);
+      // An open system could take the receiver back during the last ask.
+      try (ActorSystem next =
+          ActorSystem.create("next", s -> s.withStore(store).withTimeSource(time))) {
+        assertEquals(7, next.actor(type, "a").ask(new Balance()));
+        awaitStored("b", 3);
+        Await.until("the message is confirmed", () -> unconfirmed("a") == 0);
+      }
       receiver.stop(); // the next actor of the name gets the messages in its mailbox
       slow.release();
       elsewhere.actor(type, "c").ask(new Balance()); // now the receiver has its answer, and ends
       assertThrows(CompletionException.class, busy::join);
-      Await.untilPasses(
-          () -> {
-            time.advance(Duration.ofSeconds(1));
-            assertEquals(0, unconfirmed("a"));
-          });
-      assertEquals(3, account("b").askAsync(new Balance()).join());
+      try {
+        assertEquals(3, account("b").ask(new Balance()));
+      } catch (NodeLostException _) { // the store has refused the late copy, and the read behind it
+        assertEquals(3, account("b").ask(new Balance()));
+      }
     }
   }
 

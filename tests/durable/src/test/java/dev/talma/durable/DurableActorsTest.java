@@ -167,6 +167,7 @@ class DurableActorsTest {
     List<CompletableFuture<Integer>> replies =
         IntStream.range(0, 500).mapToObj(_ -> account().askAsync(new Deposit(1))).toList();
     Await.until("a call waits", () -> store.waiting() == 1);
+    Await.until("the actor has taken all messages", () -> account().waiting() == 0);
     store.release();
     replies.forEach(CompletableFuture::join);
     assertEquals(500, account().ask(new Balance()));

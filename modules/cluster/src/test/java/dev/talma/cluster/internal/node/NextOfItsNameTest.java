@@ -128,12 +128,11 @@ class NextOfItsNameTest {
     assertTrue(heard.isEmpty(), heard::toString);
 
     crash();
-    ActorRef<?> last = ref();
-    assertTrue(last.awaitTermination(LONG));
+    Await.until("the watcher has heard of the end", LONG, () -> !heard.isEmpty());
     assertTrue(watcher.ask(new News.Flush(), LONG));
     assertEquals(1, heard.size());
     assertTrue(heard.remove().toString().contains("run 2"));
-    assertEquals(0, node.actors().watches().size());
+    Await.until("the watch has ended", LONG, () -> node.actors().watches().size() == 0);
   }
 
   @Test
