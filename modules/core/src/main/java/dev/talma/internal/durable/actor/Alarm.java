@@ -20,6 +20,9 @@ final class Alarm {
   private @Nullable Cancellable timer;
 
   @GuardedBy("this")
+  private @Nullable Cancellable afterJump;
+
+  @GuardedBy("this")
   private boolean isOver;
 
   Alarm(DueReminder work, ActorHost actor, TimeSource time) {
@@ -45,8 +48,27 @@ final class Alarm {
     actor.deliver(work);
   }
 
+  /// As [#check()], but the first timer stays: if a test moves its clock during this call, the new timer
+  /// is too late.
+  void followClock() {
+    synchronized (this) {
+      Duration delay = Duration.between(time.now(), work.entry.time());
+      if (!isOver && delay.isPositive()) {
+        cancel(afterJump);
+        afterJump = time.schedule(delay, this::check);
+        return;
+      }
+    }
+    check();
+  }
+
   synchronized void cancel() {
     isOver = true;
+    cancel(timer);
+    cancel(afterJump);
+  }
+
+  private static void cancel(@Nullable Cancellable timer) {
     if (timer != null) {
       timer.cancel();
     }

@@ -302,7 +302,7 @@ public final class Reminders implements StepPart {
     byTime.stream()
         .takeWhile(entry -> !entry.time().isAfter(soon))
         .flatMap(entry -> Stream.ofNullable(alarms.get(entry.slot())))
-        .forEach(Alarm::check);
+        .forEach(Alarm::followClock);
   }
 
   /// {@return when the actor has to run for its reminders, also after a crash of the process}
