@@ -27,6 +27,11 @@ final class RecordCopier implements Copier {
     @Nullable Object of(Object value) {
       return JsonRecord.get(getter, value);
     }
+
+    /// {@return how many more elements the copy has in this part}
+    int growth(Object value, Object copy) {
+      return copier.canChange() ? size(of(copy)) - size(of(value)) : 0;
+    }
   }
 
   RecordCopier(LocalRecord record, boolean canChange) {
@@ -87,22 +92,53 @@ final class RecordCopier implements Copier {
     Object copy = pass.earlier().get(value);
     if (copy == null || !hasSameParts(value, copy)) {
       copy = Objects.requireNonNull(JsonRecord.get(constructor, arguments));
-      if (isKotlin) {
-        requireSameSizes(value, copy);
-      }
+      keepSizes(value, copy, pass);
     }
     pass.copies().put(value, copy);
     return copy;
   }
 
-  /// Each copy and each load runs `init` again, so a list to which it adds would keep growing.
-  private void requireSameSizes(Object value, Object copy) {
+  /// Each copy runs the constructor again, so a list to which it adds would keep growing. The copy of
+  /// a record gets the elements of its original back. A Kotlin class is refused.
+  private void keepSizes(Object value, Object copy, Pass pass) {
     for (int i = 0; i < parts.size(); i++) {
-      if (size(parts.get(i).of(value)) != size(parts.get(i).of(copy))) {
+      Part part = parts.get(i);
+      int growth = part.growth(value, copy);
+      if (isKotlin && growth != 0) {
         throw new IllegalArgumentException(
             "The init block of %s changes its property %s, and would do so again at each load. Move the change to a default value or a factory function"
                 .formatted(type.getName(), record.components().get(i).name()));
       }
+      if (growth > 0 && growsAgain(part, copy)) {
+        refill(part.of(copy), part.copier.copy(part.of(value), null, pass));
+        if (part.growth(value, copy) > 0) {
+          throw new IllegalArgumentException(
+              "The constructor of %s adds to its component %s, and would do so again at each change. Move that to a factory method"
+                  .formatted(type.getName(), record.components().get(i).name()));
+        }
+      }
+    }
+  }
+
+  /// False for a constructor that only fills in defaults, which other objects may share.
+  private boolean growsAgain(Part part, Object copy) {
+    @Nullable Object[] arguments =
+        parts.stream().map(it -> it.copier.copy(it.of(copy), null, new Pass())).toArray();
+    return part.growth(copy, Objects.requireNonNull(JsonRecord.get(constructor, arguments))) > 0;
+  }
+
+  @SuppressWarnings("unchecked") // both are values of the same component
+  private static void refill(@Nullable Object container, @Nullable Object content) {
+    try {
+      if (container instanceof Collection<?> all && content instanceof Collection<?> elements) {
+        all.clear();
+        ((Collection<@Nullable Object>) all).addAll(elements);
+      } else if (container instanceof Map<?, ?> all && content instanceof Map<?, ?> entries) {
+        all.clear();
+        ((Map<@Nullable Object, @Nullable Object>) all).putAll(entries);
+      }
+    } catch (UnsupportedOperationException _) {
+      // it keeps its size, which the caller refuses
     }
   }
 

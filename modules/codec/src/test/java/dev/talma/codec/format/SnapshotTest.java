@@ -111,4 +111,50 @@ class SnapshotTest {
     assertEquals(
         new Plain("a", 0, Optional.empty()), translator.loadState("{\"name\":\"a\"}").state());
   }
+
+  record History(List<String> lines) {
+    History {
+      lines.add("created");
+    }
+  }
+
+  record FixedHistory(List<String> lines, List<Integer> counts) {
+    FixedHistory {
+      lines = Stream.concat(lines.stream(), Stream.of("created")).toList();
+    }
+  }
+
+  record Roles(List<String> names) {
+    static final List<String> DEFAULTS = new ArrayList<>(List.of("guest"));
+
+    Roles {
+      names = names.isEmpty() ? DEFAULTS : names;
+    }
+  }
+
+  @Test
+  void copyDoesNotRepeatWhatItsConstructorAdds() {
+    Snapshot snapshot =
+        translator(History.class).snapshot(new History(new ArrayList<>()), false).orElseThrow();
+    assertFalse(snapshot.hasChanged());
+    assertEquals(List.of("created"), ((History) snapshot.restored().state()).lines);
+  }
+
+  @Test
+  void copyThatWouldKeepGrowingIsRefused() {
+    JsonTranslator translator = translator(FixedHistory.class);
+    var state = new FixedHistory(List.of(), new ArrayList<>());
+    String why =
+        assertThrows(IllegalArgumentException.class, () -> translator.snapshot(state, false))
+            .getMessage();
+    assertTrue(why.contains("adds to its component lines"), why);
+  }
+
+  @Test
+  void sharedDefaultsOfAConstructorStay() {
+    var roles = new Roles(new ArrayList<>(List.of("admin")));
+    roles.names.clear();
+    Snapshot snapshot = translator(Roles.class).snapshot(roles, false).orElseThrow();
+    assertEquals(List.of("guest"), ((Roles) snapshot.copy()).names);
+  }
 }
