@@ -5,6 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.NameTakenException;
+import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
 import dev.talma.internal.support.Names;
@@ -256,7 +257,10 @@ final class TypedActors {
                 left.set(messages);
                 return freeName(former);
               });
-      AskFailure why = new AskFailure.Failed(failure);
+      AskFailure why =
+          failure instanceof SystemClosedException
+              ? new AskFailure.NoProcess(former, ExitReason.shutdown())
+              : new AskFailure.Failed(failure);
       Undeliverable.discard(former, left.get(), DeadLetter.Reason.STOPPED, why);
     }
   }
