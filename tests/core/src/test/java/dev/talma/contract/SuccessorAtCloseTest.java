@@ -18,6 +18,7 @@ import dev.talma.SystemClosedException;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A request waits for the next actor of a name, and the system closes before that actor starts.
@@ -39,6 +40,7 @@ class SuccessorAtCloseTest {
   }
 
   @Test
+  @Tag("N-7")
   void requestIsNotTakenForARefusedOne() {
     var type = ActorType.of("slow", Ping.class, () -> Actor.handler(SlowToEnd::new));
     try (var system = ActorSystem.create("test")) {
