@@ -8,6 +8,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.observation.Problem;
 import dev.talma.store.MemoryStore;
@@ -92,7 +93,7 @@ abstract class Shop {
 
   private SystemSettings settings(SystemSettings defaults) {
     return defaults
-        .withStore(stores.get())
+        .withStore(Spy.withEndlessLeases(stores.get()))
         .withTimeSource(time)
         .withAskTimeout(Duration.ofDays(1_000))
         .withTypes(types.toArray(ActorType<?>[]::new));

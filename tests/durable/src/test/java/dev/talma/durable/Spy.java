@@ -33,4 +33,11 @@ public final class Spy {
     return (Store)
         Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, handler);
   }
+
+  /// {@return a store that never forgets an actor without a state} A virtual clock can pass a whole
+  /// [lease][Store#LEASE] before it is renewed. As after a long outage, the actor would lose its
+  /// row, and its handler would run again.
+  public static Store withEndlessLeases(Store store) {
+    return on(store, (method, _, call) -> method.equals("deleteEmpty") ? false : call.run());
+  }
 }

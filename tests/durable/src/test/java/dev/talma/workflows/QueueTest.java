@@ -94,10 +94,12 @@ class QueueTest extends Office {
   @Tag("WF-15")
   void restartsDoNotDelayQueuedWorkflow() {
     startAll(List.of("a"));
+    job("b").start("in");
     for (int restart = 0; restart < 5; restart++) {
-      job("b").start("in");
-      assertEquals("RUNNING: queued by withMaxRunning", job("b").status().toString());
       system().actor(type.actors(), "b").kill();
+      job("b")
+          .start("in"); // reaches the next actor, so no kill is left that could hit the admission
+      assertEquals("RUNNING: queued by withMaxRunning", job("b").status().toString());
     }
     gate.open();
     awaitEffects("a", "b");
