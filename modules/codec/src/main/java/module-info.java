@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // the compiler does not know the cluster module yet
 module dev.talma.codec {
   requires transitive dev.talma;
+  requires org.slf4j;
   requires tools.jackson.core;
   requires static org.jspecify;
 

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /// The [Copier] for one record class. It makes a copy as a load does: with the constructor.
 final class RecordCopier implements Copier {
@@ -21,6 +23,7 @@ final class RecordCopier implements Copier {
   private final boolean isKotlin;
   private final List<Part> parts = new ArrayList<>();
   private final MethodHandle constructor;
+  private final AtomicBoolean hasWarned = new AtomicBoolean();
 
   /// @param getter has the type (Object)Object
   private record Part(MethodHandle getter, Copier copier) {
@@ -92,15 +95,19 @@ final class RecordCopier implements Copier {
     Object copy = pass.earlier().get(value);
     if (copy == null || !hasSameParts(value, copy)) {
       copy = Objects.requireNonNull(JsonRecord.get(constructor, arguments));
-      keepSizes(value, copy, pass);
+      if (!keepSizes(value, copy, pass)) {
+        return value;
+      }
     }
     pass.copies().put(value, copy);
     return copy;
   }
 
-  /// Each copy runs the constructor again, so a list to which it adds would keep growing. The copy of
-  /// a record gets the elements of its original back. A Kotlin class is refused.
-  private void keepSizes(Object value, Object copy, Pass pass) {
+  /// Each copy runs the constructor again, so a list to which it adds would keep growing. The copy
+  /// of a record gets the elements of its original back. A Kotlin class is refused.
+  ///
+  /// @return false if the list is immutable, so that no true copy can be made
+  private boolean keepSizes(Object value, Object copy, Pass pass) {
     for (int i = 0; i < parts.size(); i++) {
       Part part = parts.get(i);
       int growth = part.growth(value, copy);
@@ -112,11 +119,21 @@ final class RecordCopier implements Copier {
       if (growth > 0 && growsAgain(part, copy)) {
         refill(part.of(copy), part.copier.copy(part.of(value), null, pass));
         if (part.growth(value, copy) > 0) {
-          throw new IllegalArgumentException(
-              "The constructor of %s adds to its component %s, and would do so again at each change. Move that to a factory method"
-                  .formatted(type.getName(), record.components().get(i).name()));
+          warnOnce(record.components().get(i).name());
+          return false;
         }
       }
+    }
+    return true;
+  }
+
+  private void warnOnce(String component) {
+    if (!hasWarned.getAndSet(true)) {
+      LoggerFactory.getLogger("dev.talma")
+          .warn(
+              "The constructor of {} always adds to its component {}, so the record cannot be copied. A change in place is neither noticed nor undone after a crash. Move the addition to a factory method",
+              type.getName(),
+              component);
     }
   }
 

@@ -118,12 +118,6 @@ class SnapshotTest {
     }
   }
 
-  record FixedHistory(List<String> lines, List<Integer> counts) {
-    FixedHistory {
-      lines = Stream.concat(lines.stream(), Stream.of("created")).toList();
-    }
-  }
-
   record Roles(List<String> names) {
     static final List<String> DEFAULTS = new ArrayList<>(List.of("guest"));
 
@@ -138,16 +132,6 @@ class SnapshotTest {
         translator(History.class).snapshot(new History(new ArrayList<>()), false).orElseThrow();
     assertFalse(snapshot.hasChanged());
     assertEquals(List.of("created"), ((History) snapshot.restored().state()).lines);
-  }
-
-  @Test
-  void copyThatWouldKeepGrowingIsRefused() {
-    JsonTranslator translator = translator(FixedHistory.class);
-    var state = new FixedHistory(List.of(), new ArrayList<>());
-    String why =
-        assertThrows(IllegalArgumentException.class, () -> translator.snapshot(state, false))
-            .getMessage();
-    assertTrue(why.contains("adds to its component lines"), why);
   }
 
   @Test
