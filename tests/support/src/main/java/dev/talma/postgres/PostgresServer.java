@@ -25,10 +25,20 @@ public final class PostgresServer implements AutoCloseable {
 
   private static final boolean IS_ROOT = System.getProperty("user.name").equals("root");
 
+  private static final String STOP_AT_END_OF_INPUT =
+      """
+      read -r _
+      read -r pid <"$1/postmaster.pid" && kill -QUIT "$pid" && sleep 2
+      rm -rf "$1"
+      """;
+
   private final Path programs;
   private final Path data;
   private final int port;
   private final String host;
+
+  /// Waits for the end of its input. A JVM that is killed, or has no memory left, runs no hook.
+  private final Process watchdog;
 
   private PostgresServer(Path programs, String host) throws IOException {
     this.host = host;
@@ -36,6 +46,11 @@ public final class PostgresServer implements AutoCloseable {
     this.programs = Objects.requireNonNull(programs.resolve("initdb").toRealPath().getParent());
     this.data = Files.createTempDirectory("talma-postgres");
     this.port = FreePort.find();
+    this.watchdog =
+        new ProcessBuilder("sh", "-c", STOP_AT_END_OF_INPUT, "watchdog", data.toString())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectErrorStream(true)
+            .start();
     Runtime.getRuntime().addShutdownHook(new Thread(this::close));
     if (IS_ROOT) {
       var users = data.getFileSystem().getUserPrincipalLookupService();
@@ -204,6 +219,7 @@ public final class PostgresServer implements AutoCloseable {
           Files.delete(file);
         }
       }
+      watchdog.destroy();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
