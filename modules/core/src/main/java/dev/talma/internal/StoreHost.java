@@ -7,6 +7,7 @@ import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
+import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.dispatch.RetryQueue;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.SafeLog;
@@ -27,6 +28,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public TimeSource time() {
     return system.time();
+  }
+
+  @Override
+  public int readyActors() {
+    return Dispatcher.SHARED.queued();
   }
 
   @Override

@@ -228,6 +228,15 @@ public class Dispatcher {
     searching.set(0);
   }
 
+  /// {@return about how many actors wait for a worker} This method walks through the queues.
+  public int queued() {
+    int count = globalQueue.size();
+    for (Lane lane : lanes) {
+      count += lane.runQueue.size();
+    }
+    return count;
+  }
+
   boolean hasQueuedWork() {
     if (!globalQueue.isEmpty()) {
       return true;

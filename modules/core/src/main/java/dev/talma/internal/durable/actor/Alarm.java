@@ -48,8 +48,8 @@ final class Alarm {
     actor.deliver(work);
   }
 
-  /// As [#check()], but the first timer stays: if a test moves its clock during this call, the new timer
-  /// is too late.
+  /// As [#check()], but the first timer stays: if a test moves its clock during this call, the new
+  /// timer is too late.
   void followClock() {
     synchronized (this) {
       Duration delay = Duration.between(time.now(), work.entry.time());

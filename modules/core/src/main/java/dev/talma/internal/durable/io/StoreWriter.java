@@ -127,6 +127,11 @@ public final class StoreWriter {
     return queue.actors() > CROWD;
   }
 
+  /// {@return about how many actors wait for a commit, or for the release of its outputs}
+  public int unsettled() {
+    return users.get() - 1;
+  }
+
   /// Whether more actors wait for the store than one call takes.
   public boolean isBehind() {
     return queue.waiting() > StoreQueue.MOST_ACTORS;

@@ -45,6 +45,9 @@ public interface SystemHost {
 
   Problems problems();
 
+  /// {@return about how many event-driven actors of this JVM wait for a thread}
+  int readyActors();
+
   /// Whether the system has begun to stop its actors.
   boolean isClosing();
 

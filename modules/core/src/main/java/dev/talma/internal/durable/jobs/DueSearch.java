@@ -31,6 +31,9 @@ final class DueSearch {
   /// How many overdue actors work at the same time.
   private static final int FRONT = 2_000;
 
+  /// A running workflow also has a second actor, a thread, and its journal in memory.
+  private static final int FRONT_WITH_JOURNAL = 500;
+
   // These are real times, as the times of the store's calls are.
   private static final long STUCK = Duration.ofSeconds(2).toNanos();
   private static final long PAUSE = Duration.ofMillis(5).toNanos();
@@ -41,6 +44,7 @@ final class DueSearch {
   private final SystemHost host;
   private final DurableLog log;
   private final Outboxes outboxes;
+  private final int width;
 
   /// The overdue actors that were started, with the time of their first start.
   private Map<ActorId, Long> started = Map.of();
@@ -55,6 +59,7 @@ final class DueSearch {
     this.host = host;
     this.log = log;
     this.outboxes = outboxes;
+    this.width = type.hasJournal() ? FRONT_WITH_JOURNAL : FRONT;
   }
 
   /// {@return whether more actors have to run soon than were started}
@@ -103,9 +108,10 @@ final class DueSearch {
     Map<ActorId, Long> earlier = started;
     started = Map.of();
     int stuck = earlier.size();
+    int otherActors = busyActors();
     while (!host.isClosing()) {
       long weight = outboxes.weight();
-      int limit = stuck + FRONT;
+      int limit = stuck + width;
       List<ActorId> front = due(Duration.ZERO, limit);
       int fresh = start(front, earlier);
       if (front.size() < limit) {
@@ -115,10 +121,12 @@ final class DueSearch {
         long now = System.nanoTime();
         stuck = (int) started.values().stream().filter(time -> now - time > STUCK).count();
       }
-      if (fresh < FRONT / 4) {
-        LockSupport.parkNanos(PAUSE * limit / FRONT);
+      if (fresh < width / 4) {
+        LockSupport.parkNanos(PAUSE * limit / width);
       }
-      awaitRoom(weight + FRONT);
+      if (!awaitRoom(weight + width, otherActors + width)) {
+        otherActors = busyActors();
+      }
     }
   }
 
@@ -141,15 +149,23 @@ final class DueSearch {
     return fresh;
   }
 
-  /// Waits while the started actors have filled the memory with their messages.
-  private void awaitRoom(long weight) {
+  /// Waits while the started actors have filled the memory with their messages, or still wait for
+  /// commits or threads. A workflow leaves the front with its first commit, before its steps.
+  ///
+  /// @return false if that takes too long, because the load may be that of other actors
+  private boolean awaitRoom(long weight, int actors) {
     long begin = System.nanoTime();
-    while (outboxes.areFull()
-        && outboxes.weight() > weight
-        && System.nanoTime() - begin < LONGEST_WAIT
-        && !host.isClosing()) {
+    while ((outboxes.areFull() && outboxes.weight() > weight) || busyActors() > actors) {
+      if (System.nanoTime() - begin > LONGEST_WAIT || host.isClosing()) {
+        return false;
+      }
       LockSupport.parkNanos(PAUSE);
     }
+    return true;
+  }
+
+  private int busyActors() {
+    return writer.unsettled() + host.readyActors();
   }
 
   private List<ActorId> due(Duration ahead, int limit) {
