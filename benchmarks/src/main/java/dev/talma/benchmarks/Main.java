@@ -50,7 +50,7 @@ public final class Main {
       System.out.println(group.title());
       Catalogue.rows().stream()
           .filter(row -> row.group() == group)
-          .forEach(row -> System.out.printf("  %-22s%s%n", row.name(), row.description()));
+          .forEach(row -> System.out.printf("  %-22s %s%n", row.name(), row.description()));
     }
   }
 

@@ -58,12 +58,13 @@ public final class FindProbe {
     String numbers =
         "with recursive n(i) as (select 1000000 union all select i + 1 from n where i < %d) "
             .formatted(1_000_000 + actors - 1);
-    database.execute(
-        numbers
-            + "insert into talma_state (type, name, epoch, revision, changed, body) select 'item', cast(i as text), 1, 1, '2026-01-01T00:00:00.000000Z', '0' from n");
+    // The keys come first, and fit the states. Otherwise, the system would repair them.
     database.execute(
         numbers
             + "insert into talma_index select 'item', cast(i as text), 'group', cast(i % 100 as text) from n");
+    database.execute(
+        numbers
+            + "insert into talma_state (type, name, epoch, revision, changed, body) select 'item', cast(i as text), 1, 1, '2026-01-01T00:00:00.000000Z', json(cast(i as text)) from n");
     return system;
   }
 
