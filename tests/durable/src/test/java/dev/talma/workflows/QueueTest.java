@@ -97,8 +97,8 @@ class QueueTest extends Office {
     job("b").start("in");
     for (int restart = 0; restart < 5; restart++) {
       system().actor(type.actors(), "b").kill();
-      job("b")
-          .start("in"); // reaches the next actor, so no kill is left that could hit the admission
+      // This reaches the next actor, so no kill is left that could hit the admission.
+      job("b").start("in");
       assertEquals("RUNNING: queued by withMaxRunning", job("b").status().toString());
     }
     gate.open();
