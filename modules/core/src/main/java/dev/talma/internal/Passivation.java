@@ -56,7 +56,7 @@ final class Passivation {
   static void begin(ActorCell<?> cell, Duration limit) {
     Passivation made = new Passivation(cell, Nanos.of(limit));
     cell.resources().passivation = made;
-    made.lookAfter(made.limit);
+    made.lookAtLimit();
   }
 
   /// {@return the [Passivation] of an actor; null if the type of the actor has no idle timeout}
@@ -65,9 +65,9 @@ final class Passivation {
     return has == null ? null : has.passivation;
   }
 
-  private synchronized void lookAfter(long nanos) {
+  private synchronized void lookAtLimit() {
     if (!cancelled) {
-      alarm = cell.system.time().schedule(Duration.ofNanos(nanos), this::ask);
+      alarm = cell.system.time().scheduleAt(since + limit, this::ask);
     }
   }
 
@@ -128,9 +128,8 @@ final class Passivation {
   }
 
   private void lookNow(ActorRuntime<?> self) {
-    long rest = limit - (self.system.time().nanoTime() - since);
-    if (rest > 0) {
-      lookAfter(rest);
+    if (self.system.time().nanoTime() - since < limit) {
+      lookAtLimit();
       return;
     }
     poll(Math.max(limit, SHORTEST_WAIT));

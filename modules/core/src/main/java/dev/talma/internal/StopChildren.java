@@ -4,7 +4,6 @@ import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
-import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -127,8 +126,7 @@ final class StopChildren {
       timer.cancel();
     }
     timerAt = at;
-    long left = Math.max(0, at - system.time().nanoTime());
-    timer = system.time().schedule(Duration.ofNanos(left), this::killLate);
+    timer = system.time().scheduleAt(at, this::killLate);
   }
 
   private void killLate() {

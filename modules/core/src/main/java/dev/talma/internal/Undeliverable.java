@@ -12,7 +12,6 @@ import dev.talma.internal.mailbox.Inbox;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Gateway;
-import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -93,7 +92,7 @@ final class Undeliverable {
     Cancellable alarm =
         ask == null || ask.hasNoDeadline()
             ? () -> {}
-            : ask.system.time().schedule(Duration.ofNanos(ask.nanosLeft()), inbox::recheckWaiters);
+            : ask.system.time().scheduleAt(ask.deadline, inbox::recheckWaiters);
     if (ask instanceof BlockingAsk blocking) {
       blocking.waitsForRoom(inbox);
     }

@@ -32,6 +32,16 @@ public interface TimeSource {
   /// @return cancels the task
   Cancellable schedule(Duration delay, Runnable task);
 
+  /// As [#schedule(Duration, Runnable)], for a point in time. A clock that a test moves by hand
+  /// overrides this method, because it may move while the delay is computed.
+  ///
+  /// @param due a value of [#nanoTime()]; one of the past is as a delay of zero
+  /// @param task the task; it is quick and does not throw
+  /// @return cancels the task
+  default Cancellable scheduleAt(long due, Runnable task) {
+    return schedule(Duration.ofNanos(Math.max(0, due - nanoTime())), task);
+  }
+
   /// As [#schedule(Duration, Runnable)], for a *poll*: a task that checks whether actors have
   /// changed, and sets itself again if they have not. While no actor does anything, a clock that a
   /// test moves by hand may postpone a poll by whole periods.

@@ -129,6 +129,16 @@ public final class VirtualTime implements TimeSource {
     return add(delay, task, 0);
   }
 
+  @Override
+  public Cancellable scheduleAt(long due, Runnable task) {
+    lock.lock(); // so the clock stands still
+    try {
+      return add(Duration.ofNanos(due - nanoTime()), task, 0);
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /// Sets a timer that [TestSystem#advance] postpones while no actor does anything. The methods of
   /// this class run it like any other timer.
   @Override

@@ -320,4 +320,14 @@ class VirtualTimeTest {
   private Runnable note(String name) {
     return () -> ran.add(name + " @" + time.elapsed().toMillis());
   }
+
+  @Test
+  void timerForPointInTimeIgnoresEarlierMoves() {
+    long begin = time.nanoTime();
+    time.advance(Duration.ofNanos(7));
+    var _ = time.scheduleAt(begin + 10, () -> ran.add("ahead at " + time.elapsed().toNanos()));
+    var _ = time.scheduleAt(begin + 5, () -> ran.add("past at " + time.elapsed().toNanos()));
+    time.advance(Duration.ofNanos(3));
+    assertEquals(List.of("past at 7", "ahead at 10"), ran);
+  }
 }

@@ -2,7 +2,6 @@ package dev.talma.internal.support;
 
 import dev.talma.Cancellable;
 import dev.talma.spi.TimeSource;
-import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +36,8 @@ public final class Deadline {
       return new Deadline(time, deadline, null);
     }
     Thread waiter = Thread.currentThread();
-    Duration left = Duration.ofNanos(Math.max(0, deadline - time.nanoTime()));
-    return new Deadline(time, deadline, time.schedule(left, () -> LockSupport.unpark(waiter)));
+    return new Deadline(
+        time, deadline, time.scheduleAt(deadline, () -> LockSupport.unpark(waiter)));
   }
 
   /// Parks once. The method may return early, so the caller must check its condition again. Returns

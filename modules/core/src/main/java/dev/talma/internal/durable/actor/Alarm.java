@@ -3,6 +3,7 @@ package dev.talma.internal.durable.actor;
 import dev.talma.Cancellable;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,11 @@ final class Alarm {
         return;
       }
       cancel();
+      long begin = time.nanoTime(); // first, so that a move of the clock makes the timer early
       Duration delay = Duration.between(time.now(), work.entry.time());
       if (delay.isPositive()) {
         isOver = false;
-        timer = time.schedule(delay, this::check);
+        timer = time.scheduleAt(begin + Nanos.of(delay), this::check);
         return;
       }
     }
