@@ -26,7 +26,7 @@ import javax.tools.ToolProvider;
 /// versions of the libraries, and kept in `target`.
 public final class ReleasedCode {
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = "95c412dd187ca8c570dafd753e0b8b8ebf8f8e7d";
+  static final String COMMIT = "a6cd283ad39f068ea510dd25eef4b1351fc13617";
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow");

@@ -2,6 +2,7 @@ package dev.talma.upgrade;
 
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.durable.Change;
 import dev.talma.durable.Store;
 import dev.talma.postgres.PostgresServer;
@@ -94,13 +95,21 @@ final class ReleasedDataWriter {
             work.isLost(change)
                 || frozen.contains(change.actor().name())
                 || (change.actor().name().equals("carol") && !change.confirmed().isEmpty());
-    ActorSystem system =
-        Wallet.system(losing(stores.get(), isLost), new VirtualTime(), work.types());
+    OpenOrders open = new OpenOrders();
+    ActorType<?>[] types =
+        Stream.of(work.types(), open.orders.types())
+            .flatMap(Stream::of)
+            .toArray(ActorType<?>[]::new);
+    ActorSystem system = Wallet.system(losing(stores.get(), isLost), new VirtualTime(), types);
     work.write(system);
+    open.write(system);
     writeWallets(system, frozen);
     Files.write(
         ReleasedDatabase.attemptsOf(database),
         work.attempts().stream().map(Jobs.Attempt::toString).toList());
+    Files.write(
+        ReleasedDatabase.orderAttemptsOf(database),
+        open.attempts().stream().map(Jobs.Attempt::toString).toList());
   }
 
   /// @param frozen takes the names of the wallets whose changes the store has to drop

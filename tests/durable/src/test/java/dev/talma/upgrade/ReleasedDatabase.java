@@ -53,6 +53,12 @@ abstract class ReleasedDatabase {
         database.getFileName().toString().replaceAll("\\..*", "-attempts.txt"));
   }
 
+  /// {@return the file with the attempts of the [Orders] in a database, from `version-3` on}
+  static Path orderAttemptsOf(Path database) {
+    return database.resolveSibling(
+        database.getFileName().toString().replaceAll("\\..*", "-order-attempts.txt"));
+  }
+
   static DataSource sqlite(Path file) {
     var source = new SQLiteDataSource();
     source.setUrl("jdbc:sqlite:" + file + "?busy_timeout=20000&journal_mode=WAL");

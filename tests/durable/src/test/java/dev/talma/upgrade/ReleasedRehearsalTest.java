@@ -25,6 +25,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
   void oldTablesAreReadAndStayAsTheyAre() throws SQLException {
     List<Object> attempts = new CopyOnWriteArrayList<>();
     var jobs = new Jobs(attempt -> String.valueOf(attempts.add(attempt)));
+    var orders = new Orders(attempt -> String.valueOf(attempts.add(attempt)));
     var parcels = new Parcels();
     List<String> before = RehearsalTest.dump(source);
 
@@ -37,6 +38,10 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 jobs.limited.actors(),
                 jobs.closed.actors(),
                 jobs.clients,
+                orders.type.actors(),
+                orders.limited.actors(),
+                orders.bank.actors(),
+                orders.desk.actors(),
                 parcels.type,
                 parcels.log.actors())
             .run();
