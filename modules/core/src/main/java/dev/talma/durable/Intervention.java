@@ -3,9 +3,11 @@ package dev.talma.durable;
 import dev.talma.ActorSystem;
 import dev.talma.internal.Interventions;
 import dev.talma.internal.Operation;
+import dev.talma.internal.Rerun;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// A change of stored work that an operator wants. The observer and `talma-cli` make their changes
 /// in this way, so the log of the program has each change.
@@ -100,6 +102,24 @@ public record Intervention(Action action, String type, String name, String by) {
   public static Intervention skipEvent(String projection, long position, String by) {
     return Operation.Verb.SKIP_EVENT.of(
         "projection-" + projection, by, "driver", Long.toString(position));
+  }
+
+  /// {@return this restart or fork, with what the operator knows of the workflow's steps} A name
+  /// means all steps with this name, and an idempotency key means one step.
+  ///
+  /// @param undone the steps whose effects were taken back; they get new keys
+  /// @param standing the steps whose effects stand; they keep their keys
+  /// @throws IllegalStateException if this is no restart and no fork
+  public Intervention withSteps(Set<String> undone, Set<String> standing) {
+    return Rerun.of(this).withSteps(undone, standing).toIntervention(type, by);
+  }
+
+  /// {@return a request that changes nothing} Its [#attempt] says what this restart or fork would
+  /// do: a first line, and a line for each step that would run again, with its idempotency key.
+  ///
+  /// @throws IllegalStateException if this is no restart and no fork
+  public Intervention asPreview() {
+    return Rerun.of(this).asPreview().toIntervention(type, by);
   }
 
   /// Makes the change, waits until it is stored, and logs it.

@@ -43,6 +43,9 @@ public final class Interventions {
           Operation.of(wanted)
               .map(it -> perform(it, wanted.type(), system))
               .orElseGet(() -> perform(wanted, system));
+      if (Operation.of(wanted).map(Rerun::of).filter(Rerun::isPreview).isPresent()) {
+        return refusal;
+      }
       LOG.info(
           "An operator ({}) has asked to {}: {}",
           by,
@@ -93,6 +96,7 @@ public final class Interventions {
               command("ForkAs", field("name", given.get(1)), field("step", given.get(2))),
               true,
               system);
+      case RERUN -> askWorkflow(actor, command(Rerun.of(operation), id), true, system);
       case CHANGE_LIMIT -> {
         String command = command("ChangeLimit", ",\"rules\":" + given.get(1));
         yield ask(
@@ -115,10 +119,30 @@ public final class Interventions {
     return "{\"type\":\"" + name + "\"" + String.join("", fields) + "}";
   }
 
+  private static String command(Rerun rerun, String id) {
+    boolean isFork = !(rerun.fork() + rerun.step()).isEmpty();
+    String fork = "{\"name\":" + quoted(rerun.fork()) + field("step", rerun.step()) + "}";
+    return command(
+        "Rerun",
+        id,
+        isFork ? ",\"fork\":" + fork : "",
+        field("undone", rerun.undone()),
+        field("standing", rerun.standing()),
+        ",\"isPreview\":" + rerun.isPreview());
+  }
+
   private static String field(String name, String text) {
-    return text.chars()
-        .mapToObj("\\u%04x"::formatted)
-        .collect(Collectors.joining("", ",\"" + name + "\":\"", "\""));
+    return ",\"" + name + "\":" + quoted(text);
+  }
+
+  private static String field(String name, Set<String> texts) {
+    return texts.stream()
+        .map(Interventions::quoted)
+        .collect(Collectors.joining(",", ",\"" + name + "\":[", "]"));
+  }
+
+  private static String quoted(String text) {
+    return text.chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining("", "\"", "\""));
   }
 
   private static Optional<String> askOpen(ActorId workflow, String command, ActorSystem system) {

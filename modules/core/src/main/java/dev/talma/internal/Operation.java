@@ -22,6 +22,8 @@ public record Operation(Verb verb, List<String> arguments) {
     RETRY(1, "retry the workflow %s:%s"),
     RESTART(1, "restart the workflow %s:%s"),
     FORK(3, "fork the workflow %s:%s as \"%s\", from the step \"%s\""),
+    /// A restart or a fork with more arguments: see [Rerun].
+    RERUN(6, ""),
     SKIP_UNDO(2, "skip the undo \"%3$s\" of the workflow %1$s:%2$s"),
     CHANGE_LIMIT(2, "change the limit %1$s to %3$s"),
     SKIP_EVENT(2, "skip the event at position %3$s in %1$s");
@@ -63,6 +65,9 @@ public record Operation(Verb verb, List<String> arguments) {
   }
 
   public String describe(String type) {
+    if (verb == Verb.RERUN) {
+      return Rerun.of(this).describe(type);
+    }
     return verb.words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray());
   }
 }

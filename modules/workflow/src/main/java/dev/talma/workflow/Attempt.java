@@ -1,10 +1,11 @@
 package dev.talma.workflow;
 
 import dev.talma.Done;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// The attempt of a step that runs now. [Workflow#attempt()] returns it inside the step.
 ///
@@ -14,12 +15,14 @@ public final class Attempt {
 
   private final WorkflowHandle<?, ?> workflow;
   private final Pending step;
-  private final BooleanSupplier runs;
+  private final Link link;
+  private final Object identity;
 
-  Attempt(WorkflowHandle<?, ?> workflow, Pending step, BooleanSupplier runs) {
+  Attempt(WorkflowHandle<?, ?> workflow, Pending step, Link link, Object identity) {
     this.workflow = workflow;
     this.step = step;
-    this.runs = runs;
+    this.link = link;
+    this.identity = identity;
   }
 
   /// {@return the name of the workflow that makes this attempt} For a fork, it is not
@@ -41,7 +44,7 @@ public final class Attempt {
   public <C> Optional<C> checkpoint(Class<C> type) {
     return workflow
         .ask(new Command.ShowValue(Optional.of(step.key())), "its checkpoint")
-        .map(it -> workflow.codecs().read(ValueType.of(type), it));
+        .map(it -> converted(() -> workflow.codecs().read(ValueType.of(type), it)));
   }
 
   /// Replaces the checkpoint of this step, and waits until it is stored. The end of the step
@@ -52,16 +55,42 @@ public final class Attempt {
   /// @param <C> the type of the checkpoint
   /// @throws IllegalStateException if this attempt has ended, or Talma has interrupted it
   public <C> void checkpoint(Class<C> type, C value) {
+    Objects.requireNonNull(value, "the checkpoint");
     store(
         Optional.of(step.key()),
-        workflow
-            .codecs()
-            .write(ValueType.of(type), Objects.requireNonNull(value, "the checkpoint")));
+        converted(() -> workflow.codecs().write(ValueType.of(type), value)));
+  }
+
+  boolean isOf(WorkflowHandle<?, ?> other) {
+    return workflow.id().equals(other.id());
+  }
+
+  Call call() {
+    return step.toCall();
+  }
+
+  /// Makes the workflow stuck at this step, even if its code catches the exception.
+  ///
+  /// {@return the exception}
+  <E extends RuntimeException> E misuse(E cause) {
+    if (link.run.runs(identity)) {
+      Link.Unwind _ = link.fault(cause);
+    }
+    return cause;
+  }
+
+  /// A value that cannot be converted is a mistake of the program, and no failure of the step.
+  <T> T converted(Supplier<T> conversion) {
+    try {
+      return conversion.get();
+    } catch (IllegalArgumentException | UnreadableStateException refused) {
+      throw misuse(refused);
+    }
   }
 
   /// @param key empty for the progress of the workflow
   void store(Optional<String> key, Encoded value) {
-    if (!runs.getAsBoolean()) {
+    if (!link.run.runs(identity)) {
       throw new IllegalStateException(
           "This attempt of the %s of the workflow %s is over, and stores nothing more"
               .formatted(step.toCall(), workflow));

@@ -7,6 +7,7 @@ import dev.talma.TargetStoppedException;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.Call.Kind;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -66,17 +67,21 @@ final class Attempts<T> {
     while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
       link.announce();
       boolean mayHaveBegun =
-          link.lineage.effects().containsKey(pending.key())
+          calls.replay.wasBegunEarlier(call)
               || pending.failure().isPresent()
               || link.run.next() != Frontier.Next.NOT_BEGUN;
       // A repeated ask has no second effect, and tells its undo what has happened.
       boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
       if (calls.isCancelDue() && !mustFinish) {
         link.release();
-        return hasUndo && !mayHaveBegun ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
+        if (mayHaveBegun) {
+          return Encoded.CANCELLED_AFTER;
+        }
+        return hasUndo ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
       }
-      if (pending.failure().isEmpty() || pending.isDue(calls.time.now())) {
-        options.limit.ifPresent(limit -> link.acquire(limit, pending, retry.timeout()));
+      link.flush(); // the keeper has to know that a cancellation has come too late
+      if (rule.isDue(pending, calls.time.now())) {
+        options.limit.ifPresent(this::acquire);
         OuterTransaction.Way way =
             call.kind() == Kind.STEP
                 ? link.converted(() -> OuterTransaction.way(link.runs.hasLostCommit))
@@ -105,6 +110,14 @@ final class Attempts<T> {
         : failure;
   }
 
+  /// A wrong bound keeps no undo from running.
+  private void acquire(Limit limit) {
+    if (call.kind() != Kind.UNDO) {
+      link.requireDeclared(limit, "the " + call);
+    }
+    link.acquire(limit, pending, retry.timeout());
+  }
+
   private boolean isOver() {
     return rule.isOver(pending);
   }
@@ -124,8 +137,14 @@ final class Attempts<T> {
     }
     Pending before = pending;
     AtomicBoolean isLate = new AtomicBoolean();
+    var returned = new CompletableFuture<Boolean>();
     Cancellable limit =
-        calls.time.schedule(Calls.bounded(retry.timeout()), () -> giveUp(attempt, before, isLate));
+        calls.time.schedule(
+            Calls.bounded(retry.timeout()),
+            () -> {
+              link.runs.hung.watch("the " + call + " of " + calls.self, returned);
+              giveUp(attempt, before, isLate);
+            });
     calls.inside = Optional.of(before);
     calls.attempts = before.attempts() + 1;
     long begin = calls.time.nanoTime();
@@ -134,8 +153,7 @@ final class Attempts<T> {
     Throwable thrown = null;
     try {
       result =
-          ScopedValue.where(
-                  Attempt.CURRENT, new Attempt(calls.self, before, () -> link.run.runs(attempt)))
+          ScopedValue.where(Attempt.CURRENT, new Attempt(calls.self, before, link, attempt))
               .call(
                   () ->
                       isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));
@@ -144,6 +162,7 @@ final class Attempts<T> {
     }
     link.run.endAttempt();
     limit.cancel();
+    returned.complete(true);
     link.release();
     pending = calls.inside.orElseThrow();
     calls.inside = Optional.empty();

@@ -22,7 +22,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// The tickets that wait for one limit. They are rows of its journal; the memory has only their
-/// numbers.
+/// numbers and hashes.
 ///
 /// A *lane* has the tickets of one key and priority. The tag `WAIT` adds a ticket to a lane, and
 /// `TAKE` removes the lane's first one. The journal is rewritten when it has few waiting tickets.
@@ -46,13 +46,16 @@ final class Backlog {
   /// The JSON of some tickets, by the numbers of their rows.
   private final SequencedMap<Long, String> cache = new LinkedHashMap<>();
 
+  private final Fingerprints waiting = new Fingerprints();
   private long size;
 
   private static final class Row {
+    final long fingerprint;
     long number;
     @Nullable Row next;
 
-    Row(long number) {
+    Row(long number, String json) {
+      this.fingerprint = Fingerprints.of(json);
       this.number = number;
     }
   }
@@ -64,10 +67,10 @@ final class Backlog {
     Row first;
     Row last;
 
-    Lane(int priority, long key, long number) {
+    Lane(int priority, long key, Row row) {
       this.priority = priority;
       this.key = key;
-      this.first = new Row(number);
+      this.first = row;
       this.last = first;
     }
 
@@ -92,7 +95,11 @@ final class Backlog {
     for (long after = 0; after < journal.size(); after += LOADED_PAGE) {
       for (JournalEntry entry : journal.read(after, LOADED_PAGE)) {
         String[] tag = entry.tag().split(" ", 3);
-        var lane = new Lane(Integer.parseInt(tag[1]), Long.parseLong(tag[2]), entry.number());
+        var lane =
+            new Lane(
+                Integer.parseInt(tag[1]),
+                Long.parseLong(tag[2]),
+                new Row(entry.number(), entry.json()));
         boolean _ =
             tag[0].equals("WAIT") ? link(lane) : unlink(Objects.requireNonNull(lanes.get(lane)));
       }
@@ -116,9 +123,15 @@ final class Backlog {
     return blocked.containsKey(key);
   }
 
+  /// Adds a ticket, unless it waits already: a workflow asks again after each replay.
   void add(Ticket ticket) {
-    var lane = new Lane(ticket.priority(), ticket.key(), journal.size() + 1);
-    JournalEntry entry = journal.append(lane.tag("WAIT"), codec.write(ticket));
+    String json = codec.write(ticket);
+    var row = new Row(journal.size() + 1, json);
+    if (waiting.contains(row.fingerprint)) {
+      return;
+    }
+    var lane = new Lane(ticket.priority(), ticket.key(), row);
+    JournalEntry entry = journal.append(lane.tag("WAIT"), json);
     if (cache.size() < MOST_CACHED / 2) {
       cache.put(entry.number(), entry.json());
     }
@@ -130,6 +143,7 @@ final class Backlog {
   /// {@return whether the lane is new}
   private boolean link(Lane added) {
     size++;
+    waiting.add(added.first.fingerprint);
     Lane known = lanes.putIfAbsent(added, added);
     if (known != null) {
       known.last.next = added.first;
@@ -141,6 +155,7 @@ final class Backlog {
   /// {@return whether the lane has further tickets}
   private boolean unlink(Lane lane) {
     size--;
+    waiting.remove(lane.first.fingerprint);
     Row next = lane.first.next;
     if (next == null) {
       lanes.remove(lane);

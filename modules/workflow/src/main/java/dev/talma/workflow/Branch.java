@@ -27,12 +27,20 @@ final class Branch {
   Optional<WorkflowStatus> pause;
 
   Optional<Finishing> finishing;
+
+  /// The limit for which the step is queued.
+  Optional<Permit.Wanted> wanted;
+
   boolean isCancelled;
   volatile @Nullable Child child;
 
   /// What the state has on a parallel step that has waited. The journal has the other ones.
   record Stored(
-      Pending pending, Next next, Optional<WorkflowStatus> pause, Optional<Finishing> finishing) {}
+      Pending pending,
+      Next next,
+      Optional<WorkflowStatus> pause,
+      Optional<Finishing> finishing,
+      Optional<Permit.Wanted> wanted) {}
 
   /// The code of a parallel step, from an execution of the function.
   ///
@@ -63,6 +71,7 @@ final class Branch {
     this.next = stored.next;
     this.pause = stored.pause;
     this.finishing = stored.finishing;
+    this.wanted = stored.wanted;
   }
 
   /// {@return the name of a parallel step in the entries of its end and its cancellation} The name
@@ -79,7 +88,8 @@ final class Branch {
 
   /// {@return empty if the journal implies all of it} A step without a pause may begin at any time.
   Optional<Stored> stored() {
-    return Optional.of(new Stored(pending, pause.isPresent() ? next : Next.BEGUN, pause, finishing))
+    return Optional.of(
+            new Stored(pending, pause.isPresent() ? next : Next.BEGUN, pause, finishing, wanted))
         .filter(_ -> pause.isPresent() || pending.failure().isPresent());
   }
 
@@ -100,6 +110,7 @@ final class Branch {
   void wake(Instant now) {
     pause = Optional.empty();
     finishing = Optional.empty();
+    wanted = Optional.empty();
     pending = pending.with(Optional.of(now));
   }
 

@@ -87,8 +87,12 @@ final class Branches {
 
   /// Whether a cancellation is on its way to the function, which may still catch it.
   private boolean isHeld() {
-    return state.progress().isCancelled()
-        && Cancellation.of(state.phase(), state.notebook.entries()) == Cancellation.PENDING;
+    return state.isCancelDue() || state.notebook.hasEnding();
+  }
+
+  /// {@return for each open step, the limit that it waits for}
+  List<Optional<Permit.Wanted>> wanted() {
+    return all().stream().map(it -> it.wanted.filter(_ -> it.isQueued())).toList();
   }
 
   void cancel() {
@@ -133,6 +137,7 @@ final class Branches {
                   ? Next.BEGUN
                   : Next.NOT_BEGUN,
               Optional.empty(),
+              Optional.empty(),
               Optional.empty());
       var branch = new Branch(++started, state.extras().branches().getOrDefault(key, fresh));
       open.put(branch.label, branch);
@@ -163,7 +168,7 @@ final class Branches {
               run -> code.runner(start, run, branch.label, isPastPivot));
       branch.child = child;
       child.run.hold(null);
-      child.go(Run.Cancel.NO);
+      child.go(Cancels.NONE);
     } catch (SystemClosedException _) {
       // the mark stays for the next system
     }
@@ -189,8 +194,10 @@ final class Branches {
                   branch.pending.attempts(),
                   Optional.of(ctx.now().plus(RetryRule.WHILE_STUCK))),
               true);
-      case Report.Queued(_, WorkflowStatus status) ->
-          branch.pause = Optional.of(status).filter(_ -> !child.hasOffer);
+      case Report.Queued(Optional<Permit.Queue> queue, WorkflowStatus status) -> {
+        branch.pause = Optional.of(status).filter(_ -> !child.hasOffer);
+        branch.wanted = queue.map(Permit.Queue::wanted).filter(_ -> !child.hasOffer);
+      }
       default -> throw new IllegalStateException("a parallel step has reported " + report);
     }
   }

@@ -40,6 +40,11 @@ record Call(Kind kind, String name) {
       this.words = words;
     }
 
+    /// Whether a text of the form `the step "charge"` names a call of this kind.
+    boolean begins(String text) {
+      return text.startsWith("the " + words + " \"");
+    }
+
     boolean isOfFunction() {
       return this != INPUT && this != MESSAGE && this != ENDED;
     }

@@ -4,6 +4,7 @@ import dev.talma.spi.TimeSource;
 import dev.talma.workflow.Call.Kind;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,7 +40,12 @@ final class Calls {
   /// Whether the function has ended, and its undos run.
   boolean isEnding;
 
-  private boolean hasGotCancel;
+  boolean hasReturned;
+
+  /// The children that could refuse a cancellation.
+  Supplier<List<String>> openChildren = List::of;
+
+  private int cancellations;
 
   /// @param id see [Workflow#id()]
   Calls(WorkflowHandle<?, ?> self, String id, Link link) {
@@ -47,6 +53,7 @@ final class Calls {
     this.id = id;
     this.link = link;
     this.replay = link.replay(id);
+    this.isPastPivot = replay.hasPivot(); // also if new code has lost it
     this.codecs = self.codecs();
     this.time = self.system().settings().timeSource();
   }
@@ -63,11 +70,20 @@ final class Calls {
     return wait.compareTo(LONGEST) > 0 ? LONGEST : wait;
   }
 
+  /// Whether the present call has to throw a cancellation. May ask the open children first.
   boolean isCancelDue() {
-    return !isEnding
-        && !isPastPivot
-        && (link.cancel() == Run.Cancel.WHILE_STUCK
-            || (link.cancel() == Run.Cancel.YES && !hasGotCancel));
+    if (isEnding
+        || isPastPivot
+        || link.has(Encoded.TOO_LATE)
+        || !link.cancel().isDue(cancellations, hasReturned)) {
+      return false;
+    }
+    List<String> open = openChildren.get();
+    if (!open.isEmpty() && !link.isDry() && link.askedChildrenAt != cancellations) {
+      link.askedChildrenAt = cancellations;
+      link.outsideTransaction(() -> new Children(this).lookForPivot(open));
+    }
+    return !link.has(Encoded.TOO_LATE);
   }
 
   // --- checks
@@ -83,20 +99,15 @@ final class Calls {
 
   /// As [#call], with a name that the program has given.
   Call named(Kind kind, String name) {
-    return call(kind, checked(name));
+    Call call = call(kind, Objects.requireNonNull(name, "name"));
+    String _ = checked(name);
+    return call;
   }
 
   /// Checks that the function may make a call now.
   Call call(Kind kind, String name) {
     Call call = new Call(kind, name);
-    if (!isOwnThread()) {
-      var foreign =
-          new IllegalStateException(
-              "The %s of the workflow %s is called by another thread than that of its function. Use flow.async for parallel work, and call no step inside another"
-                  .formatted(call, self));
-      Link.Unwind _ = link.fault(foreign);
-      throw foreign;
-    }
+    requireOwnThread(call);
     link.requireLive();
     if (inside.isPresent()) {
       Call outer = inside.get().toCall();
@@ -109,6 +120,26 @@ final class Calls {
               "The %s is called inside the %s. %s".formatted(call, outer, advice)));
     }
     return call;
+  }
+
+  /// Makes the workflow stuck if the caller is a parallel step, or a thread of the program.
+  void requireOwnThread(Call call) {
+    if (isOwnThread()) {
+      return;
+    }
+    if (Attempt.CURRENT.isBound() && Attempt.CURRENT.get().isOf(self)) {
+      Attempt outer = Attempt.CURRENT.get();
+      throw outer.misuse(
+          new Misuse(
+              "The %s is called inside the parallel %s. Steps cannot be nested: for steps in a row beside the function, use flow.child"
+                  .formatted(call, outer.call())));
+    }
+    var foreign =
+        new Misuse(
+            "The %s of the workflow %s is called by another thread than that of its function. Use flow.async for parallel work, and call no step inside another"
+                .formatted(call, self));
+    Link.Unwind _ = link.fault(foreign);
+    throw foreign;
   }
 
   Link.Unwind mismatch(String journal, String code) {
@@ -160,7 +191,7 @@ final class Calls {
 
   Encoded successful(Call call, Encoded result) {
     if (result.is(Encoded.CANCELLED)) {
-      hasGotCancel = true;
+      cancellations++;
       throw new WorkflowCancelledException(call);
     }
     if (result.isFailure()) {

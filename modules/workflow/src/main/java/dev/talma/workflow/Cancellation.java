@@ -10,7 +10,7 @@ public enum Cancellation {
   /// The function has not got the cancellation yet, or its undos have not finished.
   PENDING,
   /// The workflow had ended, failed, or passed its [point of no return][Workflow#pivot] before its
-  /// function got the cancellation.
+  /// function got the cancellation. Or an open [child][Workflow#child] has passed its own.
   TOO_LATE,
   /// The function has caught the [WorkflowCancelledException], and has gone on.
   SWALLOWED;
@@ -19,6 +19,9 @@ public enum Cancellation {
   static Cancellation of(Phase phase, List<Entry> journal) {
     if (phase == Phase.CANCELLED) {
       return CANCELLED;
+    }
+    if (journal.stream().anyMatch(entry -> entry.value().is(Encoded.TOO_LATE))) {
+      return TOO_LATE;
     }
     Cancellation known = PENDING;
     for (Entry entry : journal) {

@@ -27,12 +27,12 @@ final class Child {
 
   // What the runner has not been told yet.
   private final List<Entry> arrivals = new ArrayList<>();
-  private Run.Cancel knownCancel = Run.Cancel.NO;
+  private Cancels knownCancel = Cancels.NONE;
 
   /// Whether the function waits, and has kept its thread.
   boolean isWaiting;
 
-  /// Whether a limit has offered a permit that the runner may have missed.
+  /// Whether the runner may have missed the offer of a permit, or the news of a cancelled child.
   boolean hasOffer;
 
   /// Whether an operator has asked for a retry while this run had not reached its wait.
@@ -75,13 +75,13 @@ final class Child {
     return !arrivals.isEmpty();
   }
 
-  boolean knows(Run.Cancel cancel) {
-    return cancel.compareTo(knownCancel) <= 0;
+  boolean knows(Cancels cancel) {
+    return knownCancel.covers(cancel);
   }
 
   /// Lets the function go on. As all output of a durable actor, the message leaves after the
   /// commit.
-  void go(Run.Cancel cancel) {
+  void go(Cancels cancel) {
     isWaiting = false;
     knownCancel = cancel;
     var go = new Run.Signal(List.copyOf(arrivals), cancel);

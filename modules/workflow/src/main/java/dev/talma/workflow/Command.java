@@ -4,6 +4,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The messages of a [Keeper]. They are stored, and go to other nodes, so their names must stay.
 sealed interface Command {
@@ -49,6 +50,27 @@ sealed interface Command {
   /// @param step see [WorkflowHandle#fork]
   record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
 
+  /// Restarts or forks the workflow, with what an operator knows of its steps. An older node would
+  /// ignore further fields of the two requests above, and refuses this one.
+  ///
+  /// @param id as for [RestartNow]
+  /// @param fork empty for a restart
+  /// @param undone the names or keys of the steps whose effects were taken back
+  /// @param standing those whose effects stand
+  /// @param isPreview whether nothing changes, and the refusal says what would run again
+  record Rerun(
+      String id, Optional<ForkAs> fork, Set<String> undone, Set<String> standing, boolean isPreview)
+      implements Command, Request<Command, Answer> {
+    public Rerun {
+      undone = Set.copyOf(undone);
+      standing = Set.copyOf(standing);
+    }
+
+    static Rerun of(String id, Optional<ForkAs> fork) {
+      return new Rerun(id, fork, Set.of(), Set.of(), false);
+    }
+  }
+
   record ShowCause() implements Command, Request<Command, Optional<Pending>> {}
 
   /// Reads a checkpoint or the progress.
@@ -61,6 +83,29 @@ sealed interface Command {
   record Show() implements Command, Request<Command, WorkflowStatus> {}
 
   record AwaitEnd() implements Command, Request<Command, End> {}
+
+  // --- from other workflows
+
+  /// @param parent hears when the workflow ends or passes a pivot, if neither has happened yet
+  record ShowPivot(Optional<Recipient.Parent> parent)
+      implements Command, Request<Command, Standing> {}
+
+  /// @param children its open children
+  record Standing(boolean isOpen, boolean isPastPivot, List<String> children) {}
+
+  record ShowBlockers() implements Command, Request<Command, Blockers> {}
+
+  /// What a workflow waits for, if nothing else can continue it.
+  record Blockers(List<String> workflows, List<Permit.Wanted> permits) {
+    static final Blockers NONE = new Blockers(List.of(), List.of());
+
+    boolean isEmpty() {
+      return equals(NONE);
+    }
+  }
+
+  /// @param advice empty if the workflow is in no deadlock
+  record Deadlock(Optional<String> advice) implements Command {}
 
   // --- stored messages from durable actors
 

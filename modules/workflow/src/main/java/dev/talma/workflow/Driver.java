@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 /// - a reminder while it waits for a time, is stuck, or its step finishes on another node;
 /// - the search of the [RunQueue] while it is queued;
 /// - its ticket in the backlog of a [Limit];
+/// - a cancelled child, before the undos;
 /// - an operator, if it waits for help;
 /// - or else the message for which it waits.
 ///
@@ -107,12 +108,13 @@ final class Driver {
         || branches.hasRunningStep();
   }
 
-  /// Whether no code of the function has had an effect, or will have one before [#resume()].
+  /// Whether no code of the function has had an effect, also in an earlier run, or will have one before [#resume()].
   boolean hasNotBegun() {
     return child == null
         && progress().isQueued()
         && progress().pending().isEmpty()
         && state.notebook.calls() == 0
+        && state.extras().lineage().effects().isEmpty()
         && state.frontier().next() == Next.NOT_BEGUN;
   }
 
@@ -140,7 +142,7 @@ final class Driver {
   private boolean waitsForHelp() {
     return progress().pending().filter(Pending::waitsForHelp).isPresent()
         && state.extras().bug().isEmpty()
-        && state.cancel() == Run.Cancel.NO;
+        && !progress().isCancelled();
   }
 
   /// Whether nothing else brings the next replay: no queue, and no reminder of a stuck function.
@@ -176,9 +178,19 @@ final class Driver {
 
   /// Brings a cancellation to the function, and to its step if that is interruptible.
   void cancel() {
-    Optional.ofNullable(child).ifPresent(present -> present.run.cancel());
-    branches.cancel();
+    if (state.isCancelDue()) {
+      Optional.ofNullable(child).ifPresent(present -> present.run.cancel());
+      branches.cancel();
+    }
     resume();
+  }
+
+  /// Called when a cancelled child has ended, or has passed a pivot.
+  void childHasNews() {
+    if (progress().isOpen() && state.notebook.hasEnding() && progress().pending().isEmpty()) {
+      Optional.ofNullable(child).ifPresent(present -> present.hasOffer = true);
+      resume();
+    }
   }
 
   /// {@return whether the workflow waits for a permit, or may be using it}
@@ -244,12 +256,12 @@ final class Driver {
       return;
     }
     Next known = next.orElse(state.frontier().next());
-    Run.Cancel cancel = state.cancel();
+    Cancels cancel = state.cancel();
     if (runs.isDraining() || isLeaving) {
       leaveToSuccessor();
       return;
     }
-    Optional<RunQueue.Permit> permit = runs.queue.enter(state.self.name(), cancel != Run.Cancel.NO);
+    Optional<RunQueue.Permit> permit = runs.queue.enter(state.self.name(), cancel.isCancelled());
     if (permit.isEmpty()) {
       queue();
       return;
@@ -343,9 +355,9 @@ final class Driver {
         state.save(state.extras().withPermit(Optional.of(permit)));
         present.go(state.cancel());
       }
-      case Report.Queued(String ticket, WorkflowStatus status) -> {
+      case Report.Queued(Optional<Permit.Queue> queue, WorkflowStatus status) -> {
         child = null;
-        state.save(state.extras().withTicket(Optional.of(ticket)));
+        state.save(state.extras().withTicket(queue));
         pause(status);
         recordStop();
         if (present.hasOffer || !present.knows(state.cancel())) {
@@ -370,8 +382,11 @@ final class Driver {
           resume();
         }
       }
-      case Report.Finished(End end) -> {
+      case Report.Finished(End end, Map<String, Lineage.Undone> undone) -> {
         child = null;
+        if (!undone.isEmpty()) {
+          state.save(state.extras().withLineage(state.extras().lineage().withUndone(undone)));
+        }
         finish(end);
       }
     }
@@ -395,6 +410,9 @@ final class Driver {
     for (Entry entry : entries) {
       state.notebook.append(entry);
       ending.tellChild(entry);
+      if (entry.isNote()) {
+        ending.tellRecipients();
+      }
     }
     if (state.notebook.calls() > before && !state.extras().equals(Extras.NONE)) {
       state.save(state.extras().withTicket(Optional.empty()).withBug(Optional.empty()));

@@ -49,14 +49,18 @@ record DryRun<I, R>(WorkflowHandle<I, R> self, LocalRuns runs) {
   private void replay(Link.Start start) throws Exception {
     Frontier frontier = start.progress().frontierAt(Entry.callsIn(start.journal()));
     var run = new Run(self, self.actorOf(self.id().toString()), frontier.next());
-    var link =
-        new Link(start, run, start.progress().isCancelled() ? frontier.cancel() : Run.Cancel.NO);
+    boolean isOverdue = start.journal().stream().anyMatch(it -> it.value().is(Encoded.OVERDUE));
+    Cancels cancels =
+        start.progress().isCancelled()
+            ? start.progress().cancels(start.extras(), isOverdue, frontier.place())
+            : Cancels.NONE;
+    var link = new Link(start, run, cancels);
     var runner = new Runner<>(self, start, run);
     try {
       if (self.type().hasLimit()
           && start.extras().permit().isEmpty()
-          && link.cancel() == Run.Cancel.NO) {
-        Limit _ = self.type().limitOf(runner.input(link));
+          && !link.cancel().isCancelled()) {
+        link.requireDeclared(self.type().limitOf(runner.input(link)), "the workflow");
       }
       End _ = runner.execute(link, null);
       link.requireLive();

@@ -11,10 +11,22 @@ record Encoded(String type, String json) {
   /// The cancellation of a step with an undo, before its first attempt.
   static final Encoded CANCELLED_BEFORE = new Encoded(CANCELLED.type, "false");
 
+  /// The cancellation of a step that may have begun. It counts no attempt that a crash has cut off.
+  static final Encoded CANCELLED_AFTER = new Encoded(CANCELLED.type, "true");
+
+  /// The value of the start of a child. `a6cd283a` has stored [#NOTHING], as for any start.
+  static final Encoded CHILD = new Encoded(NOTHING.type, "true");
+
   // The marks of notes: see [Entry#note].
   static final Encoded PIVOT = new Encoded("!pivot", "null");
   static final Encoded CLOSED = new Encoded("!closed", "null");
   static final Encoded OVERDUE = new Encoded("!overdue", "null");
+
+  /// The function has returned, and parallel steps are open.
+  static final Encoded RETURNED = new Encoded("!returned", "null");
+
+  /// A child has passed its pivot, and so has refused a cancellation. The name is that child.
+  static final Encoded TOO_LATE = new Encoded("!late", "null");
 
   /// The mark of a [Failure].
   static final String FAILED = "!failed";

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,11 +113,15 @@ final class Ending {
   }
 
   void tellRecipients() {
-    if (progress().isOpen() || progress().recipients().isEmpty()) {
+    if (progress().recipients().isEmpty()) {
       return;
     }
     List<Recipient> left = new ArrayList<>();
     for (Recipient recipient : progress().recipients()) {
+      if (progress().isOpen() && !(wantsPivot(recipient) && state.isPastPivot())) {
+        left.add(recipient);
+        continue;
+      }
       try {
         self.tell(recipient, progress().end());
       } catch (RuntimeException refused) {
@@ -130,6 +135,20 @@ final class Ending {
       }
     }
     state.save(progress().with(List.copyOf(left)));
+  }
+
+  private static boolean wantsPivot(Recipient recipient) {
+    return recipient instanceof Recipient.Parent parent && Recipient.Parent.isOfPivot(parent.key());
+  }
+
+  /// Answers a parent: see [Children].
+  Command.Standing standing(Optional<Recipient.Parent> parent) {
+    boolean isPastPivot = state.phase() != Phase.ABANDONED && state.isPastPivot();
+    if (!progress().isOpen() || isPastPivot) {
+      return new Command.Standing(progress().isOpen(), isPastPivot, List.of());
+    }
+    parent.ifPresent(this::addRecipient);
+    return new Command.Standing(true, false, parent.isPresent() ? List.of() : state.openChildren());
   }
 
   void expire() {

@@ -44,8 +44,29 @@ record Entry(Call call, Encoded value, Optional<Timing> timing) {
     return journal.stream().filter(entry -> entry.call.kind().isOfFunction()).count();
   }
 
+  /// {@return the note of a pivot} New code can add it later, so its place in the journal says
+  /// little. Its [Timing] has the number of the next call, because older nodes compare its value.
+  ///
+  /// @param calls how many calls the function has made before the pivot
+  static Entry pivot(String name, int calls, Instant now) {
+    return new Entry(
+        new Call(Call.Kind.ENDED, name),
+        Encoded.PIVOT,
+        Optional.of(Timing.of(now, now, calls + 1)));
+  }
+
+  /// {@return how many calls stand before this pivot; empty if an older version has stored it}
+  Optional<Integer> callsBeforePivot() {
+    return timing.map(it -> it.attempts() - 1).filter(it -> it >= 0);
+  }
+
   boolean isNote() {
-    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED) || value.is(Encoded.OVERDUE);
+    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED) || isNoteOfRun();
+  }
+
+  /// Whether this is a note that no fork keeps.
+  boolean isNoteOfRun() {
+    return value.is(Encoded.OVERDUE) || value.is(Encoded.RETURNED) || value.is(Encoded.TOO_LATE);
   }
 
   /// Whether the function has started another workflow here.

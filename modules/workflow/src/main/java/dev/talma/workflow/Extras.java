@@ -5,13 +5,16 @@ import java.util.Optional;
 
 /// The parts of a workflow's state that most workflows lack.
 ///
-/// @param own the status of the function alone; present while parallel steps are open
+/// @param own the status of the function alone; present while callers see another one
 /// @param branches the open parallel steps that have waited, by their keys
 /// @param published see [Workflow#progress]
 /// @param checkpoints the checkpoints of open steps, by their keys
 /// @param ticket the ticket with which the function waits for a limit
 /// @param permit the permit of the whole workflow
 /// @param bug the exception that has made the function stuck
+/// @param wanted the limit of the ticket; empty if `a6cd283a` has stored the ticket
+/// @param cancels present if both a caller and the deadline have cancelled the workflow
+/// @param deadlock the advice for a workflow that waits in a deadlock
 record Extras(
     Optional<WorkflowStatus> own,
     Map<String, Branch.Stored> branches,
@@ -20,7 +23,10 @@ record Extras(
     Optional<String> ticket,
     Optional<Permit> permit,
     Optional<Failure> bug,
-    Lineage lineage) {
+    Lineage lineage,
+    Optional<Permit.Wanted> wanted,
+    Optional<Cancels> cancels,
+    Optional<String> deadlock) {
   static final Extras NONE =
       new Extras(
           Optional.empty(),
@@ -30,7 +36,10 @@ record Extras(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          Lineage.NONE);
+          Lineage.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   Extras {
     branches = Map.copyOf(branches);
@@ -38,34 +47,132 @@ record Extras(
   }
 
   Extras withOwn(Optional<WorkflowStatus> value) {
-    return new Extras(value, branches, published, checkpoints, ticket, permit, bug, lineage);
+    return new Extras(
+        value,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock);
   }
 
   Extras withBranches(Map<String, Branch.Stored> value) {
-    return new Extras(own, value, published, checkpoints, ticket, permit, bug, lineage);
+    return new Extras(
+        own,
+        value,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock);
   }
 
   Extras withPublished(Optional<Encoded> value) {
-    return new Extras(own, branches, value, checkpoints, ticket, permit, bug, lineage);
+    return new Extras(
+        own, branches, value, checkpoints, ticket, permit, bug, lineage, wanted, cancels, deadlock);
   }
 
   Extras withCheckpoints(Map<String, Encoded> value) {
-    return new Extras(own, branches, published, value, ticket, permit, bug, lineage);
+    return new Extras(
+        own, branches, published, value, ticket, permit, bug, lineage, wanted, cancels, deadlock);
   }
 
-  Extras withTicket(Optional<String> value) {
-    return new Extras(own, branches, published, checkpoints, value, permit, bug, lineage);
+  Extras withTicket(Optional<Permit.Queue> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        value.map(Permit.Queue::ticket),
+        permit,
+        bug,
+        lineage,
+        value.map(Permit.Queue::wanted),
+        cancels,
+        deadlock);
   }
 
   Extras withPermit(Optional<Permit> value) {
-    return new Extras(own, branches, published, checkpoints, ticket, value, bug, lineage);
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        value,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock);
   }
 
   Extras withBug(Optional<Failure> value) {
-    return new Extras(own, branches, published, checkpoints, ticket, permit, value, lineage);
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        value,
+        lineage,
+        wanted,
+        cancels,
+        deadlock);
   }
 
   Extras withLineage(Lineage value) {
-    return new Extras(own, branches, published, checkpoints, ticket, permit, bug, value);
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        value,
+        wanted,
+        cancels,
+        deadlock);
+  }
+
+  Extras withCancels(Optional<Cancels> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        value,
+        deadlock);
+  }
+
+  Extras withDeadlock(Optional<String> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        value);
   }
 }

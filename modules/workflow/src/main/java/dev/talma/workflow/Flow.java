@@ -56,6 +56,7 @@ final class Flow implements Workflow {
     this.waits = new Waits(calls);
     this.parallel = new Parallel(calls, waits);
     this.undos = new Undos(this, calls);
+    calls.openChildren = parallel::openChildren;
   }
 
   Instruments instruments() {
@@ -145,16 +146,16 @@ final class Flow implements Workflow {
   @Override
   public void run(String name, Action code, StepOptions<? super Done> options) {
     Objects.requireNonNull(code, "code");
-    run(calls.named(Kind.STEP, name), code, options);
+    run(calls.named(Kind.STEP, name), code, options, Encoded.NOTHING);
   }
 
-  private void run(Call call, Action code, StepOptions<? super Done> options) {
+  private void run(Call call, Action code, StepOptions<? super Done> options, Encoded result) {
     Step<Done> step =
         key -> {
           code.run(key);
           return Done.DONE;
         };
-    Plan<Done> plan = new Plan<>(step, _ -> Encoded.NOTHING, _ -> Done.DONE, undoOf(options));
+    Plan<Done> plan = new Plan<>(step, _ -> result, _ -> Done.DONE, undoOf(options));
     Done _ = perform(call, options, plan);
   }
 
@@ -205,15 +206,20 @@ final class Flow implements Workflow {
     Encoded result =
         calls.stored(
             call, () -> new Attempts<>(this, call, options, plan.code, plan.encode).make());
-    if (hasUndo) {
-      tie(call, plan, () -> result);
-    }
+    register(call, options, plan, () -> result);
     return plan.decode.apply(calls.successful(call, result));
   }
 
-  private <T> void tie(Call call, Plan<T> plan, Supplier<Encoded> outcome) {
+  /// Tells the undos of a step that the function has just made.
+  private <T> void register(
+      Call call, StepOptions<?> options, Plan<T> plan, Supplier<Encoded> outcome) {
+    undos.made(call, options);
+    if (options.tiedUndo().isEmpty()) {
+      return;
+    }
     undos.add(
         call.name(),
+        options.limit,
         () -> outcome.get().mayHaveHadEffect(),
         key ->
             plan.undo.run(
@@ -252,12 +258,14 @@ final class Flow implements Workflow {
 
   @Override
   public void progress(Object value) {
-    Class<?> declared =
-        calls.self.type().progressClass(Objects.requireNonNull(value, "the progress").getClass());
+    Class<?> given = Objects.requireNonNull(value, "the progress").getClass();
     if (Attempt.CURRENT.isBound()) {
-      attempt().store(Optional.empty(), calls.self.encoded(declared, value));
+      Supplier<Encoded> encode =
+          () -> calls.self.encoded(calls.self.type().progressClass(given), value);
+      attempt().store(Optional.empty(), attempt().converted(encode));
       return;
     }
+    Class<?> declared = calls.self.type().progressClass(given);
     Call _ = calls.call(Kind.STEP, "progress");
     published++;
     if (calls.replay.isAtEnd()) {
@@ -279,9 +287,7 @@ final class Flow implements Workflow {
                 new Attempts<>(own, new Call(Kind.STEP, name), options, code, plan.encode).make());
     Parallel.Started<T> started =
         parallel.step(call, options.isInterruptible, attempts, plan.decode);
-    if (options.tiedUndo().isPresent()) {
-      tie(call, plan, started.outcome());
-    }
+    register(call, options, plan, started.outcome());
     return started.promise();
   }
 
@@ -290,7 +296,7 @@ final class Flow implements Workflow {
     WorkflowHandle<I, R> other = type.on(system(), name);
     Call await = awaitCall(other);
     try {
-      start(type, name, input);
+      start(other, input, Encoded.CHILD);
     } catch (
         WorkflowCancelledException cancelled) { // a crash may have cut off a start that has worked
       parallel.child(await, end -> end).cancel();
@@ -324,7 +330,10 @@ final class Flow implements Workflow {
 
   @Override
   public <I> void start(WorkflowType<I, ?> type, String name, I input) {
-    WorkflowHandle<I, ?> other = type.on(system(), name);
+    start(type.on(system(), name), input, Encoded.NOTHING);
+  }
+
+  private <I> void start(WorkflowHandle<I, ?> other, I input, Encoded result) {
     Call call = calls.call(Kind.START, other.id().toString());
     boolean mustBeNew = waits.hasFinished(call);
     Action start =
@@ -334,7 +343,7 @@ final class Flow implements Workflow {
             throw new WorkflowFailedException(refusal.get());
           }
         };
-    run(call, start, StepOptions.retry(Retry.standard()));
+    run(call, start, StepOptions.retry(Retry.standard()), result);
     waits.started(call);
   }
 
@@ -396,7 +405,7 @@ final class Flow implements Workflow {
   public void undo(String name, Action code) {
     Objects.requireNonNull(code, "code");
     Encoded _ = calls.resultOf(calls.named(Kind.ADD_UNDO, name), () -> Encoded.NOTHING);
-    undos.add(name, () -> true, code);
+    undos.add(name, Optional.empty(), () -> true, code);
   }
 
   @Override

@@ -44,9 +44,4 @@ record Frontier(long place, Next next, Optional<Finishing> finishing, boolean is
   Frontier cancelledStuck() {
     return new Frontier(place, next, finishing, true);
   }
-
-  /// {@return what the function of a cancelled workflow is told}
-  Run.Cancel cancel() {
-    return isCancelledStuck ? Run.Cancel.WHILE_STUCK : Run.Cancel.YES;
-  }
 }

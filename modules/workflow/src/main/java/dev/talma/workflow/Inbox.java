@@ -4,18 +4,21 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// What has arrived for a workflow, and its function has not taken yet. A stored `receive` names no
 /// message: it has taken the oldest one of its class.
 final class Inbox {
   private final Map<String, Deque<Entry>> messages = new LinkedHashMap<>();
   private final Map<String, Entry> ends = new HashMap<>();
-  private boolean isClosed;
+  private final Set<Encoded> notes = new HashSet<>();
+  private int beforeEnding = Integer.MAX_VALUE;
 
   /// The order in which the messages and ends have arrived.
   private final IdentityHashMap<Entry, Place> places = new IdentityHashMap<>();
@@ -48,9 +51,11 @@ final class Inbox {
     if (entry.call().kind() == Call.Kind.MESSAGE) {
       messages.computeIfAbsent(entry.messageClass(), _ -> new ArrayDeque<>()).add(entry);
     } else if (entry.isNote()) {
-      isClosed |= entry.value().is(Encoded.CLOSED);
+      notes.add(entry.value());
     } else if (entry.call().kind() == Call.Kind.ENDED) {
       ends.putIfAbsent(entry.call().name(), entry);
+    } else if (entry.call().kind() == Call.Kind.THROW) {
+      beforeEnding = places.size();
     }
   }
 
@@ -61,7 +66,11 @@ final class Inbox {
 
   /// Whether the keeper refuses further messages.
   boolean isClosed() {
-    return isClosed;
+    return hasNote(Encoded.CLOSED);
+  }
+
+  boolean hasNote(Encoded mark) {
+    return notes.contains(mark);
   }
 
   Optional<Encoded> peek(String messageClass) {
@@ -79,6 +88,11 @@ final class Inbox {
   /// {@return the place of an end in the order of arrival; empty if it has not arrived}
   Optional<Place> placeOfEnd(String key) {
     return Optional.ofNullable(ends.get(key)).map(places::get);
+  }
+
+  /// Whether an end has arrived before the function has thrown its last exception.
+  boolean hasEndedBeforeEnding(String key) {
+    return placeOfEnd(key).filter(it -> it.number < beforeEnding).isPresent();
   }
 
   /// As [#placeOfEnd], for the next message of a class.

@@ -32,6 +32,7 @@ final class Keeper {
   private final Ending ending;
   private final Driver driver;
   private final Mending mending;
+  private final Blocking blocking;
 
   private Keeper(Context<Command> ctx, WorkflowHandle<?, ?> self) {
     this.ctx = ctx;
@@ -41,6 +42,7 @@ final class Keeper {
     this.ending = new Ending(ctx, state);
     this.driver = new Driver(ctx, state, ending);
     this.mending = new Mending(ctx, state, driver, ending);
+    this.blocking = new Blocking(state, driver);
   }
 
   /// {@return the handler of a workflow's actor}
@@ -84,14 +86,18 @@ final class Keeper {
       case Command.Start start -> ctx.reply(start, new Answer(start(start.input(), start.id())));
       case Command.Launch launch -> launch(launch);
       case Command.Deliver deliver -> ctx.reply(deliver, new Answer(deliver(deliver)));
-      case Command.Cancel cancel -> ctx.reply(cancel, ifOpen(this::cancel));
+      case Command.Cancel cancel -> ctx.reply(cancel, ifOpen(() -> cancel(false)));
       case Command.Abandon abandon -> ctx.reply(abandon, ifOpen(this::abandon));
       case Command.SkipUndo skip -> ctx.reply(skip, new Answer(skipUndo(skip)));
       case Command.Show show -> ctx.reply(show, driver.status());
-      case Command.ShowCancellation show ->
-          ctx.reply(show, Cancellation.of(state.phase(), notebook.entries()));
+      case Command.ShowCancellation show -> ctx.reply(show, cancellation());
+      case Command.ShowPivot show -> ctx.reply(show, ending.standing(show.parent()));
+      case Command.ShowBlockers show -> ctx.reply(show, blocking.blockers());
+      case Command.Deadlock(Optional<String> advice) -> blocking.found(advice);
       case Command.AwaitEnd await -> ending.await(await);
       case Command.Watch(Recipient parent) -> ending.addRecipient(parent);
+      case Command.Ended(String key, _) when Recipient.Parent.isOfPivot(key) ->
+          driver.childHasNews();
       case Command.Ended ended -> awaitedHasEnded(ended);
       case Command.Wake() -> driver.wake();
       case Command.TellAgain() -> ending.tellRecipients();
@@ -108,8 +114,10 @@ final class Keeper {
       }
       case Command.RetryNow retry -> ctx.reply(retry, new Answer(mending.retry()));
       case Command.RestartNow restart ->
-          ctx.reply(restart, new Answer(mending.restart(restart.id())));
-      case Command.ForkAs fork -> ctx.reply(fork, new Answer(mending.fork(fork)));
+          ctx.reply(restart, mending.rerun(Command.Rerun.of(restart.id(), Optional.empty())));
+      case Command.ForkAs fork ->
+          ctx.reply(fork, mending.rerun(Command.Rerun.of(fork.name(), Optional.of(fork))));
+      case Command.Rerun rerun -> ctx.reply(rerun, mending.rerun(rerun));
       case Command.Reserve reserve ->
           ctx.reply(reserve, new Answer(mending.reserve(reserve.origin())));
       case Command.Inherit(Entry entry) -> notebook.append(entry);
@@ -131,7 +139,10 @@ final class Keeper {
         store(value);
         ctx.reply(value, Done.DONE);
       }
-      case Command.NeedsPermit permit -> ctx.reply(permit, driver.needs(permit));
+      case Command.NeedsPermit permit -> {
+        ctx.reply(permit, driver.needs(permit));
+        blocking.audited(permit);
+      }
       case Command.WakeBranches() -> driver.branches.woken();
       case Command.Overdue() -> overdue();
       case Command.Look() -> {}
@@ -152,9 +163,8 @@ final class Keeper {
   }
 
   private void overdue() {
-    if (progress().isOpen() && !progress().isCancelled()) {
-      notebook.append(Entry.note(Encoded.OVERDUE, "deadline"));
-      Optional<String> _ = cancel(); // after the point of no return, the workflow goes on
+    if (progress().isOpen() && !notebook.hasEnding() && notebook.note(Encoded.OVERDUE).isEmpty()) {
+      Optional<String> _ = cancel(true); // after the point of no return, the workflow goes on
     }
   }
 
@@ -263,15 +273,30 @@ final class Keeper {
   }
 
   /// {@return the refusal}
-  private Optional<String> cancel() {
-    Optional<String> pivot = notebook.note(Encoded.PIVOT);
-    if (pivot.isPresent()) {
-      return Optional.of(
-          "The workflow %s was not cancelled: it has passed its point of no return \"%s\""
-              .formatted(self, PlainText.of(pivot.get())));
+  private Optional<String> cancel(boolean isDeadline) {
+    Cancels before = state.cancel();
+    if (isDeadline) {
+      notebook.append(Entry.note(Encoded.OVERDUE, "deadline"));
+    }
+    Optional<String> refusal =
+        notebook
+            .note(Encoded.PIVOT)
+            .map(it -> "it has passed its point of no return \"%s\"".formatted(PlainText.of(it)))
+            .or(
+                () ->
+                    notebook
+                        .note(Encoded.TOO_LATE)
+                        .map(
+                            it ->
+                                "its child "
+                                    + PlainText.of(it)
+                                    + " has passed a point of no return"));
+    Cancels after = refusal.isPresent() ? before : before.and(isDeadline, notebook.cancellations());
+    if (before.isCancelled() && (isDeadline || !after.equals(before))) {
+      state.save(state.extras().withCancels(Optional.of(after.forced(false))));
     }
     boolean isStuck = state.phase() == Phase.STUCK;
-    if (isStuck || !progress().isCancelled()) {
+    if (refusal.isEmpty() && (isStuck || !after.equals(before))) {
       state.save(progress().cancelled());
       if (isStuck) {
         state.save(state.frontier().cancelledStuck());
@@ -282,7 +307,15 @@ final class Keeper {
         driver.cancel();
       }
     }
-    return ACCEPTED;
+    return refusal.map(why -> "The workflow " + self + " was not cancelled: " + why);
+  }
+
+  private Cancellation cancellation() {
+    return progress().isOpen()
+            && state.isCancelDue()
+            && state.cancel().byCaller() > notebook.cancellations()
+        ? Cancellation.PENDING
+        : Cancellation.of(state.phase(), notebook.entries());
   }
 
   private Optional<String> abandon() {

@@ -10,6 +10,9 @@ import java.util.Optional;
 /// cluster. Give [#actors()] to `withTypes`, and the limit to [StepOptions#withLimit] or
 /// [WorkflowType#withLimit].
 ///
+/// The bounds of the limit in `withTypes` count. If a step or a workflow has the same limit with a
+/// lower or a further bound, the workflow is stuck.
+///
 /// *Ordering*: a higher priority goes first. Within one priority, the keys take turns, and each key
 /// keeps its order. Waiting workflows are in the store, and not in memory.
 ///
@@ -18,7 +21,7 @@ import java.util.Optional;
 /// *Threading*: immutable.
 public final class Limit {
   private final ActorType<LimitCommand> actors;
-  private final LimitRules rules;
+  final LimitRules rules;
   final String key;
   final int priority;
 

@@ -6,6 +6,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Context;
+import dev.talma.Mailbox;
 import dev.talma.ReplyTo;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
@@ -85,13 +86,22 @@ final class LimitActor {
     ctx.journal().label(Optional.of("LIMIT"));
   }
 
+  private record Declared(String name, LimitRules rules) implements Actor<LimitCommand> {
+    @Override
+    public void run(Mailbox<LimitCommand> mailbox, Context<LimitCommand> ctx) {
+      var limit = new LimitActor(ctx, name, rules);
+      limit.settle();
+      mailbox.forEach(limit::handle);
+    }
+  }
+
+  /// {@return the bounds of the limit in `withTypes`}
+  static LimitRules declaredRules(ActorSystem system, String name) {
+    return ((Declared) declaredIn(system, name).factory().apply(NAME)).rules;
+  }
+
   static ActorType<LimitCommand> type(String name, LimitRules rules) {
-    Actor<LimitCommand> actor =
-        (mailbox, ctx) -> {
-          var limit = new LimitActor(ctx, name, rules);
-          limit.settle();
-          mailbox.forEach(limit::handle);
-        };
+    Actor<LimitCommand> actor = new Declared(name, rules);
     return ActorType.of(name, LimitCommand.class, () -> actor)
         .withState(Permits.State.class)
         .durable()
@@ -145,6 +155,7 @@ final class LimitActor {
           ctx.reply(
               show,
               new Limit.Status(permits.all().size(), backlog.size(), permits.rules.toString()));
+      case LimitCommand.ShowHolders show -> ctx.reply(show, permits.keeping(show.key()));
       case LimitCommand.Refill() -> {
         refill = Optional.empty();
         backlog.unblockAll();
@@ -221,7 +232,7 @@ final class LimitActor {
     while (backlog.hasReady() && permits.offers() < MOST_OFFERS && permits.hasRoom(now)) {
       backlog
           .take(key -> permits.hasRoomFor(key, now))
-          .filter(ticket -> permits.of(ticket.name()).isEmpty()) // a ticket can wait twice
+          .filter(ticket -> permits.of(ticket.name()).isEmpty()) // it has asked again at its turn
           .ifPresent(this::grant);
     }
     Permits.State state = permits.state(backlog.size());

@@ -3,6 +3,7 @@ package dev.talma.workflow;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// The messages of a [LimitActor]. They are stored, and go to other nodes, so their names must
@@ -41,6 +42,10 @@ sealed interface LimitCommand {
       implements LimitCommand, Request<LimitCommand, Command.Answer> {}
 
   record ShowLimit() implements LimitCommand, Request<LimitCommand, Limit.Status> {}
+
+  /// The reply has the workflows whose permits leave no room for a key. It is empty if there is
+  /// room, if the limit is paused, or if a step holds one of these permits.
+  record ShowHolders(long key) implements LimitCommand, Request<LimitCommand, List<String>> {}
 
   /// A rate may have room again.
   record Refill() implements LimitCommand {}

@@ -1,6 +1,7 @@
 package dev.talma.workflow;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +25,11 @@ record LimitRules(
       }
     }
 
+    boolean implies(Rate other) {
+      long windows = Math.ceilDiv(other.time.toNanos(), time.toNanos());
+      return windows <= other.count / count;
+    }
+
     @Override
     public String toString() {
       return count + " in " + time;
@@ -35,6 +41,23 @@ record LimitRules(
     if (least < 0) {
       throw new IllegalArgumentException("A limit lets 0 or more run at once, not " + least);
     }
+  }
+
+  /// Whether all work within these bounds is within other ones, too.
+  boolean implies(LimitRules other) {
+    return implies(other.running, List.of(running))
+        && implies(other.runningPerKey, List.of(running, runningPerKey))
+        && other.rate.stream().allMatch(wanted -> rate.filter(it -> it.implies(wanted)).isPresent())
+        && other.ratePerKey.stream()
+            .allMatch(
+                wanted ->
+                    Stream.concat(rate.stream(), ratePerKey.stream())
+                        .anyMatch(it -> it.implies(wanted)));
+  }
+
+  private static boolean implies(Optional<Integer> wanted, List<Optional<Integer>> bounds) {
+    return wanted.isEmpty()
+        || bounds.stream().flatMap(Optional::stream).anyMatch(it -> it <= wanted.get());
   }
 
   @Override

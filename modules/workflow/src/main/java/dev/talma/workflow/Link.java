@@ -8,6 +8,7 @@ import dev.talma.durable.StoreException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,7 +38,7 @@ final class Link {
 
   private Optional<Pending> pending;
   private Inbox inbox = new Inbox();
-  private Run.Cancel cancel = Run.Cancel.NO;
+  private Cancels cancel = Cancels.NONE;
 
   /// Whether the store knows that the next step may have begun.
   private boolean isAnnounced;
@@ -55,6 +56,12 @@ final class Link {
   // What earlier executions of the function have passed to the run. Each reports it only once.
   private int published;
   private int offered;
+
+  /// How many cancellations the function had got when the run has last asked its [Children].
+  int askedChildrenAt = -1;
+
+  /// See [Lineage#undone()].
+  Map<String, Lineage.Undone> undone = Map.of();
 
   /// What has to happen when the function has left its [OuterTransaction]. It takes what the
   /// function has thrown.
@@ -80,7 +87,7 @@ final class Link {
       LocalRuns runs) {}
 
   /// The link of a [DryRun], which has no runner and no keeper.
-  Link(Start start, Run run, Run.Cancel cancel) {
+  Link(Start start, Run run, Cancels cancel) {
     this(start, run, null, null);
     this.cancel = cancel;
   }
@@ -124,17 +131,33 @@ final class Link {
     return journal.size();
   }
 
-  Run.Cancel cancel() {
+  Cancels cancel() {
     return cancel;
+  }
+
+  boolean has(Encoded note) {
+    return inbox.hasNote(note);
+  }
+
+  /// {@return the children that have refused the cancellation before the undos}
+  List<String> refusingChildren() {
+    return journal.stream()
+        .dropWhile(it -> it.call().kind() != Call.Kind.THROW)
+        .filter(it -> it.value().is(Encoded.TOO_LATE))
+        .map(it -> it.call().name())
+        .toList();
   }
 
   /// Adds a result. It shares a commit with whatever the function does next.
   void add(Entry entry) {
     run.add(entry);
     journal.add(entry);
+    if (entry.isNote() || entry.call().kind() == Call.Kind.THROW) {
+      inbox.add(entry);
+    }
     if (entry.call().kind().isOfFunction()) {
       pending = Optional.empty();
-      cancel = cancel == Run.Cancel.NO ? cancel : Run.Cancel.YES;
+      cancel = cancel.forced(false);
     }
   }
 
@@ -155,24 +178,38 @@ final class Link {
 
   // --- permits
 
+  /// Whether the whole workflow has a permit of a limit.
+  boolean holds(Limit limit) {
+    return admittedBy.equals(Optional.of(limit.name()));
+  }
+
+  /// Makes the workflow stuck if its limit has a bound that the system would ignore.
+  void requireDeclared(Limit limit, String what) {
+    LimitRules declared = converted(() -> LimitActor.declaredRules(self.system(), limit.name()));
+    if (!declared.implies(limit.rules)) {
+      throw fault(
+          new IllegalArgumentException(
+              "The limit \"%s\" of %s has the bounds \"%s\", but only those in withTypes count: \"%s\". Declare the bounds there, or use a limit with another name"
+                  .formatted(limit.name(), what, limit.rules, declared)));
+    }
+  }
+
   /// Returns when the next attempt has its permit. If it has to wait, the run ends.
   void acquire(Limit limit, Pending step, Duration timeout) {
-    if (admittedBy.equals(Optional.of(limit.name()))) {
+    if (holds(limit)) {
       throw fault(
           new IllegalArgumentException(
               "The %s has the limit \"%s\" of its own workflow, and could wait for ever. Give it another limit"
                   .formatted(step.toCall(), limit.name())));
     }
-    if (permit.isEmpty() && OuterTransaction.isActive()) {
-      outside = _ -> acquire(limit, step, timeout);
-      throw new Unwind();
-    }
     if (permit.isEmpty()) {
-      permit =
-          Optional.of(
-              request(
-                  limit, step.key(), Optional.of(Calls.bounded(timeout)), "the " + step.toCall()));
-      runs.attempts.add(permit.get());
+      String what = "the " + step.toCall();
+      outsideTransaction(
+          () -> {
+            permit =
+                Optional.of(request(limit, step.key(), Optional.of(Calls.bounded(timeout)), what));
+            runs.attempts.add(permit.get());
+          });
     }
   }
 
@@ -185,9 +222,16 @@ final class Link {
               String detail = "a permit of the limit \"%s\" for %s".formatted(limit.name(), what);
               run.leave(
                   new Report.Queued(
-                      ticket, WorkflowStatus.of(WorkflowStatus.Phase.WAITING, detail)));
+                      Optional.of(new Permit.Queue(ticket, Permit.Wanted.of(limit))),
+                      WorkflowStatus.of(WorkflowStatus.Phase.WAITING, detail)));
               return stop();
             });
+  }
+
+  /// Ends the run until a cancelled child has news. {@return the error to throw}
+  Unwind pause(WorkflowStatus status) {
+    run.leave(new Report.Queued(Optional.empty(), status));
+    return stop();
   }
 
   /// Gives back the permit of an attempt, if there is one.
@@ -221,14 +265,19 @@ final class Link {
     }
   }
 
-  /// Returns when the keeper has stored a report, and lets the function go on. The wait holds no
-  /// transaction of the program open: the store may need its connection.
+  /// Returns when the keeper has stored a report, and lets the function go on.
   void report(Report report) {
+    outsideTransaction(() -> exchange(report));
+  }
+
+  /// Waits without holding a transaction of the program open: the store may need its connection.
+  /// After such a transaction, the function is executed again.
+  void outsideTransaction(Runnable wait) {
     if (OuterTransaction.isActive()) {
-      outside = _ -> exchange(report);
+      outside = _ -> wait.run();
       throw new Unwind();
     }
-    exchange(report);
+    wait.run();
   }
 
   /// As [#report], for a caller outside of the function.

@@ -43,6 +43,8 @@ final class LocalRuns implements Companion, RunQueue.Effects {
   final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
 
   final RunQueue queue;
+  final Deadlocks deadlocks = new Deadlocks(this::inActor);
+  final HungSteps hung;
   private final WorkflowType<?, ?> type;
   private final ActorSystem system;
   private final Storage storage;
@@ -71,6 +73,7 @@ final class LocalRuns implements Companion, RunQueue.Effects {
     this.storage = Storage.of(system);
     this.time = system.settings().timeSource();
     this.queue = new RunQueue(type.maxRunning().orElse(Integer.MAX_VALUE), MOST_REMEMBERED, this);
+    this.hung = new HungSteps(system, type.name());
     this.nextSearch = time.nanoTime();
     this.nextStuck = time.nanoTime();
   }
@@ -145,7 +148,8 @@ final class LocalRuns implements Companion, RunQueue.Effects {
       inActor(
           () -> {
             try {
-              var _ = type.on(system, workflow).actor().ask(new Command.Admit());
+              var _ =
+                  type.on(system, workflow).ask(new Command.Admit(), "its turn"); // outlasts a kill
             } catch (TalmaException _) {
               hasMissed = true;
               LockSupport.parkNanos(PAUSE.toNanos()); // or an outage would empty the queue at once

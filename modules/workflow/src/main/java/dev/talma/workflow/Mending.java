@@ -6,6 +6,8 @@ import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,59 +45,120 @@ final class Mending {
     return Optional.empty();
   }
 
-  private Fork plan() {
-    return new Fork(
-        List.copyOf(state.notebook.entries()), failure -> self.codecs().failure(failure).isFinal());
+  /// Restarts or forks the workflow, or says what that would do.
+  Command.Answer rerun(Command.Rerun request) {
+    Optional<String> name = request.fork().map(Command.ForkAs::name);
+    boolean isRepeat =
+        name.isPresent()
+            ? lineage().fork().equals(name)
+            : lineage().restart().equals(Optional.of(request.id()));
+    if (isRepeat && !request.isPreview()) {
+      return new Command.Answer(Optional.empty());
+    }
+    Progress progress = state.progress();
+    var plan = new Fork(List.copyOf(state.notebook.entries()));
+    Optional<Integer> place =
+        request.fork().isEmpty()
+            ? Optional.of(1)
+            : plan.placeOf(request.fork().get().step(), progress.pending().map(Pending::toCall));
+    Optional<String> obstacle =
+        obstacle(plan, request)
+            .or(
+                () ->
+                    place.isEmpty()
+                        ? request
+                            .fork()
+                            .map(it -> "it has no step \"" + PlainText.of(it.step()) + "\"")
+                        : plan.refusal(place.get()));
+    if (obstacle.isPresent()) {
+      return refused(request, obstacle.get());
+    }
+    int first = place.orElseThrow();
+    Keys keys = keys(plan, request);
+    Optional<String> refusal = keys.refusal(first);
+    if (request.isPreview()) {
+      return preview(request, refusal, keys.preview(first));
+    }
+    refusal = refusal.or(() -> name.flatMap(this::askToReserve));
+    if (refusal.isPresent()) {
+      return refused(request, refusal.get());
+    }
+    boolean hasBegunNext =
+        progress.pending().isPresent() || state.frontier().next() != Frontier.Next.NOT_BEGUN;
+    Lineage next = keys.lineage(self.name(), progress, hasBegunNext);
+    List<Entry> kept = plan.kept(first, progress.id());
+    if (name.isPresent()) {
+      handOver(self.type().on(ctx.system(), name.get()), kept, next, first);
+    } else {
+      restart(kept, next.withRestart(request.id()));
+    }
+    return new Command.Answer(Optional.empty());
+  }
+
+  private Keys keys(Fork plan, Command.Rerun request) {
+    List<Effect> effects =
+        Effect.of(
+            plan.journal(), state.progress(), lineage(), it -> self.codecs().failure(it).isFinal());
+    return new Keys(plan, effects, lineage(), request, plan.hasEnding() && hasFinishedUndos());
+  }
+
+  private boolean hasFinishedUndos() {
+    return state.phase() == Phase.FAILED || state.phase() == Phase.CANCELLED;
   }
 
   /// {@return why no step of the workflow may run again}
-  private Optional<String> obstacle(Fork plan) {
-    Phase phase = state.phase();
-    if (phase == Phase.NOT_STARTED) {
+  private Optional<String> obstacle(Fork plan, Command.Rerun request) {
+    if (state.phase() == Phase.NOT_STARTED) {
       return Optional.of("there is no such workflow");
     }
     if (driver.isRunning()) {
       return Optional.of("it is running. Wait until it pauses, or cancel it first");
     }
-    if (plan.hasBegunUndos() && phase != Phase.FAILED && phase != Phase.CANCELLED) {
+    boolean isBeforeUndos =
+        state.progress().pending().map(Pending::toCall).equals(Optional.of(Undos.OF_CHILDREN))
+            && plan.journal().stream().noneMatch(it -> it.call().kind() == Call.Kind.UNDO)
+            && state.notebook.note(Encoded.TOO_LATE).isPresent();
+    if (plan.hasEnding() && !hasFinishedUndos() && !isBeforeUndos) {
       return Optional.of("its undos have not finished");
     }
     return lineage()
         .fork()
-        .map(fork -> "its fork \"" + PlainText.of(fork) + "\" has taken its place");
+        .map(fork -> "its fork \"" + PlainText.of(fork) + "\" has taken its place")
+        .or(
+            () ->
+                Optional.of("it is done. A fork would keep its result")
+                    .filter(_ -> state.phase() == Phase.DONE && request.fork().isEmpty()));
   }
 
-  Optional<String> restart(String request) {
-    if (lineage().restart().equals(Optional.of(request))) {
-      return Optional.empty();
-    }
-    Fork plan = plan();
-    Optional<String> refusal =
-        obstacle(plan)
-            .or(
-                () ->
-                    Optional.of("it is done. A fork would keep its result")
-                        .filter(_ -> state.phase() == Phase.DONE))
-            .or(() -> plan.refusal(1));
-    if (refusal.isEmpty()) {
-      Progress before = state.progress();
-      LOG.info(
-          "The workflow {} is restarted. It was {}", self, PlainText.of(state.status().toString()));
-      Lineage next = nextLineage(plan).withRestart(request);
-      driver.freeThread();
-      state.notebook.clear();
-      plan.kept(1, before.id()).forEach(state.notebook::append);
-      begin(before.id(), before.recipients(), next);
-    }
-    return refusal.map(why -> "The workflow " + self + " was not restarted: " + why);
+  private Command.Answer refused(Command.Rerun request, String why) {
+    String verb = request.isPreview() ? "cannot be" : "was not";
+    String what = request.fork().isPresent() ? "forked" : "restarted";
+    return new Command.Answer(
+        Optional.of("The workflow %s %s %s: %s".formatted(self, verb, what, why)));
   }
 
-  private Lineage nextLineage(Fork plan) {
-    boolean hasBegunNext =
-        state.progress().pending().isPresent()
-            || state.frontier().next() != Frontier.Next.NOT_BEGUN;
-    return plan.lineage(
-        self.name(), state.progress().id(), lineage(), state.progress().pending(), hasBegunNext);
+  private Command.Answer preview(
+      Command.Rerun request, Optional<String> refusal, List<String> steps) {
+    String first =
+        refusal
+            .flatMap(why -> refused(request, why).refusal())
+            .orElse(
+                steps.isEmpty()
+                    ? "No step that %s has made would run again".formatted(self)
+                    : "These steps of %s would run again".formatted(self));
+    return new Command.Answer(
+        Optional.of(
+            Stream.concat(Stream.of(first), steps.stream()).collect(Collectors.joining("\n"))));
+  }
+
+  private void restart(List<Entry> kept, Lineage next) {
+    Progress before = state.progress();
+    LOG.info(
+        "The workflow {} is restarted. It was {}", self, PlainText.of(state.status().toString()));
+    driver.freeThread();
+    state.notebook.clear();
+    kept.forEach(state.notebook::append);
+    begin(before.id(), before.recipients(), next);
   }
 
   private void begin(String id, List<Recipient> recipients, Lineage lineage) {
@@ -104,27 +167,6 @@ final class Mending {
         Progress.of(id, Instruments.currentTrace(ctx.system()), Phase.RUNNING).with(recipients));
     state.count("started", "none");
     driver.start();
-  }
-
-  Optional<String> fork(Command.ForkAs request) {
-    if (lineage().fork().equals(Optional.of(request.name()))) {
-      return Optional.empty();
-    }
-    Fork plan = plan();
-    Optional<Integer> place =
-        plan.placeOf(request.step(), state.progress().pending().map(Pending::toCall));
-    Optional<String> refusal =
-        obstacle(plan)
-            .or(
-                () ->
-                    place.isEmpty()
-                        ? Optional.of("it has no step \"" + PlainText.of(request.step()) + "\"")
-                        : plan.refusal(place.get()))
-            .or(() -> askToReserve(request.name()));
-    if (refusal.isEmpty()) {
-      handOver(self.type().on(ctx.system(), request.name()), plan, place.orElseThrow());
-    }
-    return refusal.map(why -> "The workflow " + self + " was not forked: " + why);
   }
 
   private Optional<String> askToReserve(String name) {
@@ -142,14 +184,14 @@ final class Mending {
   }
 
   /// One commit ends this workflow and stores the messages that begin the fork. So never both run.
-  private void handOver(WorkflowHandle<?, ?> fork, Fork plan, int place) {
+  private void handOver(WorkflowHandle<?, ?> fork, List<Entry> kept, Lineage next, int place) {
     Progress before = state.progress();
-    plan.kept(place, before.id()).forEach(entry -> fork.actor().send(new Command.Inherit(entry)));
+    kept.forEach(entry -> fork.actor().send(new Command.Inherit(entry)));
     fork.actor()
         .send(
             new Command.Forked(
                 before.id(),
-                nextLineage(plan).withOrigin(self.name()),
+                next.withOrigin(self.name()),
                 before.isOpen() ? before.recipients() : List.of()));
     state.save(state.extras().withLineage(lineage().withFork(fork.name())));
     if (before.isOpen()) {
@@ -171,7 +213,10 @@ final class Mending {
         command instanceof Command.Cancel
             || command instanceof Command.ShowCancellation
             || command instanceof Command.Deliver
-            || command instanceof Command.Watch;
+            || command instanceof Command.Watch
+            || command instanceof Command.ShowPivot
+            || command instanceof Command.ShowBlockers
+            || (command instanceof Command.AwaitEnd && state.phase() == Phase.ABANDONED);
     Optional<String> fork = lineage().fork().filter(_ -> follows);
     fork.ifPresent(name -> ctx.forward(command, self.type().on(ctx.system(), name).actor()));
     return fork.isPresent();

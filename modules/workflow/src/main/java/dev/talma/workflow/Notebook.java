@@ -36,6 +36,8 @@ final class Notebook {
   private final Map<Encoded, String> notes = new HashMap<>();
 
   private long calls;
+  private int cancellations;
+  private boolean hasEnding;
 
   Notebook(Object workflow, Journal journal, TimeSource time) {
     this.time = time;
@@ -70,7 +72,23 @@ final class Notebook {
     } else if (entry.isStart()) {
       starts.merge(entry.call(), 1, Integer::sum);
     }
-    calls += entry.call().kind().isOfFunction() ? 1 : 0;
+    if (entry.call().kind().isOfFunction()) {
+      calls++;
+      cancellations += entry.value().is(Encoded.CANCELLED) ? 1 : 0;
+      hasEnding |= entry.call().kind() == Call.Kind.THROW;
+    }
+  }
+
+  /// {@return how many cancellations the function has got}
+  int cancellations() {
+    List<Entry> _ = entries();
+    return cancellations;
+  }
+
+  /// Whether the function has thrown an exception that ends the workflow.
+  boolean hasEnding() {
+    List<Entry> _ = entries();
+    return hasEnding;
   }
 
   /// {@return the number of the function's calls}
@@ -117,5 +135,7 @@ final class Notebook {
     starts.clear();
     notes.clear();
     calls = 0;
+    cancellations = 0;
+    hasEnding = false;
   }
 }

@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -20,11 +22,20 @@ import java.util.stream.IntStream;
 ///
 /// *Threading*: the runner.
 final class Parallel {
+  // The outcomes of a wait that name no promise.
+  private static final int ALL_ENDED = -1;
+  private static final int OVERDUE = -2;
+
+  private static final Pattern MANY = Pattern.compile("\\d+ promises \\(\\p{XDigit}{8}\\)");
+
   private final Calls calls;
   private final Link link;
   private final Waits waits;
   private final List<Task<?>> steps = new ArrayList<>();
   private final List<Task<?>> children = new ArrayList<>();
+
+  /// The promises of the wait that has begun last, until it has an outcome.
+  private Set<Base<?>> awaited = Set.of();
 
   Parallel(Calls calls, Waits waits) {
     this.calls = calls;
@@ -137,6 +148,7 @@ final class Parallel {
     }
 
     void cancel(boolean interrupts) {
+      calls.requireOwnThread(new Call(Kind.CANCEL, target));
       isHeeded = true;
       if (!isResolved) {
         Encoded _ = calls.stored(calls.call(Kind.CANCEL, target), () -> Encoded.plain(interrupts));
@@ -234,7 +246,7 @@ final class Parallel {
     List<Base<?>> all = own(promises);
     int failed =
         all.isEmpty()
-            ? -1
+            ? ALL_ENDED
             : join(all, " and ", () -> first(all, Base::hasFailed).or(() -> allEnded(all)));
     if (failed >= 0) {
       resolve(List.of(all.get(failed)));
@@ -251,6 +263,7 @@ final class Parallel {
         throw new IllegalArgumentException(
             "A promise is null, or belongs to another workflow or replay. Keep promises in local variables");
       }
+      calls.requireOwnThread(new Call(Kind.JOIN, own.name));
       own.isHeeded = true;
       all.add(own);
     }
@@ -273,7 +286,8 @@ final class Parallel {
   }
 
   private static Optional<Integer> allEnded(List<? extends Base<?>> promises) {
-    return Optional.of(-1).filter(_ -> promises.stream().allMatch(it -> it.place().isPresent()));
+    return Optional.of(ALL_ENDED)
+        .filter(_ -> promises.stream().allMatch(it -> it.place().isPresent()));
   }
 
   /// {@return the stored outcome of a wait} The name of the call has all promises in their order,
@@ -287,6 +301,9 @@ final class Parallel {
             names.length() <= 100
                 ? names
                 : "%d promises (%08x)".formatted(promises.size(), names.hashCode()));
+    if (!calls.isEnding) {
+      awaited = Set.copyOf(promises);
+    }
     Encoded stored =
         calls.resultOf(
             call,
@@ -306,29 +323,74 @@ final class Parallel {
               }
               return Encoded.CANCELLED;
             });
+    if (!calls.isEnding) {
+      awaited = Set.of();
+    }
     return Integer.parseInt(stored.json());
+  }
+
+  /// Whether a child may be among the promises of a stored wait.
+  static boolean mayWaitFor(Call join, String child) {
+    return MANY.matcher(join.name()).matches()
+        || List.of(join.name().split(" and | or ", -1)).contains(child)
+        || (child.contains(" ") && join.name().contains(child));
+  }
+
+  /// {@return the children that had not ended when the function was cancelled or has failed} A
+  /// child whose result the function was waiting for counts as open. Those that still are come
+  /// first.
+  List<String> openChildren() {
+    return children.stream()
+        .filter(it -> !it.isResolved)
+        .filter(it -> awaited.contains(it) || !link.inbox().hasEndedBeforeEnding(it.end))
+        .sorted(Comparator.comparing(it -> it.place().isPresent()))
+        .map(it -> it.target)
+        .toList();
   }
 
   // --- the end of the function
 
-  /// Called when the function has returned.
+  /// Called when the function has returned. The deadline only ends the wait for the losers: the
+  /// steps that the function has waited for, and has left behind.
   void finish() {
+    calls.hasReturned = true;
+    if (!openSteps().isEmpty() && !link.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
+      link.add(Entry.note(Encoded.RETURNED, "function"));
+    }
     List<Object> _ = all(steps.stream().filter(it -> !it.isHeeded).toList());
-    awaitSteps();
+    if (awaitSteps(true) == OVERDUE) {
+      cancelSteps();
+    }
   }
 
   /// Called before the undos.
   void cancelAll() {
     children.forEach(it -> it.cancel(false));
-    steps.forEach(it -> it.cancel(it.isInterruptible));
-    awaitSteps();
+    cancelSteps();
+    List<String> open = openChildren();
+    if (!open.isEmpty() && calls.replay.isAtEnd() && !link.isDry()) {
+      new Children(calls).await(open);
+    }
   }
 
-  private void awaitSteps() {
-    List<Task<?>> open = steps.stream().filter(it -> !it.isResolved).toList();
-    if (!open.isEmpty()) {
-      int _ = join(open, " and ", () -> allEnded(open));
+  private void cancelSteps() {
+    steps.forEach(it -> it.cancel(it.isInterruptible));
+    int _ = awaitSteps(false);
+  }
+
+  private List<Task<?>> openSteps() {
+    return steps.stream().filter(it -> !it.isResolved).toList();
+  }
+
+  private int awaitSteps(boolean untilDeadline) {
+    List<Task<?>> open = openSteps();
+    Supplier<Optional<Integer>> overdue =
+        () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && link.cancel().isOverdue());
+    int outcome =
+        open.isEmpty() ? ALL_ENDED : join(open, " and ", () -> allEnded(open).or(overdue));
+    if (outcome == ALL_ENDED) {
       resolve(open);
     }
+    return outcome;
   }
 }

@@ -12,14 +12,25 @@ import java.util.UUID;
 /// @param ticket see [LimitCommand.Ticket#id()]
 record Permit(String limit, String ticket, long serial) {
 
+  /// The limit that a waiting step or workflow needs a permit of.
+  ///
+  /// @param key a hash of [Limit#key]
+  record Wanted(String limit, long key) {
+    static Wanted of(Limit limit) {
+      byte[] key = limit.key.getBytes(StandardCharsets.UTF_8);
+      return new Wanted(limit.name(), UUID.nameUUIDFromBytes(key).getLeastSignificantBits());
+    }
+  }
+
+  /// A place in the backlog of a limit.
+  record Queue(String ticket, Wanted wanted) {}
+
   /// {@return a permit; empty if the limit offers one later}
   ///
   /// @throws StoreException if the limit does not answer now
   static Optional<Permit> acquire(
       WorkflowHandle<?, ?> workflow, Limit limit, String id, Optional<Duration> timeout) {
-    long key =
-        UUID.nameUUIDFromBytes(limit.key.getBytes(StandardCharsets.UTF_8))
-            .getLeastSignificantBits();
+    long key = Wanted.of(limit).key;
     var request =
         new LimitCommand.Acquire(
             new LimitCommand.Ticket(workflow.id(), id, key, limit.priority), timeout);

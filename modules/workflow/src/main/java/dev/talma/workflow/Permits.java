@@ -94,6 +94,21 @@ final class Permits {
     return rate.isEmpty() || begun.count(rate.get(), now) + offered < rate.get().count();
   }
 
+  /// {@return see [LimitCommand.ShowHolders]}
+  List<String> keeping(long key) {
+    boolean isKeyFull =
+        heldByKey.getOrDefault(key, 0) >= rules.runningPerKey().orElse(Integer.MAX_VALUE);
+    boolean isFull = holders.size() >= rules.running().orElse(Integer.MAX_VALUE);
+    boolean isPaused = rules.running().orElse(1) == 0 || rules.runningPerKey().orElse(1) == 0;
+    List<Holder> keeping =
+        holders.values().stream()
+            .filter(it -> isKeyFull ? it.ticket.key() == key : isFull)
+            .toList();
+    return isPaused || keeping.stream().anyMatch(it -> it.isOffer || it.until.isPresent())
+        ? List.of()
+        : keeping.stream().map(it -> it.ticket.workflow().toString()).toList();
+  }
+
   Holder offer(Ticket ticket, Instant now) {
     var holder = new Holder(ticket, ++serial, true, now, Optional.empty());
     add(holder);

@@ -10,7 +10,7 @@ import java.util.Optional;
 ///
 /// @param id see [Workflow#id()]
 /// @param trace the trace in which the workflow was started
-/// @param isCancelled whether somebody has called [WorkflowHandle#cancel()]
+/// @param isCancelled whether a caller or the deadline has cancelled the workflow
 /// @param recipients the actors that have not been told of the end yet
 /// @param frontier what is known of the next call; it may be outdated
 /// @param extras only [WorkflowState] reads and writes this component
@@ -118,6 +118,16 @@ record Progress(
     return frontier
         .filter(stored -> stored.place() == place)
         .orElseGet(() -> Frontier.implied(place, phase() == Phase.STUCK));
+  }
+
+  /// {@return the cancellations of a cancelled workflow}
+  ///
+  /// @param place as for [#frontierAt]
+  Cancels cancels(Extras others, boolean isOverdue, long place) {
+    return others
+        .cancels()
+        .orElseGet(() -> Cancels.NONE.and(isOverdue, 0))
+        .forced(frontierAt(place).isCancelledStuck());
   }
 
   End end() {

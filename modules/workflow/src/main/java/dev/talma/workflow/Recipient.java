@@ -15,6 +15,17 @@ sealed interface Recipient {
   ///
   /// @param key the key of its wait
   record Parent(ActorId actor, String key) implements Recipient {
+    private static final String OF_PIVOT = "pivot";
+
+    /// {@return a parent that has cancelled its child} It also hears when the child passes a pivot.
+    static Parent ofPivot(ActorId actor) {
+      return new Parent(actor, OF_PIVOT);
+    }
+
+    static boolean isOfPivot(String key) {
+      return key.equals(OF_PIVOT);
+    }
+
     /// {@return the key under which a workflow keeps the end of a workflow that it has started}
     ///
     /// @param id the id of the starting workflow

@@ -1,10 +1,12 @@
 package dev.talma.workflow;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /// Compares the calls of one run of the function with the journal. It has no effects.
@@ -12,13 +14,17 @@ final class Replay {
   private final String id;
   private final Lineage lineage;
   private final List<Entry> stored;
-  private final List<Entry> notes;
+  private final List<Pivot> pivots = new ArrayList<>();
   private final Map<Call, Integer> occurrences = new HashMap<>();
   private Optional<Pending> pending;
   private int next;
 
   /// How many calls the function has made, with those that the journal had not.
   private int made;
+
+  /// @param place how many calls stand before the pivot, if the note says it
+  /// @param notePlace how many calls stand before the note
+  private record Pivot(String name, Optional<Integer> place, int notePlace) {}
 
   /// The code makes another call than the journal has.
   static final class MismatchException extends RuntimeException {
@@ -47,7 +53,13 @@ final class Replay {
     this.lineage = lineage;
     this.id = id;
     this.stored = journal.stream().filter(entry -> entry.call().kind().isOfFunction()).toList();
-    this.notes = journal.stream().filter(Entry::isNote).toList();
+    int calls = 0;
+    for (Entry entry : journal) {
+      calls += entry.call().kind().isOfFunction() ? 1 : 0;
+      if (entry.value().is(Encoded.PIVOT)) {
+        pivots.add(new Pivot(entry.call().name(), entry.callsBeforePivot(), calls));
+      }
+    }
     this.pending = pending;
   }
 
@@ -91,8 +103,33 @@ final class Replay {
     }
   }
 
-  boolean has(Entry note) {
-    return notes.stream().anyMatch(note::isLike);
+  int occurrences(Call call) {
+    return occurrences.getOrDefault(call, 0);
+  }
+
+  boolean hasPivot() {
+    return !pivots.isEmpty();
+  }
+
+  boolean hasPivot(String name) {
+    return pivots.stream().anyMatch(it -> it.name.equals(name));
+  }
+
+  /// {@return how many calls stand before the last stored pivot; 0 if there is none}
+  ///
+  /// @param passed the pivots of the code. It knows their places better than an old note does
+  int lastPivot(Set<String> passed) {
+    return pivots.stream()
+        .mapToInt(it -> it.place.orElse(passed.contains(it.name) ? 0 : it.notePlace))
+        .max()
+        .orElse(0);
+  }
+
+  /// Whether an earlier run has begun the last call.
+  boolean wasBegunEarlier(Call call) {
+    Map<String, String> effects = lineage.effects();
+    return !effects.isEmpty()
+        && (effects.containsKey(keyOf(call)) || effects.containsKey(Lineage.keyOfUnnamed(made)));
   }
 
   /// Whether an earlier run has thrown an exception that ends the workflow.
@@ -122,6 +159,9 @@ final class Replay {
             left.remove(lineage.key(id, call, i));
           }
         });
+    for (int i = 1; i <= made && !left.isEmpty(); i++) {
+      left.remove(Lineage.keyOfUnnamed(i));
+    }
     return left.values().stream().distinct().sorted().toList();
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.workflow;
 
+import java.util.Map;
 import java.util.Optional;
 
 /// What a [Runner] tells its [Keeper]. The keeper first appends the new entries of the [Run].
@@ -24,11 +25,14 @@ sealed interface Report {
   /// @param cause the tag for the metrics
   record Stuck(String detail, String cause, Failure failure) implements Report {}
 
-  /// The run has ended, and goes on when a limit offers a permit for this ticket.
-  record Queued(String ticket, WorkflowStatus status) implements Report {}
+  /// The run has ended, and goes on when a limit offers a permit.
+  ///
+  /// @param queue empty if it waits for cancelled [Children] instead
+  record Queued(Optional<Permit.Queue> queue, WorkflowStatus status) implements Report {}
 
   /// The whole workflow has got its permit, and goes on when that is stored.
   record Admitted(Permit permit) implements Report {}
 
-  record Finished(End end) implements Report {}
+  /// @param undone see [Lineage#undone()]
+  record Finished(End end, Map<String, Lineage.Undone> undone) implements Report {}
 }

@@ -37,6 +37,13 @@ record RetryRule(Kind kind, Retry retry, Last last) {
     return call.attempts() == FINAL || (last == Last.FAIL && isExhausted(call));
   }
 
+  /// Whether the next attempt begins now. A deploy can take away the reason to wait for help.
+  boolean isDue(Pending call, Instant now) {
+    return call.failure().isEmpty()
+        || call.isDue(now)
+        || (call.waitsForHelp() && !(last == Last.WAIT_FOR_HELP && isExhausted(call)));
+  }
+
   boolean isStuck(Pending call) {
     return isExhausted(call) && !isOver(call);
   }

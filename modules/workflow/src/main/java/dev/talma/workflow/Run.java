@@ -59,15 +59,7 @@ final class Run {
   /// The message of a runner: all that it has reported is stored.
   ///
   /// @param arrivals the entries that have arrived since the last such message
-  record Signal(List<Entry> arrivals, Cancel cancel) {}
-
-  /// Whether a workflow was cancelled.
-  enum Cancel {
-    NO,
-    YES,
-    /// The function cannot escape this cancellation by having caught an earlier one.
-    WHILE_STUCK
-  }
+  record Signal(List<Entry> arrivals, Cancels cancel) {}
 
   /// What the keeper has to store.
   ///

@@ -23,7 +23,7 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
         (link, instruments) -> {
           End end = isAdmitted(link) ? executeUntilEnd(link, instruments) : End.CANCELLED_IN_QUEUE;
           link.requireLive();
-          run.leave(new Report.Finished(end));
+          run.leave(new Report.Finished(end, link.undone));
         });
   }
 
@@ -56,12 +56,18 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
     if (!self.type().hasLimit() || start.extras().permit().isPresent()) {
       return true;
     }
-    if (link.cancel() != Run.Cancel.NO) { // undos need no permit
-      return Entry.callsIn(start.journal()) > 0
-          || start.progress().pending().isPresent()
-          || run.next() != Frontier.Next.NOT_BEGUN;
+    boolean hasBegun =
+        Entry.callsIn(start.journal()) > 0
+            || start.progress().pending().isPresent()
+            || run.next() != Frontier.Next.NOT_BEGUN
+            || !link.lineage.effects().isEmpty();
+    if (link.cancel().isCancelled() && !hasBegun) {
+      return false;
     }
     Limit limit = self.type().limitOf(input(link));
+    if (!link.cancel().isCancelled()) { // a wrong bound keeps no undo from running
+      link.requireDeclared(limit, "the workflow");
+    }
     link.exchange(
         new Report.Admitted(
             link.request(limit, start.progress().id(), Optional.empty(), "the workflow")));

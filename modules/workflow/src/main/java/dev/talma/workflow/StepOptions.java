@@ -1,7 +1,9 @@
 package dev.talma.workflow;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// The options of a step or an ask: its attempts, the undo that is tied to it, and its limit.
 ///
@@ -23,21 +25,27 @@ public final class StepOptions<T> {
   final Optional<Limit> limit;
   final boolean isInterruptible;
 
+  /// Empty if the program has not said which undos take the step back.
+  final Optional<Set<String>> undoneBy;
+
   private StepOptions(
       Retry retry,
       Optional<Workflow.Undo<T>> undo,
       Optional<Boolean> waitsForHelp,
       Optional<Limit> limit,
-      boolean isInterruptible) {
+      boolean isInterruptible,
+      Optional<Set<String>> undoneBy) {
     this.retry = Objects.requireNonNull(retry, "retry");
     this.undo = undo;
     this.waitsForHelp = waitsForHelp;
     this.limit = limit;
     this.isInterruptible = isInterruptible;
+    this.undoneBy = undoneBy;
   }
 
   static <T> StepOptions<T> of(Retry retry, Optional<Boolean> waitsForHelp) {
-    return new StepOptions<>(retry, Optional.empty(), waitsForHelp, Optional.empty(), false);
+    return new StepOptions<>(
+        retry, Optional.empty(), waitsForHelp, Optional.empty(), false, Optional.empty());
   }
 
   /// {@return options with these attempts, and without an undo}
@@ -68,7 +76,8 @@ public final class StepOptions<T> {
         Optional.of(Objects.requireNonNull(code, "code")),
         waitsForHelp,
         limit,
-        isInterruptible);
+        isInterruptible,
+        undoneBy);
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], and with a limit}
@@ -79,8 +88,8 @@ public final class StepOptions<T> {
     return StepOptions.<T>retry(Retry.standard()).withLimit(value);
   }
 
-  /// {@return a copy in which each attempt needs a permit} Between two attempts, the step holds
-  /// none.
+  /// {@return a copy in which each attempt needs a permit, also each attempt of its undo} Between
+  /// two attempts, the step holds none.
   ///
   /// @param value the limit, perhaps with a [key][Limit#key] and a [priority][Limit#priority]
   public StepOptions<T> withLimit(Limit value) {
@@ -89,13 +98,44 @@ public final class StepOptions<T> {
         undo,
         waitsForHelp,
         Optional.of(Objects.requireNonNull(value, "limit")),
-        isInterruptible);
+        isInterruptible,
+        undoneBy);
   }
 
   /// {@return a copy whose running attempt is interrupted if the workflow is cancelled or fails} By
   /// default, the attempt finishes first.
   public StepOptions<T> interruptible() {
-    return new StepOptions<>(retry, undo, waitsForHelp, limit, true);
+    return new StepOptions<>(retry, undo, waitsForHelp, limit, true, undoneBy);
+  }
+
+  /// {@return options with the [standard attempts][Retry#standard()], for a step that the undo of
+  /// another step takes back, too}
+  ///
+  /// @param undo see [#withUndoneBy]
+  /// @param <T> the type of the step's result
+  public static <T> StepOptions<T> undoneBy(String undo) {
+    return StepOptions.<T>retry(Retry.standard()).withUndoneBy(undo);
+  }
+
+  /// {@return options with the [standard attempts][Retry#standard()], for a step that no undo takes
+  /// back} See [#withUndoneBy].
+  ///
+  /// @param <T> the type of the step's result
+  public static <T> StepOptions<T> neverUndone() {
+    return StepOptions.<T>retry(Retry.standard()).withUndoneBy();
+  }
+
+  /// {@return a copy that says which undos take this step back, too} For example, voiding an
+  /// authorization also voids its capture. If one of them has run, a
+  /// [restart][WorkflowHandle#restart()] gives this step a new idempotency key. Otherwise the step
+  /// keeps its key. Without this option, a step that has succeeded after an undone one needs the
+  /// answer of an operator.
+  ///
+  /// @param undos the names of the undos; none if no undo takes the step back. A tied undo has the
+  ///   name of its step
+  public StepOptions<T> withUndoneBy(String... undos) {
+    return new StepOptions<>(
+        retry, undo, waitsForHelp, limit, isInterruptible, Optional.of(Set.copyOf(List.of(undos))));
   }
 
   Retry attempts() {

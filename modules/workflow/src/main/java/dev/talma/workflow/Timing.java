@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 ///
 /// @param begin the first attempt, or the begin of the wait, in milliseconds since 1970
 /// @param millis the time until the result, with the pauses between attempts
-/// @param attempts 0 for an entry that is no step
+/// @param attempts 0 for an entry that is no step, but see [Entry#pivot]
 record Timing(long begin, long millis, int attempts) {
   private static final char SEPARATOR = 0x1f;
   private static final Pattern SUFFIX =

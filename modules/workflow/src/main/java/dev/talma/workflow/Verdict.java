@@ -20,7 +20,7 @@ enum Verdict {
   STUCK;
 
   static Verdict of(Call.Kind kind, Throwable thrown) {
-    if (!(thrown instanceof Exception)) {
+    if (!(thrown instanceof Exception) || Misuse.hasCaused(thrown)) {
       return STUCK;
     }
     return switch (kind) {

@@ -299,7 +299,8 @@ public interface Workflow {
   ///
   /// The workflow ends only after its parallel steps. If one fails, and the function has never
   /// waited for it, the workflow fails. If the workflow fails or is cancelled, they get no further
-  /// attempts, and the undos wait for the running ones.
+  /// attempts, and the undos wait for the running ones. After the function has returned, a
+  /// deadline undoes nothing: it only cancels the steps that have lost a wait.
   ///
   /// @param name names the step in the journal
   /// @param type the type of the result
@@ -334,7 +335,9 @@ public interface Workflow {
     return async(name, type, code, StepOptions.retry(Retry.standard()));
   }
 
-  /// As [#start], but the other workflow is cancelled if this one fails or is cancelled.
+  /// As [#start], but the other workflow is cancelled if this one fails or is cancelled. The undos
+  /// of this workflow wait for its end. If it is open and has passed its [#pivot], a cancellation of
+  /// this workflow is too late, and after a failure this workflow is stuck before its first undo.
   ///
   /// @param type the type of the other workflow
   /// @param name its name

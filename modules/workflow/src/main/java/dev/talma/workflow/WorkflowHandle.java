@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -124,7 +125,7 @@ public final class WorkflowHandle<I, R> {
   /// workflow that has not begun ends at once.
   ///
   /// @throws IllegalStateException if the workflow was not started, or has passed its [point of no
-  ///   return][Workflow#pivot]
+  ///   return][Workflow#pivot], or a child has refused an earlier cancellation
   public void cancel() {
     require(ask(new Command.Cancel(), "the cancellation").refusal());
   }
@@ -176,9 +177,26 @@ public final class WorkflowHandle<I, R> {
   /// undone or refused. After a timeout, look at the [#status()] before you repeat the call.
   ///
   /// @throws IllegalStateException if the workflow runs, is done, was forked, has passed its point
-  ///   of no return, or has not finished its undos
+  ///   of no return, or has not finished its undos. Also if Talma cannot know whether the effect of
+  ///   a step stands: the message names these steps, for [#restart(Set, Set)]
   public void restart() {
     require(ask(new Command.RestartNow(UUID.randomUUID().toString()), "the restart").refusal());
+  }
+
+  /// As [#restart()], with what you know of the steps. A name means all steps with this name, and
+  /// an idempotency key means one step.
+  ///
+  /// @param undone the steps whose effects were taken back; they get new keys
+  /// @param standing the steps whose effects stand; they keep their keys
+  /// @throws IllegalStateException as for [#restart()], and if a name means no step
+  public void restart(Set<String> undone, Set<String> standing) {
+    rerun(Optional.empty(), undone, standing, "the restart");
+  }
+
+  private void rerun(
+      Optional<Command.ForkAs> fork, Set<String> undone, Set<String> standing, String what) {
+    String id = UUID.randomUUID().toString();
+    require(ask(new Command.Rerun(id, fork, undone, standing, false), what).refusal());
   }
 
   /// Lets a new workflow go on in the place of this one. It keeps the results before a step, and
@@ -191,11 +209,27 @@ public final class WorkflowHandle<I, R> {
   /// @return the new workflow
   /// @throws IllegalStateException if there is no such step, the name is taken, a kept step was
   ///   undone, or the step is before the point of no return. Also if this workflow runs, has
-  ///   another fork, or has not finished its undos
+  ///   another fork, or has not finished its undos, and if Talma cannot know whether the effect of a
+  ///   step stands
   public WorkflowHandle<I, R> fork(String fork, String step) {
     WorkflowHandle<I, R> other = type.on(system, fork);
     require(
         ask(new Command.ForkAs(fork, Objects.requireNonNull(step, "step")), "the fork").refusal());
+    return other;
+  }
+
+  /// As [#fork(String, String)], with what you know of the steps.
+  ///
+  /// @param fork the name of the new workflow
+  /// @param step the first step that runs again
+  /// @param undone as for [#restart(Set, Set)]
+  /// @param standing as for [#restart(Set, Set)]
+  /// @return the new workflow
+  public WorkflowHandle<I, R> fork(
+      String fork, String step, Set<String> undone, Set<String> standing) {
+    WorkflowHandle<I, R> other = type.on(system, fork);
+    var request = new Command.ForkAs(fork, Objects.requireNonNull(step, "step"));
+    rerun(Optional.of(request), undone, standing, "the fork");
     return other;
   }
 
@@ -232,7 +266,8 @@ public final class WorkflowHandle<I, R> {
   }
 
   /// Waits for the end of the workflow. If this handle has [started][#start(Connection, Object)] it
-  /// within a transaction, this method also waits for that start.
+  /// within a transaction, this method also waits for that start. If a [fork][#fork] has taken the
+  /// place of the open workflow, the end is that of the fork.
   ///
   /// @param timeout the longest wait; positive
   /// @return the result
@@ -254,18 +289,24 @@ public final class WorkflowHandle<I, R> {
         : new IllegalStateException(end.explain(this));
   }
 
+  /// A fork abandons its origin, which passes each later question on. So an abandoned end counts
+  /// only when it has come twice.
   private End awaitEnd(Duration timeout) {
     long begin = System.nanoTime();
     Duration left = timeout;
+    Optional<End> former = Optional.empty();
     while (true) {
       End end = ask(new Command.AwaitEnd(), left);
       left = timeout.minusNanos(System.nanoTime() - begin).minus(PAUSE);
-      if (!expectsStart
-          || end.status().phase() != WorkflowStatus.Phase.NOT_STARTED
-          || !left.isPositive()) {
+      WorkflowStatus.Phase phase = end.status().phase();
+      if (phase == WorkflowStatus.Phase.ABANDONED && !former.equals(Optional.of(end))) {
+        former = Optional.of(end);
+        left = left.isPositive() ? left : timeout;
+      } else if (expectsStart && phase == WorkflowStatus.Phase.NOT_STARTED && left.isPositive()) {
+        LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
+      } else {
         return end;
       }
-      LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
     }
   }
 

@@ -5,6 +5,9 @@ import dev.talma.spi.BehaviourContext;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -62,9 +65,16 @@ final class WorkflowState {
 
   void save(Progress next) {
     progress = next;
+    if (next.phase() != Phase.WAITING && extras.deadlock().isPresent()) {
+      extras = extras.withDeadlock(Optional.empty());
+    }
+    Optional<WorkflowStatus> shown =
+        extras
+            .deadlock()
+            .map(advice -> WorkflowStatus.of(Phase.STUCK, advice))
+            .or(() -> parallel.map(this::combined));
     Progress whole =
-        next.with(parallel.map(this::combined).orElse(next.status()))
-            .with(extras.withOwn(parallel.map(_ -> next.status())));
+        next.with(shown.orElse(next.status())).with(extras.withOwn(shown.map(_ -> next.status())));
     if (!whole.equals(stored)) {
       stored = whole;
       ctx.save(whole);
@@ -122,11 +132,42 @@ final class WorkflowState {
     }
   }
 
-  Run.Cancel cancel() {
-    if (!progress.isCancelled()) {
-      return Run.Cancel.NO;
+  Cancels cancel() {
+    return progress.isCancelled()
+        ? progress.cancels(extras, notebook.note(Encoded.OVERDUE).isPresent(), notebook.calls())
+        : Cancels.NONE;
+  }
+
+  /// Whether a cancellation is on its way to the function.
+  boolean isCancelDue() {
+    return progress.isCancelled()
+        && !notebook.hasEnding()
+        && !isPastPivot()
+        && cancel().isDue(notebook.cancellations(), notebook.note(Encoded.RETURNED).isPresent());
+  }
+
+  /// Whether the workflow has passed a pivot, or knows that a child has.
+  boolean isPastPivot() {
+    return notebook.note(Encoded.PIVOT).or(() -> notebook.note(Encoded.TOO_LATE)).isPresent();
+  }
+
+  /// {@return the children whose ends have not arrived}
+  List<String> openChildren() {
+    Map<String, String> open = new LinkedHashMap<>();
+    Map<Call, Integer> starts = new HashMap<>();
+    for (Entry entry : notebook.entries()) {
+      if (entry.isStart()) {
+        int number = starts.merge(entry.call(), 1, Integer::sum);
+        if (entry.value().equals(Encoded.CHILD)) {
+          open.put(
+              Recipient.Parent.keyOfStart(progress.id(), entry.call(), number),
+              entry.call().name());
+        }
+      } else if (entry.call().kind() == Call.Kind.ENDED) {
+        open.remove(entry.call().name());
+      }
     }
-    return frontier().cancel();
+    return List.copyOf(open.values());
   }
 
   void delete() {

@@ -152,7 +152,7 @@ public final class WorkflowType<I, R> {
 
   /// {@return a copy of this type whose workflows are [cancelled][WorkflowHandle#cancel()] after a
   /// time} The time begins at the start, the restart or the fork. Open workflows keep their
-  /// deadlines.
+  /// deadlines. A function that has returned is not cancelled.
   ///
   /// @param value a positive duration
   public WorkflowType<I, R> withDeadline(Duration value) {

@@ -119,7 +119,9 @@ class ProgressTest {
 
   @Test
   void emptyExtrasAreNotStored() {
-    Extras extras = Extras.NONE.withTicket(Optional.of("ticket"));
+    Extras extras =
+        Extras.NONE.withTicket(
+            Optional.of(new Permit.Queue("ticket", new Permit.Wanted("limit", 0))));
     assertEquals(Optional.of(extras), FULL.with(extras).extras());
     assertEquals(FULL, FULL.with(extras).with(Extras.NONE));
   }

@@ -56,8 +56,8 @@ class ReplayTest {
             note.at(Instant.EPOCH));
     assertEquals(Optional.of(PAID.value()), replay.next(PAY));
     assertTrue(replay.isAtEnd());
-    assertTrue(replay.has(note));
-    assertFalse(replay.has(Entry.note(Encoded.CLOSED, "pay")));
+    assertTrue(replay.hasPivot("pay"));
+    assertFalse(replay.hasPivot("ship"));
   }
 
   @Test
@@ -128,10 +128,11 @@ class ReplayTest {
     var lineage =
         new Lineage(
             Map.of(Replay.key("order", PAY, 1), "replaced"),
-            Optional.of(new Lineage.Past("order", 2, Set.of(), effects)),
+            Optional.of(new Lineage.Past("order", 2, Set.of(), effects, Set.of())),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            Map.of());
     Replay replay = new Replay("order", lineage, List.of(), Optional.empty());
     assertEquals(List.of("parcel", "payment"), replay.unreached());
     assertEquals("replaced", keyOfNext(replay, PAY));

@@ -9,6 +9,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -249,6 +251,88 @@ class LimitsTest extends Office {
   }
 
   @Test
+  @Tag("WF-29")
+  void retryAddsNoSecondTicketAlsoAfterCrash() {
+    use(NONE.withMaxRunning(0));
+    queue("a1");
+    for (int i = 0; i < 2; i++) {
+      job("a1").retry();
+      await(job("a1"), Phase.WAITING, "a permit");
+      assertEquals(1, limit.status(system()).waiting());
+      crashAndRestart();
+    }
+    gate.open();
+    limit.withMaxRunning(1).applyTo(system());
+    assertEquals("ok", job("a1").result(LONG));
+  }
+
+  @Test
+  @Tag("WF-31")
+  void undoWaitsForThePermitOfItsStep() {
+    use(NONE);
+    gate.open();
+    Workflow.Body<String, String> call = code;
+    start((input, flow) -> call.run(input, flow) + flow.receive(Note.class));
+    await(Phase.WAITING, "Note");
+    limit.withMaxRunning(0).applyTo(system());
+    job().cancel();
+    await(Phase.WAITING, "a permit of the limit \"calls\" for the undo");
+    crashAndRestart();
+    limit.withMaxRunning(1).applyTo(system());
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("1", "undo"), effects);
+  }
+
+  @Test
+  @Tag("WF-31")
+  void onlyBoundThatWouldBeIgnoredIsRefused() {
+    Limit declared = NONE.withMaxRunning(5).withRate(10, Duration.ofSeconds(1));
+    use(declared);
+    gate.open();
+    int number = 0;
+    for (Limit looser :
+        List.of(
+            NONE,
+            declared.withMaxRunning(6),
+            NONE.withMaxRunningPerKey(5),
+            NONE.withRatePerKey(600, Duration.ofMinutes(1)))) {
+      limit = looser;
+      assertEquals("ok", job("a" + ++number).start("in").result(LONG));
+    }
+    for (Limit lower :
+        List.of(
+            declared.withMaxRunning(4),
+            declared.withMaxRunningPerKey(2),
+            NONE.withRate(599, Duration.ofMinutes(1)))) {
+      limit = lower;
+      await(job("a" + ++number).start("in"), Phase.STUCK, "only those in withTypes count");
+      assertEquals(Cancellation.CANCELLED, job("a" + number).cancel(LONG));
+    }
+    assertEquals(List.of("a1", "a2", "a3", "a4"), effects);
+  }
+
+  @Test
+  @Tag("WF-31")
+  void attemptThatOutlastsItsTimeLimitIsReportedUntilItReturns() {
+    use(NONE);
+    var begun = new CompletableFuture<Boolean>();
+    var release = new CompletableFuture<String>();
+    start(
+        (_, flow) ->
+            flow.step(
+                "deaf",
+                String.class,
+                Retry.upTo(1).withTimeout(Duration.ofSeconds(5)),
+                _ -> begun.complete(true) + release.join()));
+    begun.join();
+    advanceUntil("it is reported", () -> !system().problems().now().isEmpty());
+    assertContains("hung_steps", system().problems().now());
+    assertContains("the step \"deaf\" of job:1", system().problems().now());
+    release.complete("late");
+    Await.until("the problem is over", PATIENCE, () -> system().problems().now().isEmpty());
+  }
+
+  @Test
   @Tag("WF-27")
   void restartedStepThatWaitsForItsPermitKeepsItsUndo() {
     use(NONE);
@@ -259,7 +343,10 @@ class LimitsTest extends Office {
     limit.withMaxRunning(0).applyTo(system());
     job().restart();
     await(Phase.WAITING, "a permit");
-    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
+    job().cancel();
+    await(Phase.WAITING, "for the undo");
+    limit.withMaxRunning(1).applyTo(system());
+    await(Phase.CANCELLED, "");
     assertEquals(List.of("1", "undo"), effects);
   }
 }

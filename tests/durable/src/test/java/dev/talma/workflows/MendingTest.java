@@ -1,9 +1,11 @@
 package dev.talma.workflows;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.testkit.Await;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -227,6 +230,23 @@ class MendingTest extends Office {
     await(job("child"), Phase.ABANDONED, "job:again");
     assertEquals(List.of("quote", "charge", "ship", "ship"), effects);
     assertEquals(List.of(1), distinctKeys("ship"));
+  }
+
+  @Test
+  @Tag("WF-27")
+  void callerThatWaitsForTheResultFollowsTheForks() {
+    type = type.withWaitingForHelp();
+    var first = start(this::order);
+    await(Phase.STUCK, "waits for help");
+    var result = new FutureTask<>(() -> first.result(LONG));
+    Thread caller = Thread.startVirtualThread(result);
+    Await.until("the caller waits", PATIENCE, () -> caller.getState().name().endsWith("WAITING"));
+    var second = first.fork("2", "ship");
+    await(second, Phase.STUCK, "waits for help");
+    isDown = false;
+    second.fork("3", "ship");
+    assertEquals("ship", assertDoesNotThrow(() -> result.get()));
+    assertEquals("ship", first.result(LONG));
   }
 
   @Test

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +45,11 @@ class ParallelTest extends Office {
   private String held(String name) throws InterruptedException {
     gate.pass();
     return effect(name);
+  }
+
+  private String stored() {
+    var store = system().settings().store().orElseThrow();
+    return store.read(new ActorId("job", "1")).orElseThrow().state().orElseThrow();
   }
 
   private StepOptions<String> undone(String name) {
@@ -217,6 +223,98 @@ class ParallelTest extends Office {
     crashAndRestart();
     time.advance(Duration.ofDays(2));
     await(Phase.CANCELLED, "Its deadline has passed");
+    assertEquals(List.of("undo a a"), effects);
+  }
+
+  @Test
+  @Tag("WF-31")
+  void deadlineOnlyEndsTheWaitForLosersAfterTheReturn() {
+    type = type.withDeadline(Duration.ofDays(2));
+    StepOptions<String> patient = Retry.upTo(1).thenWaitForHelp();
+    Workflow.Step<String> down =
+        _ -> {
+          if (!effects.contains("repaired")) {
+            throw new IOException("down");
+          }
+          return "sent";
+        };
+    start(
+        (_, flow) -> {
+          flow.step("a", String.class, _ -> "a", undone("a"));
+          flow.any(
+              flow.async("quote", String.class, down, patient), flow.timer("now", Duration.ZERO));
+          flow.async("mail", String.class, down, patient);
+          return "shipped";
+        });
+    await(Phase.STUCK, "waits for help");
+    Await.until(
+        "both have failed", PATIENCE, () -> stored().split("waits for help", -1).length > 3);
+    time.advance(Duration.ofDays(2));
+    crashAndRestart();
+    await(Phase.STUCK, "waits for help");
+    effect("repaired");
+    job().retry();
+    assertEquals("shipped", job().result(LONG));
+    assertEquals(List.of("repaired"), effects);
+  }
+
+  @Test
+  @Tag("WF-31")
+  void callerAndDeadlineEachCancelOnce() {
+    type = type.withDeadline(Duration.ofDays(2));
+    start(
+        (_, flow) -> {
+          try {
+            return flow.receive(Approved.class).by();
+          } catch (Exception _) {
+            return flow.receive(Note.class).text();
+          }
+        });
+    job("2").start("in");
+    await(Phase.WAITING, "Approved");
+    job().cancel();
+    await(Phase.WAITING, "Note");
+    assertEquals(Cancellation.SWALLOWED, job().cancel(Duration.ZERO));
+    await(job("2"), Phase.WAITING, "Approved");
+    crashAndRestart();
+    time.advance(Duration.ofDays(2));
+    await(Phase.CANCELLED, "Its deadline has passed");
+    await(job("2"), Phase.WAITING, "Note");
+    assertEquals(Cancellation.CANCELLED, job("2").cancel(LONG));
+  }
+
+  @Test
+  @Tag("WF-31")
+  void misuseInsideStepIsStuckEvenIfItsCodeCatchesIt() {
+    List<Function<Workflow, Object>> mistakes =
+        List.of(
+            flow -> flow.step("inner", String.class, _ -> "x"),
+            flow -> {
+              flow.progress(new Note("without withProgress"));
+              return "";
+            },
+            flow -> {
+              flow.attempt().checkpoint(Thread.class, Thread.currentThread());
+              return "";
+            });
+    code =
+        (input, flow) -> {
+          flow.step("a", String.class, _ -> "a", undone("a"));
+          Workflow.Step<String> fallback =
+              _ -> {
+                try {
+                  return mistakes.get(Integer.parseInt(input)).apply(flow).toString();
+                } catch (Exception hidden) {
+                  throw new WorkflowFailedException("fallback: " + hidden);
+                }
+              };
+          return flow.async("outer", String.class, fallback).get();
+        };
+    await(job("0").start("0"), Phase.STUCK, "use flow.child");
+    await(job("1").start("1"), Phase.STUCK, "withProgress");
+    await(job("2").start("2"), Phase.STUCK, "Thread");
+    assertEquals(List.of(), effects);
+    assertEquals(Cancellation.CANCELLED, job("0").cancel(LONG));
     assertEquals(List.of("undo a a"), effects);
   }
 

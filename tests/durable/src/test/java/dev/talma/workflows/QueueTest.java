@@ -97,10 +97,9 @@ class QueueTest extends Office {
     job("b").start("in");
     for (int restart = 0; restart < 5; restart++) {
       system().actor(type.actors(), "b").kill();
-      // This reaches the next actor, so no kill is left that could hit the admission.
-      job("b").start("in");
       assertEquals("RUNNING: queued by withMaxRunning", job("b").status().toString());
     }
+    system().actor(type.actors(), "b").kill();
     gate.open();
     awaitEffects("a", "b");
   }

@@ -1,0 +1,98 @@
+package dev.talma.internal;
+
+import dev.talma.durable.Intervention;
+import dev.talma.internal.Operation.Verb;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The restart or fork of a workflow, with what an operator says of its steps.
+///
+/// @param fork the name of the fork; the empty text for a restart
+/// @param step the first step that runs again in the fork
+public record Rerun(
+    String workflow,
+    String fork,
+    String step,
+    Set<String> undone,
+    Set<String> standing,
+    boolean isPreview) {
+
+  /// @throws IllegalStateException if the change is no restart and no fork
+  public static Rerun of(Intervention wanted) {
+    return Operation.of(wanted)
+        .filter(it -> Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN).contains(it.verb()))
+        .map(Rerun::of)
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "Only a restart or a fork runs steps again, and this is: " + wanted));
+  }
+
+  static Rerun of(Operation operation) {
+    List<String> given =
+        Stream.concat(operation.arguments().stream(), Stream.generate(() -> "")).limit(6).toList();
+    return new Rerun(
+        given.get(0),
+        given.get(1),
+        given.get(2),
+        split(given.get(3)),
+        split(given.get(4)),
+        Boolean.parseBoolean(given.get(5)));
+  }
+
+  public Rerun withSteps(Set<String> undoneSteps, Set<String> standingSteps) {
+    return new Rerun(workflow, fork, step, undoneSteps, standingSteps, isPreview);
+  }
+
+  public Rerun asPreview() {
+    return new Rerun(workflow, fork, step, undone, standing, true);
+  }
+
+  /// {@return the change} Without answers, it has a verb that older nodes know.
+  public Intervention toIntervention(String type, String by) {
+    if (undone.isEmpty() && standing.isEmpty() && !isPreview) {
+      return fork.isEmpty() && step.isEmpty()
+          ? Verb.RESTART.of(type, by, workflow)
+          : Verb.FORK.of(type, by, workflow, fork, step);
+    }
+    return Verb.RERUN.of(
+        type,
+        by,
+        workflow,
+        fork,
+        step,
+        joined(undone),
+        joined(standing),
+        Boolean.toString(isPreview));
+  }
+
+  String describe(String type) {
+    Intervention plain =
+        new Rerun(workflow, fork, step, Set.of(), Set.of(), false).toIntervention(type, "");
+    return (isPreview ? "show what it would do to " : "")
+        + plain
+        + (undone.isEmpty() ? "" : ", with " + undone.stream().sorted().toList() + " as undone")
+        + (standing.isEmpty()
+            ? ""
+            : ", with " + standing.stream().sorted().toList() + " as standing");
+  }
+
+  private static String joined(Set<String> names) {
+    return names.stream()
+        .sorted()
+        .map(it -> URLEncoder.encode(it, StandardCharsets.UTF_8) + ",")
+        .collect(Collectors.joining());
+  }
+
+  private static Set<String> split(String names) {
+    List<String> parts = List.of(names.split(",", -1));
+    return parts.subList(0, parts.size() - 1).stream()
+        .map(it -> URLDecoder.decode(it, StandardCharsets.UTF_8))
+        .collect(Collectors.toSet());
+  }
+}

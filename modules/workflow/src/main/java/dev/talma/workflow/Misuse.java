@@ -1,0 +1,20 @@
+package dev.talma.workflow;
+
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// A call of [Workflow] from a thread that may not make it. If it reaches the code of a step, the
+/// workflow is stuck, and the step has not failed.
+final class Misuse extends IllegalStateException {
+  private static final long serialVersionUID = 1L;
+
+  Misuse(String message) {
+    super(message);
+  }
+
+  static boolean hasCaused(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(20)
+        .anyMatch(Misuse.class::isInstance);
+  }
+}

@@ -1,0 +1,197 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.durable.ActorId;
+import dev.talma.testkit.Gate;
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.Limit;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowCancelledException;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Where the pivots and permits of children meet those of their parents.
+@ParameterizedClass
+@MethodSource("setups")
+@Tag("WF-31")
+class ChildrenTest extends Office {
+  private final Gate gate = Gate.closed("step", PATIENCE);
+
+  @AfterEach
+  void openGate() {
+    gate.open();
+  }
+
+  private void charge(Workflow flow) {
+    flow.run("charge", _ -> effect("charge"), StepOptions.undo((_, _) -> effect("refund")));
+  }
+
+  private String ship(Workflow flow) {
+    flow.pivot("handed over");
+    step(flow, "ship");
+    return flow.receive(Note.class).text();
+  }
+
+  @Test
+  void pivotOfOpenGrandchildMakesCancellationTooLate() {
+    start(
+        (input, flow) ->
+            switch (input) {
+              case "in" -> {
+                charge(flow);
+                yield flow.child(type, "child", "middle").get();
+              }
+              case "middle" -> flow.child(type, "grandchild", "ship").get();
+              default -> ship(flow);
+            });
+    await(job("grandchild"), Phase.WAITING, "Note");
+    await(job("child"), Phase.WAITING, "grandchild");
+    job().cancel();
+    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
+    assertContains("job:grandchild", assertThrows(IllegalStateException.class, job()::cancel));
+    crashAndRestart();
+    job("grandchild").deliver("1", new Note("delivered"));
+    assertEquals("delivered", job().result(LONG));
+    assertEquals(List.of("charge", "ship"), effects);
+  }
+
+  @Test
+  void childThatShipsAfterTheCancellationLeavesTheDecisionToAnOperator() {
+    start(
+        (input, flow) -> {
+          if (input.equals("in")) {
+            flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effect("refund")));
+            return flow.child(type, "child", "ship").get();
+          }
+          flow.run("pack", _ -> gate.pass());
+          return ship(flow);
+        });
+    gate.awaitArrival();
+    await(Phase.WAITING, "child");
+    job().cancel();
+    await(Phase.WAITING, "the cancellation of \"job:child\"");
+    gate.open();
+    await(Phase.STUCK, "\"job:child\" has passed a point of no return");
+    assertEquals(Cancellation.TOO_LATE, job().cancel(Duration.ZERO));
+    job().restart();
+    job("child").deliver("1", new Note("delivered"));
+    assertEquals("delivered", job().result(LONG));
+    assertEquals(List.of("ship"), effects);
+  }
+
+  @Test
+  void failedParentUndoesNothingUntilTheOperatorSkipsItsChildren() {
+    start(
+        (input, flow) -> {
+          if (!input.equals("in")) {
+            return ship(flow);
+          }
+          charge(flow);
+          flow.child(type, "child", "ship");
+          flow.receive(Approved.class);
+          throw new WorkflowFailedException("fraud");
+        });
+    await(job("child"), Phase.WAITING, "Note");
+    job().deliver("1", new Approved("Ada"));
+    await(Phase.STUCK, "Nothing is undone");
+    crashAndRestart();
+    assertEquals(List.of("charge", "ship"), effects);
+    job().skipUndo("children");
+    await(Phase.FAILED, "was not cancelled");
+    assertEquals(List.of("charge", "ship", "refund"), effects);
+  }
+
+  @Test
+  void undosOfParentFollowThoseOfItsChildAndEndedChildRefusesNothing() {
+    start(
+        (input, flow) -> {
+          switch (input) {
+            case "in" -> {
+              charge(flow);
+              flow.child(type, "mail", "mail");
+              flow.receive(Approved.class);
+              return flow.child(type, "child", "room").get();
+            }
+            case "mail" -> {
+              flow.pivot("sent");
+              return "sent";
+            }
+            default -> {
+              flow.undo("room", _ -> effect("room is free"));
+              return flow.receive(Note.class).text();
+            }
+          }
+        });
+    await(job("mail"), Phase.DONE, "");
+    await(Phase.WAITING, "Approved");
+    job().deliver("1", new Approved("Ada"));
+    await(job("child"), Phase.WAITING, "Note");
+    advanceUntil("the parent has the end of the mail", () -> entries().contains("ENDED"));
+    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
+    assertEquals(List.of("charge", "room is free", "refund"), effects);
+  }
+
+  private String entries() {
+    var id = new ActorId("job", "1");
+    return system().settings().store().orElseThrow().entries(id, 0, 99).toString();
+  }
+
+  @Test
+  void childGoesOnIfItsParentCatchesTheCancellation() {
+    start(
+        (input, flow) -> {
+          if (!input.equals("in")) {
+            return flow.receive(Note.class).text();
+          }
+          var child = flow.child(type, "child", "part");
+          try {
+            return child.get();
+          } catch (WorkflowCancelledException _) {
+            return step(flow, "caught") + " " + child.get();
+          }
+        });
+    await(Phase.WAITING, "child");
+    job().cancel();
+    awaitEffects("caught");
+    job("child").deliver("1", new Note("and done"));
+    assertEquals("caught and done", job().result(LONG));
+  }
+
+  @Test
+  void parentsAreStuckOnlyWhileTheyHoldAllPermits() {
+    Limit scans = Limit.of("scans").withMaxRunning(2);
+    otherTypes.add(scans.actors());
+    type = type.withLimit(_ -> scans);
+    code =
+        (input, flow) ->
+            flow.receive(Note.class).text().equals("leaf") || input.equals("leaf")
+                ? "end"
+                : flow.child(type, flow.name() + "/sub", "leaf").get();
+    await(job("a").start("in"), Phase.WAITING, "Note");
+    await(job("b").start("in"), Phase.WAITING, "Note");
+    job("a").deliver("1", new Note("folder"));
+    await(job("a/sub"), Phase.WAITING, "a permit");
+    for (int audit = 0; audit < 10; audit++) { // b can still end by itself
+      time.advance(Duration.ofSeconds(2));
+      await(job("a"), Phase.WAITING, "a/sub");
+    }
+    job("b").deliver("1", new Note("folder"));
+    advanceUntil("both are stuck", () -> type.list(system(), Phase.STUCK, "", 9).size() == 2);
+    crashAndRestart();
+    await(job("a"), Phase.STUCK, "a permit of the limit \"scans\", whose holders all wait");
+    scans.withMaxRunning(3).applyTo(system());
+    job("a/sub").deliver("1", new Note("leaf"));
+    job("b/sub").deliver("1", new Note("leaf"));
+    assertEquals("endend", job("a").result(LONG) + job("b").result(LONG));
+  }
+}
