@@ -65,6 +65,25 @@ final class Requests {
     return results.stream().allMatch(Result::isDone) ? 0 : 1;
   }
 
+  /// Restarts or forks a workflow, or prints what that would do. {@return the exit code}
+  int rerun(Change change, boolean isPreview, StoreAdmin store, Output output)
+      throws InterruptedException {
+    if (!isPreview) {
+      return make(List.of(change), store, output);
+    }
+    Result result =
+        await(List.of(new Change(change.wanted.asPreview(), change.name)), store).getFirst();
+    if (!result.outcome.equals("failed")) { // the preview comes as a refusal
+      remark(result, output);
+      return 1;
+    }
+    List<String> lines = result.reason.orElseThrow().lines().toList();
+    output.result(
+        new Fields().and("summary", lines.getFirst()).and("steps", lines.subList(1, lines.size())),
+        lines);
+    return 0;
+  }
+
   /// Makes any number of changes, and prints their sums. Stops if no program takes a whole batch.
   /// {@return the exit code}
   int makeAll(Stream<List<Change>> batches, StoreAdmin store, Output output)

@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "workflows", description = "Lists, shows, mends and ends workflows.")
 final class WorkflowsCommand {
   private static final int ALL_EVENTS = Integer.MAX_VALUE - 1;
+  private static final String DRY_RUN = "Only shows which steps would run again, and their keys.";
 
   @Command(description = "Lists workflows by type and name.")
   void list(
@@ -225,6 +226,8 @@ final class WorkflowsCommand {
   int restart(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
+      @Mixin Answers answers,
+      @Option(names = "--dry-run", description = DRY_RUN) boolean isPreview,
       @Mixin Database database,
       @Mixin Requests requests,
       @Mixin Output output)
@@ -232,8 +235,8 @@ final class WorkflowsCommand {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       StoredWorkflow _ = find(store, workflow, 1);
-      var change = new Requests.Change(Intervention.restart(workflow, Requests.BY), name);
-      return requests.make(List.of(change), store, output);
+      Intervention restart = answers.addTo(Intervention.restart(workflow, Requests.BY));
+      return requests.rerun(new Requests.Change(restart, name), isPreview, store, output);
     }
   }
 
@@ -243,6 +246,8 @@ final class WorkflowsCommand {
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "NEW_NAME") String fork,
       @Parameters(paramLabel = "STEP", description = "Its name, or # and its number.") String step,
+      @Mixin Answers answers,
+      @Option(names = "--dry-run", description = DRY_RUN) boolean isPreview,
       @Mixin Database database,
       @Mixin Requests requests,
       @Mixin Output output)
@@ -250,8 +255,8 @@ final class WorkflowsCommand {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
       StoredWorkflow _ = find(store, workflow, 1);
-      var change = new Requests.Change(Intervention.fork(workflow, fork, step, Requests.BY), name);
-      return requests.make(List.of(change), store, output);
+      Intervention change = answers.addTo(Intervention.fork(workflow, fork, step, Requests.BY));
+      return requests.rerun(new Requests.Change(change, name), isPreview, store, output);
     }
   }
 
@@ -275,25 +280,26 @@ final class WorkflowsCommand {
               defaultValue = "",
               description = "A fork gets the name of its origin and this text.")
           String suffix,
+      @Mixin Answers answers,
       @Mixin Database database,
       @Mixin Requests requests,
       @Mixin Output output)
       throws InterruptedException {
     Remedy remedy = new Remedy(action, step, suffix);
-    check(remedy, matches);
+    check(remedy, matches, answers);
     try (StoreAdmin store = database.open()) {
       return requests.makeAll(
           matches
               .pages(store, Optional.of(type), "", Requests.BATCH)
-              .map(rows -> changes(remedy, rows, store)),
+              .map(rows -> changes(remedy, answers, rows, store)),
           store,
           output);
     }
   }
 
-  private static void check(Remedy remedy, Matches matches) {
+  private static void check(Remedy remedy, Matches matches, Answers answers) {
     try {
-      Intervention _ = remedy.of(WorkflowFilter.START, Requests.BY);
+      Intervention _ = answers.addTo(remedy.of(WorkflowFilter.START, Requests.BY));
     } catch (IllegalArgumentException wrong) {
       throw CommandFailure.wrongUse(String.valueOf(wrong.getMessage()));
     }
@@ -307,10 +313,13 @@ final class WorkflowsCommand {
   }
 
   private static List<Requests.Change> changes(
-      Remedy remedy, List<StoreAdmin.Row> rows, StoreAdmin store) {
+      Remedy remedy, Answers answers, List<StoreAdmin.Row> rows, StoreAdmin store) {
     return rows.stream()
         .filter(row -> remedy.includes(store, row))
-        .map(row -> new Requests.Change(remedy.of(row.actor(), Requests.BY), row.actor().name()))
+        .map(
+            row ->
+                new Requests.Change(
+                    answers.addTo(remedy.of(row.actor(), Requests.BY)), row.actor().name()))
         .toList();
   }
 

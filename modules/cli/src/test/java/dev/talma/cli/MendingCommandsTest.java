@@ -15,11 +15,13 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -109,6 +111,9 @@ class MendingCommandsTest {
 
   private String order(String item, Workflow flow) {
     Retry once = Retry.upTo(1).withTimeout(DAY);
+    if (item.equals("piano")) {
+      flow.run("authorize", _ -> {}, StepOptions.retry(once).withUndo((_, _) -> {}));
+    }
     int _ = flow.step("charge", Integer.class, once, _ -> charges.incrementAndGet());
     flow.progress(item + " is paid");
     return flow.step("ship", String.class, once, _ -> callSupplier());
@@ -162,6 +167,28 @@ class MendingCommandsTest {
     assertEquals(4, charges.get());
     run("workflows restart order c").fails(1, "it is done");
     run("workflows show order b2 --json").prints("\"origin\":\"b\"", "\"attempts\":1");
+  }
+
+  @Test
+  void operatorSeesTheKeysBeforehandAndSaysWhatStands() {
+    for (String name : List.of("a", "b", "c")) {
+      var order = orders.on(shop, name).start("piano");
+      await(Phase.STUCK, name);
+      order.cancel();
+      await(Phase.CANCELLED, name);
+    }
+    isDown = false;
+    run("workflows restart order a").fails(1, "the step \"charge\" has succeeded after");
+    run("workflows restart order a --dry-run")
+        .prints("cannot be restarted", "new key ", "open question ", "same key ");
+    run("workflows fork order b b2 authorize --undone charge --dry-run --json")
+        .prints("would run again", "was taken back, as you say");
+    run("workflows all retry order --name a --undone charge").fails(2, "only for restart and fork");
+    await(Phase.CANCELLED, "a", "b", "c");
+    run("workflows restart order a --standing charge").prints("Done: restart", "as standing");
+    run("workflows fork order b b2 authorize --undone charge").prints("Done: fork");
+    run("workflows all restart order --name c --undone charge").prints("Done: 1.");
+    await(Phase.DONE, "a", "b2", "c");
   }
 
   @Test

@@ -22,6 +22,14 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
     return switch (change) {
       case Change.OneWorkflow it -> one(it.remedy().of(it.workflow(), by));
       case Change.Fork it -> one(Intervention.fork(it.workflow(), it.name(), it.step(), by));
+      case Change.Rerun it -> {
+        Intervention rerun =
+            (it.step().isEmpty()
+                    ? Intervention.restart(it.workflow(), by)
+                    : Intervention.fork(it.workflow(), it.name(), it.step(), by))
+                .withSteps(it.undone(), it.standing());
+        yield one(it.isPreview() ? rerun.asPreview() : rerun);
+      }
       case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
       case Change.Bounds it ->
           StoredLimit.read(store, it.limit())

@@ -60,7 +60,7 @@ abstract class OperatorDesk {
     }
   }
 
-  private Alert dialog() {
+  Alert dialog() {
     Await.untilPasses(SOON, () -> assertDoesNotThrow(() -> browser.switchTo().alert()));
     return browser.switchTo().alert();
   }

@@ -14,6 +14,7 @@ import dev.talma.store.Projection;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
@@ -214,6 +215,27 @@ class WorkflowsBrowserTest extends OperatorDesk {
       removeTimes();
       go("#workflows/shop/%2Forder:B1-2");
       shows(".details", "A fork of B1", "have no times");
+      assertEquals(List.of(), errors(browser));
+    }
+  }
+
+  @Test
+  @Timeout(300)
+  void operatorAnswersWhatTalmaCannotKnowAndSeesTheKeys() {
+    try (ActorSystem shop = shop()) {
+      var order = orders.on(shop, "A1").start("piano");
+      passOutage(shop);
+      assertEquals(Cancellation.CANCELLED, order.cancel(Duration.ofDays(1)));
+      open(shop, "#workflows/shop/%2Forder:A1");
+      fill("//aside//button[.='Restart']", "standing");
+      String question = dialog().getText();
+      assertTrue(
+          question.matches(
+              "(?s).*new key \\S+ the step \"charge\" was undone.*\"insure\" stands, as you say.*"),
+          question);
+      confirm();
+      shows(".notice", "Done: Restart, for order:A1");
+      Await.until("it is charged again", SOON, () -> charges.get() == 2);
       assertEquals(List.of(), errors(browser));
     }
   }

@@ -28,7 +28,8 @@ public record Step(
     Optional<String> trace) {
   private static final Pattern TIMES =
       Pattern.compile("\\x1f(-?\\d{1,18}) (\\d{1,18}) (\\d{1,9})\\z");
-  private static final Set<String> NOTES = Set.of("!pivot", "!closed", "!overdue");
+  private static final Set<String> NOTES =
+      Set.of("!pivot", "!closed", "!overdue", "!returned", "!late");
 
   /// The tag of an entry has the kind, the type of the value or a mark, the name, and the times.
   public static Step of(JournalEntry entry) {
@@ -47,7 +48,7 @@ public record Step(
         isMark || type.equals("-") ? exception(failure, "") : entry.json(),
         times.map(it -> Instant.ofEpochMilli(Long.parseLong(it.group(1)))),
         times.map(it -> Long.valueOf(it.group(2))),
-        times.map(it -> Integer.valueOf(it.group(3))).orElse(0),
+        times.filter(_ -> !isNote).map(it -> Integer.valueOf(it.group(3))).orElse(0),
         Optional.ofNullable(failure.get("/trace")));
   }
 

@@ -3,6 +3,7 @@
 
 import { changeOne } from "./mend.js";
 import { count, duration, stackTrace, tag } from "./parts.js";
+import { rerun } from "./rerun.js";
 
 const { button, code, div, h3, li, ol, p, pre, section, span, strong } = tag;
 
@@ -23,7 +24,7 @@ const UNFINISHED = ["open", "failing", "stuck"];
 const FORKABLE = ["step", "ask", "async", "start", "sleep", "receive", "await"];
 
 /** @type {Record<string, string>} */
-const KINDS = { async: "parallel step", join: "wait for" };
+const KINDS = { async: "parallel step", join: "wait for", late: "too late to cancel" };
 
 /** @type {Record<string, { title: string, effect: string, question?: string }>} */
 export const ACTIONS = {
@@ -91,13 +92,16 @@ function actions(act, { actorType, name, stored: { status } }, steps) {
     const { title, effect } = ACTIONS[action];
     const what = `${title}${step ? ` "${step}"` : ""}, for ${actorType}:${name}`;
     const change = { type: "OneWorkflow", workflow: { type: actorType, name }, remedy: { action, step, suffix: "" } };
-    const onClick = () => confirm(`${what}? ${effect}`) && changeOne(act, what, () => act.mend(actorType, change));
+    const onClick = () =>
+      action === "restart"
+        ? rerun(act, change.workflow, "", what, effect)
+        : confirm(`${what}? ${effect}`) && changeOne(act, what, () => act.mend(actorType, change));
     return button({ class: action === "abandon" ? "danger" : "", title: effect, onClick }, title);
   };
   return div(
     { class: "actions all" },
     isOpen ? offer("retry") : null,
-    canGoBack && status.phase !== "DONE" ? offer("restart") : null,
+    (canGoBack || undo === "children") && status.phase !== "DONE" ? offer("restart") : null,
     undo === undefined ? null : offer("skip-undo", undo),
     isOpen && canGoBack ? offer("cancel") : null,
     isOpen ? offer("abandon") : null,
@@ -110,12 +114,8 @@ function actions(act, { actorType, name, stored: { status } }, steps) {
  * @param {Step} step
  */
 function forkButton(act, { actorType, name }, step) {
-  const onClick = () => {
-    const what = `Fork ${actorType}:${name} from "${step.name}"`;
-    const fork = prompt(`${what}? ${ACTIONS.fork.effect} Its name:`, `${name}-fork`);
-    const change = { type: "Fork", workflow: { type: actorType, name }, name: fork, step: `#${step.number}` };
-    return fork !== null && changeOne(act, `${what} as ${fork}`, () => act.mend(actorType, change));
-  };
+  const what = `Fork ${actorType}:${name} from "${step.name}"`;
+  const onClick = () => rerun(act, { type: actorType, name }, `#${step.number}`, what, ACTIONS.fork.effect);
   return FORKABLE.includes(step.kind) && step.number > 0 ? button({ class: "plain fork", onClick }, "Fork from here") : null;
 }
 
