@@ -1,0 +1,77 @@
+package dev.talma.laws;
+
+import dev.talma.durable.Store;
+import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Runs generated histories. `-Dtalma.laws.minutes=20` runs new ones for that long on each store.
+@Tag("WF-31")
+@Timeout(value = 2, unit = TimeUnit.HOURS) // each trial has its own patience
+class LawsTest {
+  /// A trial often waits for its own threads.
+  private static final int AT_ONCE = 4;
+
+  private static final long FIRST = (Long.getLong("talma.seed", 1) - 1) * 1_000_000 + 1;
+  private static final int ROUNDS = Integer.getInteger("talma.rounds", 1);
+  private static final Duration TIME = Duration.ofMinutes(Long.getLong("talma.laws.minutes", 0));
+
+  @TempDir Path folder;
+
+  @Test
+  void lawsHoldInMemory() {
+    check("memory", FIRST, 200, MemoryStore::new);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SQLite", "PostgreSQL"})
+  @Tag("long")
+  void lawsHoldOnDatabase(String database) throws Exception {
+    if (database.equals("SQLite")) {
+      check(
+          database,
+          FIRST + 400_000,
+          20,
+          () -> Stores.sqlite(folder.resolve(UUID.randomUUID() + ".db")));
+    } else {
+      var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
+      check(database, FIRST + 700_000, 20, () -> Stores.postgres(TestPostgres.newSchema()));
+    }
+  }
+
+  private static void check(String store, long first, int count, Callable<Store> stores) {
+    var laws = new Laws(stores);
+    long end = System.nanoTime() + TIME.toNanos();
+    long histories =
+        LongStream.iterate(
+                first,
+                seed ->
+                    TIME.isZero() ? seed < first + (long) count * ROUNDS : System.nanoTime() < end,
+                seed -> seed + 1)
+            .boxed()
+            .gather(
+                Gatherers.mapConcurrent(
+                    AT_ONCE,
+                    seed -> {
+                      laws.check(Histories.of(seed));
+                      return seed;
+                    }))
+            .count();
+    IO.println(
+        "The laws hold for %d histories on %s, from the seed %d"
+            .formatted(histories, store, first));
+  }
+}
