@@ -38,6 +38,7 @@ public final class JsonTranslator implements Translator {
   private final Json json;
 
   private final @Nullable History history;
+  private final boolean refusesMerges;
 
   /// Why the present classes must not run on the data of a store.
   ///
@@ -45,7 +46,8 @@ public final class JsonTranslator implements Translator {
   /// @param reason names the class and the field, and says what to do
   public record Refusal(int schema, String reason) {}
 
-  private JsonTranslator(String type, Json json, @Nullable History history) {
+  private JsonTranslator(String type, Json json, @Nullable History history, boolean refusesMerges) {
+    this.refusesMerges = refusesMerges;
     this.type = type;
     this.json = json;
     this.history = history;
@@ -58,7 +60,7 @@ public final class JsonTranslator implements Translator {
   /// @throws IllegalArgumentException if a class in the state or in the messages cannot be stored.
   ///   The message names the class and the field
   public static JsonTranslator of(ActorType<?> type, References references) {
-    return new JsonTranslator(type.name(), new Json(type, references), null);
+    return new JsonTranslator(type.name(), new Json(type, references), null, false);
   }
 
   /// {@return a translator whose states are single values} See [#values()].
@@ -69,7 +71,7 @@ public final class JsonTranslator implements Translator {
   /// @throws IllegalArgumentException if a class in the values cannot be stored
   public static JsonTranslator ofValues(
       ActorType<?> owner, ValueType<?> value, References references) {
-    return new JsonTranslator(owner.name(), new Json(owner, value.type(), references), null);
+    return new JsonTranslator(owner.name(), new Json(owner, value.type(), references), null, false);
   }
 
   /// {@return the states of this translator as single values}
@@ -86,7 +88,7 @@ public final class JsonTranslator implements Translator {
       @Override
       @SuppressWarnings("unchecked") // the caller has named the type
       public T read(String json) {
-        return (T) JsonTranslator.read(values, json);
+        return (T) JsonTranslator.this.read(values, json);
       }
     };
   }
@@ -124,10 +126,16 @@ public final class JsonTranslator implements Translator {
   /// @throws UnreadableStateException if one of them is not a schema
   public JsonTranslator withHistory(List<String> storedSchemas) {
     try {
-      return new JsonTranslator(type, json, json.history(storedSchemas));
+      return new JsonTranslator(type, json, json.history(storedSchemas), refusesMerges);
     } catch (MalformedException e) {
       throw unreadable(e);
     }
+  }
+
+  /// {@return a translator that refuses to read a set or a map whose entries have become equal}
+  /// That happens if a list has become a set, or if its elements have lost a field.
+  public JsonTranslator refusingMerges() {
+    return new JsonTranslator(type, json, history, true);
   }
 
   /// {@return why the present classes must not run on data with the schemas of
@@ -146,6 +154,9 @@ public final class JsonTranslator implements Translator {
   public LoadedState loadState(String text) {
     if (history == null) {
       return Translator.super.loadState(text);
+    }
+    if (refusesMerges) {
+      Object _ = readState(text);
     }
     try {
       LoadedState loaded = states().load(text, history);
@@ -301,9 +312,9 @@ public final class JsonTranslator implements Translator {
     return new IllegalArgumentException(e.getMessage(), e.getCause());
   }
 
-  private static Object read(Json.Kind kind, String text) {
+  private Object read(Json.Kind kind, String text) {
     try {
-      return kind.read(text);
+      return refusesMerges ? kind.readWhole(text) : kind.read(text);
     } catch (MalformedException e) {
       throw unreadable(e);
     }

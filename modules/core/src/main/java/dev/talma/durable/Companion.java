@@ -2,6 +2,8 @@ package dev.talma.durable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /// The one object that a system keeps for a [type][dev.talma.ActorType#withCompanion] of durable
@@ -43,6 +45,14 @@ public interface Companion {
   /// @param journal the journal that belongs to this state; may be empty unless [#needsJournal]
   /// @throws Exception the failure that the actor would have
   default void rehearse(String name, Object state, List<JournalEntry> journal) throws Exception {}
+
+  /// {@return the types of the single values that the actors will read or write, by the names under
+  /// which they are stored} A rehearsal compares each with its stored schemas. By default, none.
+  ///
+  /// @param stored the names for which [Storage#codec] has stored a schema
+  default Map<String, ValueType<?>> valueTypes(Set<String> stored) {
+    return Map.of();
+  }
 
   /// As [#rehearse], for a stored message that carries encoded values.
   ///

@@ -47,7 +47,11 @@ record EventFeed<E>(String name, ActorType<?> type, Class<E> events) {
 
   /// {@return the name of the type of the projection's own actors}
   String actorType() {
-    return "projection-" + name;
+    return actorType(name);
+  }
+
+  static String actorType(String projection) {
+    return "projection-" + projection;
   }
 
   long head(ActorSystem system) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// Counts the failures of a rehearsal by their causes. Its size does not grow with the rows.
 final class Findings {
-  private static final int EXAMPLES = 5;
+  static final int EXAMPLES = 5;
   private static final int MOST_CAUSES = 20;
   private static final int LONGEST = 2_000;
 
@@ -23,7 +23,9 @@ final class Findings {
 
   /// The sorts of failures, with their remedies.
   enum Sort {
-    CLASSES(true, "Change the classes as the cause says. Until then, no actor of this type runs"),
+    CLASSES(
+        true,
+        "Change the classes as the cause says. Until then, the actors that use them do not run"),
     VALUE(
         true,
         "Keep the class, name a former name with @KnownAs, or let the constructor accept the stored value"),
@@ -32,9 +34,11 @@ final class Findings {
         true,
         "Add the type under its stored name. If it is retired, or belongs to another service, let the rehearsal ignore it"),
     NO_EVENTS(false, "Call withEvents on the type, if the program still needs these events"),
-    NO_REQUEST(
-        false,
-        "If the request was renamed, give it @KnownAs. Otherwise an askOnce with a stored id is refused"),
+    NO_REQUEST(false, "If the request was renamed, give it @KnownAs"),
+    NEW_PROJECTION(false, "If it should apply only new events, call fromNow"),
+    RENAMED_PROJECTION(
+        true,
+        "Keep the former name. To build it again on purpose, let the rehearsal ignore the type projection-NAME of the former one"),
     REPLAY(
         true,
         "Mend the code, or let these workflows end first. To debug an example, use talma-cli workflows export"),
@@ -43,7 +47,7 @@ final class Findings {
         "A rehearsal has no actors, and limits each replay. Move calls of actors and all waits into steps");
 
     private final boolean isBreak;
-    private final String remedy;
+    final String remedy;
 
     Sort(boolean isBreak, String remedy) {
       this.isBreak = isBreak;
@@ -53,6 +57,7 @@ final class Findings {
 
   private record Group(Sort sort, String kind, String type) {}
 
+  final RefusedClasses refused = new RefusedClasses();
   private final Map<Group, Map<String, Finding>> groups = new LinkedHashMap<>();
   private final Map<Class<?>, String> lastPlaces = new HashMap<>();
   private final Map<String, Long> checked = new LinkedHashMap<>();
@@ -84,6 +89,11 @@ final class Findings {
   /// @param actor has an empty name if the whole type fails
   void add(Sort sort, String kind, ActorId actor, String cause) {
     put(sort, kind, actor, VALUES.matcher(cut(cause)).replaceAll(""), cut(cause));
+  }
+
+  /// As [#add(Sort, String, ActorId, String)], for a cause that contains no value.
+  void addExactly(Sort sort, String kind, ActorId actor, String cause) {
+    put(sort, kind, actor, cause, cause);
   }
 
   private void put(Sort sort, String kind, ActorId actor, String key, String cause) {
@@ -120,15 +130,15 @@ final class Findings {
         first.remedy());
   }
 
-  private static String cut(String text) {
+  static String cut(String text) {
     return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
   }
 
   RehearsalReport report(double sample) {
     return new RehearsalReport(
         checked,
-        groups.values().stream()
-            .flatMap(it -> it.values().stream())
+        Stream.concat(
+                refused.findings(), groups.values().stream().flatMap(it -> it.values().stream()))
             .sorted(
                 Comparator.comparing(Finding::isBreak).thenComparingLong(Finding::count).reversed())
             .toList(),

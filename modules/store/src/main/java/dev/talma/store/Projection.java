@@ -53,6 +53,7 @@ public final class Projection {
 
   private final EventFeed<?> feed;
   private final ProjectionTarget target;
+  private final boolean beginsNow;
   private final ActorType<ProjectionCommand> actors;
 
   /// Applies events with SQL.
@@ -95,16 +96,21 @@ public final class Projection {
   /// @param text names the event and the exception
   public record Failure(Optional<Long> position, String text) {}
 
+  private record Factory(Projection of) implements Function<String, Actor<ProjectionCommand>> {
+    @Override
+    public Actor<ProjectionCommand> apply(String name) {
+      return of.target instanceof SendingTarget<?> sending && !name.equals(DRIVER)
+          ? sending.actor()
+          : ProjectionDriver.actor(of.feed, of.target, of.beginsNow, of);
+    }
+  }
+
   private Projection(EventFeed<?> feed, ProjectionTarget target, boolean beginsNow) {
     this.feed = feed;
     this.target = target;
-    Function<String, Actor<ProjectionCommand>> factory =
-        name ->
-            target instanceof SendingTarget<?> sending && !name.equals(DRIVER)
-                ? sending.actor()
-                : ProjectionDriver.actor(feed, target, beginsNow, this);
+    this.beginsNow = beginsNow;
     ActorType<ProjectionCommand> type =
-        ActorType.of(feed.actorType(), ProjectionCommand.class, factory)
+        ActorType.of(feed.actorType(), ProjectionCommand.class, new Factory(this))
             .withStartCheck(target::checkAtStart);
     this.actors =
         (target.isActor() ? type.withState(Long.class).durable() : type).withAlwaysRunning(DRIVER);
@@ -312,6 +318,22 @@ public final class Projection {
     for (String key : store.notes(type.name(), name).keySet()) {
       store.note(type.name(), name, key, OptionalLong.empty());
     }
+  }
+
+  /// {@return the projection whose [#actors()] have a type}
+  static Optional<Projection> of(ActorType<?> type) {
+    Object factory = type.factory();
+    return factory instanceof Factory(Projection projection)
+        ? Optional.of(projection)
+        : Optional.empty();
+  }
+
+  boolean reads(String type) {
+    return feed.type().name().equals(type);
+  }
+
+  boolean beginsNow() {
+    return beginsNow;
   }
 
   private ActorRef<ProjectionCommand> driver(ActorSystem system) {

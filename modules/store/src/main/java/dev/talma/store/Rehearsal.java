@@ -23,10 +23,11 @@ import org.sqlite.SQLiteOpenMode;
 
 /// Checks, before a deploy, that new code fits the work in a database. A rehearsal
 ///
-/// - compares the classes with the stored schemas, as the start of a system does;
+/// - compares the classes with the stored schemas, also those of steps that no workflow has reached;
 /// - decodes each state, message, reminder, reply, event and parked item;
 /// - replays each open workflow up to its present place, and runs no step;
-/// - names stored work whose type or class the program no longer has.
+/// - names stored work whose type or class the program no longer has;
+/// - counts the stored events that a new projection will apply.
 ///
 /// It writes nothing, joins no cluster, and starts no actor. The service may run meanwhile, and its
 /// tables may be those of an earlier release. Each page of rows is one short transaction.
@@ -163,8 +164,9 @@ public final class Rehearsal {
                   .filter(ActorType::isDurable)
                   .map(ActorType::name)
                   .collect(Collectors.toSet()));
-      try (ActorSystem system = system(rows.schemas());
-          var checks = new RehearsalChecks(system, rows, ignored, TIMEOUT)) {
+      RehearsalStore schemas = rows.schemas();
+      try (ActorSystem system = system(schemas);
+          var checks = new RehearsalChecks(system, schemas, rows, ignored, TIMEOUT)) {
         settings.types().forEach(checks::checkClasses);
         for (Table table : Table.values()) {
           scan(table, rows, checks, progress);

@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 /// Gives each stored value to the code that would read it in a running system.
 final class RehearsalChecks implements AutoCloseable {
@@ -40,13 +42,15 @@ final class RehearsalChecks implements AutoCloseable {
   final Findings findings = new Findings();
 
   private final Storage storage;
+  private final RehearsalStore schemas;
   private final RehearsalRows rows;
+  private final NewProjections projections;
   private final Set<String> ignored;
   private final Duration timeout;
   private final Map<String, ActorType<?>> types = new HashMap<>();
 
   /// Why the classes of a type are refused; empty if they are accepted.
-  private final Map<String, Optional<String>> refusals = new HashMap<>();
+  private final Map<String, Optional<RuntimeException>> refusals = new HashMap<>();
 
   /// The types with a replay that has not returned. Each further replay would take as long.
   private final Set<String> hanging = new HashSet<>();
@@ -55,9 +59,16 @@ final class RehearsalChecks implements AutoCloseable {
       Executors.newCachedThreadPool(Thread.ofPlatform().name("talma-rehearsal").daemon().factory());
 
   /// @param timeout the longest time for one replay
-  RehearsalChecks(ActorSystem system, RehearsalRows rows, Set<String> ignored, Duration timeout) {
+  RehearsalChecks(
+      ActorSystem system,
+      RehearsalStore schemas,
+      RehearsalRows rows,
+      Set<String> ignored,
+      Duration timeout) {
     this.storage = Storage.of(system);
+    this.schemas = schemas;
     this.rows = rows;
+    this.projections = new NewProjections(system.settings().types(), rows, ignored);
     this.ignored = ignored;
     this.timeout = timeout;
     system.settings().types().forEach(type -> types.put(type.name(), type));
@@ -67,25 +78,45 @@ final class RehearsalChecks implements AutoCloseable {
   void checkClasses(ActorType<?> type) {
     if (type.isDurable() && !ignored.contains(type.name())) {
       findings.count("types");
-      Optional<String> _ = refusal(type);
+      if (refusal(type).isEmpty() && type.companion().isPresent()) {
+        new TreeMap<>(storage.companion(type.name()).valueTypes(schemas.storedAs(type)))
+            .forEach((name, values) -> compare(type, () -> storage.codec(type, name, values)));
+      }
     }
   }
 
-  private Optional<String> refusal(ActorType<?> type) {
+  private Optional<RuntimeException> refusal(ActorType<?> type) {
     return refusals.computeIfAbsent(
         type.name(),
-        name -> {
-          try {
-            Translator _ = storage.translator(name);
-            var _ = type.events().map(events -> storage.events(type, events));
-            return Optional.empty();
-          } catch (UnreadableStateException | IllegalArgumentException refused) {
-            findings.add(
-                Sort.CLASSES, "types", new ActorId(name, ""), String.valueOf(refused.getMessage()));
-            return Optional.of(
-                "The classes of the type are refused, so none of its values is read");
-          }
-        });
+        name ->
+            compare(type, () -> storage.translator(name))
+                .or(() -> compare(type, () -> type.events().map(it -> storage.events(type, it)))));
+  }
+
+  /// {@return the refusal of some classes of a type}
+  private Optional<RuntimeException> compare(ActorType<?> type, Supplier<?> translator) {
+    try {
+      Object _ = translator.get();
+      return Optional.empty();
+    } catch (UnreadableStateException | IllegalArgumentException refused) {
+      addRefused("types", new ActorId(type.name(), ""), refused);
+      return Optional.of(refused);
+    }
+  }
+
+  private void addRefused(String kind, ActorId actor, Throwable refused) {
+    String cause = String.valueOf(refused.getMessage());
+    var change = schemas.reasonOf(refused).orElse(new RefusedClasses.Change(actor.type(), cause));
+    findings.refused.add(change, kind, actor, cause);
+  }
+
+  /// A value that fails for a refused class belongs to the finding of that class.
+  private void add(Sort sort, String kind, ActorId actor, Throwable failure) {
+    if (schemas.reasonOf(failure).isPresent()) {
+      addRefused(kind, actor, failure);
+    } else {
+      findings.add(sort, kind, actor, failure);
+    }
   }
 
   void check(Table table, List<Item> page) {
@@ -109,7 +140,7 @@ final class RehearsalChecks implements AutoCloseable {
       } else {
         refusal(type)
             .ifPresentOrElse(
-                why -> findings.add(Sort.CLASSES, table.kind, item.receiver(), why),
+                why -> addRefused(table.kind, item.receiver(), why),
                 () -> decode(table, type, item, open));
       }
     }
@@ -125,7 +156,7 @@ final class RehearsalChecks implements AutoCloseable {
         case EVENT -> event(type, item);
       }
     } catch (Exception | LinkageError | AssertionError failure) {
-      findings.add(Sort.VALUE, table.kind, item.receiver(), failure);
+      add(Sort.VALUE, table.kind, item.receiver(), failure);
     }
   }
 
@@ -167,13 +198,15 @@ final class RehearsalChecks implements AutoCloseable {
           Sort.NO_REQUEST,
           Table.REPLY.kind,
           item.owner(),
-          "The type has no request " + item.note().orElse("at all"));
+          "The type has no request %s. After the deploy, an askOnce that repeats one of these ids is refused"
+              .formatted(item.note().orElse("at all")));
     }
   }
 
   private void event(ActorType<?> type, Item item) {
     if (type.events().isPresent()) {
       Object _ = storage.events(type, type.events().get()).read(item.text());
+      projections.count(item.owner(), findings);
     } else {
       findings.add(
           Sort.NO_EVENTS, Table.EVENT.kind, item.owner(), "The type has no class for events");
@@ -200,7 +233,7 @@ final class RehearsalChecks implements AutoCloseable {
     } catch (ExecutionException failed) {
       Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
       boolean usesActor = cause instanceof AskException || cause instanceof SystemClosedException;
-      findings.add(usesActor ? Sort.OUTSIDE : Sort.REPLAY, WORKFLOWS, actor, cause);
+      add(usesActor ? Sort.OUTSIDE : Sort.REPLAY, WORKFLOWS, actor, cause);
     } catch (TimeoutException _) {
       replay.cancel(true);
       hanging.add(actor.type());

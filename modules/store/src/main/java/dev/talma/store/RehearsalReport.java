@@ -17,7 +17,8 @@ public final class RehearsalReport {
   private final List<Finding> findings;
   private final double sample;
 
-  /// The stored values of one kind and type that have one cause of failure.
+  /// The stored values of one kind and type that have one cause of failure. A refused change of a
+  /// class is one finding for all kinds of values that it breaks.
   ///
   /// @param isBreak false for a warning, which does not change the exit code
   /// @param type the name of the actor type or workflow type

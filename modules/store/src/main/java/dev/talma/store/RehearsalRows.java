@@ -147,6 +147,13 @@ final class RehearsalRows {
         });
   }
 
+  /// {@return the projections that have run on the events of a type}
+  Set<String> readers(String type) {
+    return sessions
+        .read("read its projections", session -> Marks.READER.all(session, type))
+        .keySet();
+  }
+
   /// {@return the types that own rows of a table}
   List<String> types(Table table) {
     List<String> types = new ArrayList<>();

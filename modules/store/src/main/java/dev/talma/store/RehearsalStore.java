@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /// The store of a system in a rehearsal. It compares classes with a copy of the stored schemas, and
 /// has no connection. So the code of the program cannot reach the database through it.
@@ -31,6 +32,9 @@ final class RehearsalStore implements Store {
 
   /// The system remembers no refusal, and would compare again for each row.
   private final Map<List<Object>, Schemas.Comparison> compared = new ConcurrentHashMap<>();
+
+  /// The changes of classes, by the texts of their refusals.
+  private final Map<String, RefusedClasses.Change> reasons = new ConcurrentHashMap<>();
 
   /// @param withValues the types that [have values][Schemas#hasValues]
   RehearsalStore(
@@ -80,9 +84,29 @@ final class RehearsalStore implements Store {
         withValues.contains(owner.name())
             ? schemas.getOrDefault(key, new TreeMap<>())
             : new TreeMap<>();
-    JsonTranslator informed = present.withHistory(List.copyOf(stored.values()));
-    return new Schemas.Comparison(
-        informed, informed.refusal().map(it -> Schemas.problem(name, key, stored, it)));
+    JsonTranslator informed = present.withHistory(List.copyOf(stored.values())).refusingMerges();
+    Optional<String> problem = informed.refusal().map(it -> Schemas.problem(name, key, stored, it));
+    problem.ifPresent(
+        it ->
+            reasons.put(
+                it,
+                new RefusedClasses.Change(
+                    owner.name(), informed.refusal().orElseThrow().reason())));
+    return new Schemas.Comparison(informed, problem);
+  }
+
+  /// {@return the change of a class that has caused a refusal; empty for any other failure}
+  Optional<RefusedClasses.Change> reasonOf(Throwable failure) {
+    return Optional.ofNullable(failure.getMessage()).map(reasons::get);
+  }
+
+  /// {@return the names under which the actors of a type have stored single values}
+  Set<String> storedAs(ActorType<?> owner) {
+    String prefix = Schemas.keyOfValues(owner.name(), "");
+    return schemas.keySet().stream()
+        .filter(key -> key.startsWith(prefix))
+        .map(key -> key.substring(prefix.length()))
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -65,7 +65,7 @@ final class Attempts<T> {
   /// {@return the result, or the mark of a failure or a cancellation}
   Encoded make() {
     while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
-      link.announce();
+      link.announce(call);
       boolean mayHaveBegun =
           calls.replay.wasBegunEarlier(call)
               || pending.failure().isPresent()
@@ -79,7 +79,7 @@ final class Attempts<T> {
         }
         return hasUndo ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
       }
-      link.flush(); // the keeper has to know that a cancellation has come too late
+      link.announce(call); // the keeper has to know that a cancellation has come too late
       if (rule.isDue(pending, calls.time.now())) {
         options.limit.ifPresent(this::acquire);
         OuterTransaction.Way way =

@@ -109,6 +109,10 @@ final class Backlog {
         .forEach(this::queue);
   }
 
+  static boolean isTicket(JournalEntry entry) {
+    return entry.tag().startsWith("WAIT");
+  }
+
   long size() {
     return size;
   }
@@ -197,7 +201,7 @@ final class Backlog {
         var _ = cache.pollFirstEntry();
       }
       journal.read(number - 1, PAGE).stream()
-          .filter(entry -> entry.tag().startsWith("WAIT"))
+          .filter(Backlog::isTicket)
           .forEach(entry -> cache.put(entry.number(), entry.json()));
     }
     return Objects.requireNonNull(cache.remove(number), "a row of the backlog");

@@ -22,22 +22,19 @@ record Blocking(WorkflowState state, Driver driver) {
       return Blockers.NONE;
     }
     List<Optional<Permit.Wanted>> permits = new ArrayList<>(driver.branches.wanted());
+    Optional<Call> wait = state.progress().pending().map(Pending::toCall);
     List<String> workflows = List.of();
     if (state.extras().ticket().isPresent()) {
       permits.add(state.extras().wanted());
+    } else if (wait.isEmpty()) {
+      workflows = state.extras().child().stream().toList();
+    } else if (wait.get().kind() == Kind.AWAIT) {
+      workflows = List.of(wait.get().name());
+    } else if (wait.get().kind() == Kind.JOIN) {
+      workflows =
+          state.openChildren().stream().filter(it -> Parallel.mayWaitFor(wait.get(), it)).toList();
     } else {
-      Optional<Call> wait = state.progress().pending().map(Pending::toCall);
-      Kind kind = wait.map(Call::kind).orElse(Kind.CANCEL); // see [Children#await]
-      if (kind == Kind.AWAIT) {
-        workflows = List.of(wait.orElseThrow().name());
-      } else if (kind == Kind.JOIN || kind == Kind.CANCEL) {
-        workflows =
-            state.openChildren().stream()
-                .filter(child -> wait.map(it -> Parallel.mayWaitFor(it, child)).orElse(true))
-                .toList();
-      } else {
-        return Blockers.NONE;
-      }
+      return Blockers.NONE;
     }
     return permits.contains(Optional.<Permit.Wanted>empty())
         ? Blockers.NONE

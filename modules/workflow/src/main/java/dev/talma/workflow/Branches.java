@@ -194,9 +194,9 @@ final class Branches {
                   branch.pending.attempts(),
                   Optional.of(ctx.now().plus(RetryRule.WHILE_STUCK))),
               true);
-      case Report.Queued(Optional<Permit.Queue> queue, WorkflowStatus status) -> {
+      case Report.Queued(Permit.Queue queue, WorkflowStatus status) -> {
         branch.pause = Optional.of(status).filter(_ -> !child.hasOffer);
-        branch.wanted = queue.map(Permit.Queue::wanted).filter(_ -> !child.hasOffer);
+        branch.wanted = Optional.of(queue.wanted()).filter(_ -> !child.hasOffer);
       }
       default -> throw new IllegalStateException("a parallel step has reported " + report);
     }
@@ -268,7 +268,7 @@ final class Branches {
 
   boolean needs(Command.NeedsPermit permit) {
     Branch branch = withKey(permit.ticket()).orElse(null);
-    if (branch == null) {
+    if (branch == null || permit.isOutdated(branch.wanted.map(Permit.Wanted::limit))) {
       return false;
     }
     Optional.ofNullable(branch.child).ifPresent(child -> child.hasOffer |= permit.isOffer());

@@ -59,7 +59,8 @@ final class Children {
         if (standing.filter(Standing::isPastPivot).isPresent()) {
           link.add(Entry.note(Encoded.TOO_LATE, child));
         } else if (standing.map(Standing::isOpen).orElse(true)) {
-          throw link.pause(
+          throw link.awaitChild(
+              child,
               new WorkflowStatus(
                   Phase.WAITING,
                   "the " + new Call(Call.Kind.CANCEL, child),

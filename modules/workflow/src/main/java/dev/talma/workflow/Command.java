@@ -154,8 +154,15 @@ sealed interface Command {
   /// A limit asks whether the workflow needs a permit.
   ///
   /// @param isOffer whether the permit has not been taken yet
-  record NeedsPermit(String ticket, boolean isOffer)
-      implements Command, Request<Command, Boolean> {}
+  /// @param limit empty if a node of `a6cd283a` asks
+  record NeedsPermit(String ticket, boolean isOffer, Optional<String> limit)
+      implements Command, Request<Command, Boolean> {
+
+    /// Whether this is the question of another limit than the one that a ticket waits for now.
+    boolean isOutdated(Optional<String> present) {
+      return limit.isPresent() && present.isPresent() && !limit.equals(present);
+    }
+  }
 
   /// Replaces a checkpoint or the progress.
   ///

@@ -197,13 +197,19 @@ final class Driver {
   boolean needs(Command.NeedsPermit permit) {
     Optional<String> ticket = Optional.of(permit.ticket());
     boolean isAsking = Optional.ofNullable(child).filter(it -> it.needs(permit)).isPresent();
-    if (state.extras().ticket().equals(ticket)) {
+    if (state.extras().ticket().equals(ticket)
+        && !permit.isOutdated(state.extras().wanted().map(Permit.Wanted::limit))) {
       resume();
       return true;
     }
     return isAsking
         || branches.needs(permit)
-        || state.extras().permit().map(Permit::ticket).equals(ticket)
+        || state
+            .extras()
+            .permit()
+            .filter(it -> !permit.isOutdated(Optional.of(it.limit())))
+            .map(Permit::ticket)
+            .equals(ticket)
         || (!permit.isOffer()
             && (finishing().isPresent()
                 || runs.attempts.stream().anyMatch(it -> it.ticket().equals(permit.ticket()))));
@@ -348,28 +354,24 @@ final class Driver {
     store(present.run.take());
     branches.add(present.run.takeCodes());
     if (!(report instanceof Report.Stepped)) {
-      state.save(state.extras().withTicket(Optional.empty()).withBug(Optional.empty()));
+      state.save(state.extras().withoutWait());
     }
     switch (report) {
       case Report.Admitted(Permit permit) -> {
+        state.extras().permit().ifPresent(former -> former.release(state.self));
         state.save(state.extras().withPermit(Optional.of(permit)));
         present.go(state.cancel());
       }
-      case Report.Queued(Optional<Permit.Queue> queue, WorkflowStatus status) -> {
-        child = null;
-        state.save(state.extras().withTicket(queue));
-        pause(status);
-        recordStop();
-        if (present.hasOffer || !present.knows(state.cancel())) {
-          resume();
-        }
-      }
-      case Report.Stepped() -> go(present);
+      case Report.Queued(Permit.Queue queue, WorkflowStatus status) ->
+          rest(present, state.extras().withTicket(Optional.of(queue)), status);
+      case Report.AwaitsChild(String name, WorkflowStatus status) ->
+          rest(present, state.extras().withChild(Optional.of(name)), status);
+      case Report.Stepped(Optional<Call> step) -> go(present, step);
       case Report.Closing() -> {
         if (!present.hasArrivals()) {
           arrive(Entry.note(Encoded.CLOSED, "inbox"));
         }
-        go(present);
+        go(present, Optional.empty());
       }
       case Report.Waiting waiting -> await(present, waiting);
       case Report.Stuck(String detail, String cause, Failure failure) -> {
@@ -393,8 +395,19 @@ final class Driver {
     return true;
   }
 
-  private void go(Child present) {
-    state.save(state.frontier().with(Next.BEGUN));
+  /// Called for a run that has ended, and goes on at the message of another actor.
+  private void rest(Child ended, Extras reason, WorkflowStatus status) {
+    child = null;
+    state.save(reason);
+    pause(status);
+    recordStop();
+    if (ended.hasOffer || !ended.knows(state.cancel())) {
+      resume();
+    }
+  }
+
+  private void go(Child present, Optional<Call> step) {
+    state.save(state.frontier().reached(step));
     present.go(state.cancel());
   }
 
@@ -402,6 +415,9 @@ final class Driver {
     next = Optional.of(taken.next());
     taken.published().ifPresent(_ -> state.save(state.extras().withPublished(taken.published())));
     append(taken.entries());
+    if (taken.begun().isPresent()) { // the commit of a start has no name of its step
+      state.save(state.frontier().reached(taken.begun()));
+    }
   }
 
   /// Stores calls of the function.
@@ -415,7 +431,7 @@ final class Driver {
       }
     }
     if (state.notebook.calls() > before && !state.extras().equals(Extras.NONE)) {
-      state.save(state.extras().withTicket(Optional.empty()).withBug(Optional.empty()));
+      state.save(state.extras().withoutWait());
       dropCheckpoints(key -> branches.withKey(key).isEmpty());
     }
     if (state.notebook.calls() > before

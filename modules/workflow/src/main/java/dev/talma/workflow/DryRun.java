@@ -22,6 +22,11 @@ record DryRun<I, R>(WorkflowHandle<I, R> self, LocalRuns runs) {
       List<Entry> journal = rows.stream().map(Entry::of).toList();
       Progress own = stored.with(extras.own().orElse(stored.status()));
       replay(new Link.Start(self, own, extras, journal, runs));
+      StoredTypes types = StoredTypes.of(self.type());
+      extras
+          .checkpoints()
+          .values()
+          .forEach(it -> types.find(it.type()).ifPresent(type -> read(type, it)));
       for (Entry message : Inbox.unread(journal)) {
         self.type()
             .messageClass(message.messageClass())
@@ -57,9 +62,7 @@ record DryRun<I, R>(WorkflowHandle<I, R> self, LocalRuns runs) {
     var link = new Link(start, run, cancels);
     var runner = new Runner<>(self, start, run);
     try {
-      if (self.type().hasLimit()
-          && start.extras().permit().isEmpty()
-          && !link.cancel().isCancelled()) {
+      if (self.type().hasLimit()) {
         link.requireDeclared(self.type().limitOf(runner.input(link)), "the workflow");
       }
       End _ = runner.execute(link, null);

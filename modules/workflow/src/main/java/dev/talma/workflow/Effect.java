@@ -64,7 +64,7 @@ record Effect(
       }
     }
     Optional<Call> pending =
-        progress.pending().map(Pending::toCall).filter(it -> STEPS.contains(it.kind()));
+        progress.openCall(Entry.callsIn(journal)).filter(it -> STEPS.contains(it.kind()));
     if (pending.isPresent()) {
       int occurrence = occurrences.getOrDefault(pending.get(), 0) + 1;
       String key = Replay.key(progress.id(), pending.get(), occurrence);

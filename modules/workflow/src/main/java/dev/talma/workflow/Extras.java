@@ -13,6 +13,7 @@ import java.util.Optional;
 /// @param permit the permit of the whole workflow
 /// @param bug the exception that has made the function stuck
 /// @param wanted the limit of the ticket; empty if `a6cd283a` has stored the ticket
+/// @param child the cancelled child for which the undos wait
 /// @param cancels present if both a caller and the deadline have cancelled the workflow
 /// @param deadlock the advice for a workflow that waits in a deadlock
 record Extras(
@@ -26,7 +27,8 @@ record Extras(
     Lineage lineage,
     Optional<Permit.Wanted> wanted,
     Optional<Cancels> cancels,
-    Optional<String> deadlock) {
+    Optional<String> deadlock,
+    Optional<String> child) {
   static final Extras NONE =
       new Extras(
           Optional.empty(),
@@ -37,6 +39,7 @@ record Extras(
           Optional.empty(),
           Optional.empty(),
           Lineage.NONE,
+          Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty());
@@ -58,7 +61,8 @@ record Extras(
         lineage,
         wanted,
         cancels,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withBranches(Map<String, Branch.Stored> value) {
@@ -73,17 +77,30 @@ record Extras(
         lineage,
         wanted,
         cancels,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withPublished(Optional<Encoded> value) {
     return new Extras(
-        own, branches, value, checkpoints, ticket, permit, bug, lineage, wanted, cancels, deadlock);
+        own,
+        branches,
+        value,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        child);
   }
 
   Extras withCheckpoints(Map<String, Encoded> value) {
     return new Extras(
-        own, branches, published, value, ticket, permit, bug, lineage, wanted, cancels, deadlock);
+        own, branches, published, value, ticket, permit, bug, lineage, wanted, cancels, deadlock,
+        child);
   }
 
   Extras withTicket(Optional<Permit.Queue> value) {
@@ -98,7 +115,8 @@ record Extras(
         lineage,
         value.map(Permit.Queue::wanted),
         cancels,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withPermit(Optional<Permit> value) {
@@ -113,7 +131,8 @@ record Extras(
         lineage,
         wanted,
         cancels,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withBug(Optional<Failure> value) {
@@ -128,7 +147,8 @@ record Extras(
         lineage,
         wanted,
         cancels,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withLineage(Lineage value) {
@@ -143,7 +163,8 @@ record Extras(
         value,
         wanted,
         cancels,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withCancels(Optional<Cancels> value) {
@@ -158,7 +179,8 @@ record Extras(
         lineage,
         wanted,
         value,
-        deadlock);
+        deadlock,
+        child);
   }
 
   Extras withDeadlock(Optional<String> value) {
@@ -173,6 +195,28 @@ record Extras(
         lineage,
         wanted,
         cancels,
+        value,
+        child);
+  }
+
+  Extras withChild(Optional<String> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
         value);
+  }
+
+  /// {@return these parts, for a function that has gone on}
+  Extras withoutWait() {
+    return withTicket(Optional.empty()).withBug(Optional.empty()).withChild(Optional.empty());
   }
 }

@@ -199,6 +199,7 @@ final class Flow implements Workflow {
 
   /// {@return the stored result of a step, which runs if there is none} Registers its undo.
   private <T> T perform(Call call, StepOptions<?> options, Plan<T> plan) {
+    rehearseLimit(call, options);
     boolean hasUndo = options.tiedUndo().isPresent();
     if (hasUndo) { // so a program can tie the undo that open workflows have registered
       calls.replay.skip(new Call(Kind.ADD_UNDO, call.name()));
@@ -208,6 +209,13 @@ final class Flow implements Workflow {
             call, () -> new Attempts<>(this, call, options, plan.code, plan.encode).make());
     register(call, options, plan, () -> result);
     return plan.decode.apply(calls.successful(call, result));
+  }
+
+  /// A dry run makes no attempt, so it checks the limit of each step that it meets.
+  private void rehearseLimit(Call call, StepOptions<?> options) {
+    if (link.isDry()) {
+      options.limit.ifPresent(limit -> link.requireDeclared(limit, "the " + call));
+    }
   }
 
   /// Tells the undos of a step that the function has just made.
@@ -279,6 +287,7 @@ final class Flow implements Workflow {
   public <T> Promise<T> async(
       String name, ValueType<T> type, Step<T> code, StepOptions<? super T> options) {
     Call call = calls.named(Kind.ASYNC, name);
+    rehearseLimit(call, options);
     Plan<T> plan = plan(call, type, Objects.requireNonNull(code, "code"), undoOf(options));
     var attempts =
         new Branch.Code(

@@ -4,12 +4,22 @@ import java.time.Instant;
 import java.util.Optional;
 
 /// What is known of the call after the last one of the journal. It stands in the state, and counts
-/// only as long as the journal has no further call. So a step need not change the state.
+/// only as long as the journal has no further call.
 ///
 /// @param place the number of the function's calls in the journal
 /// @param finishing the step that still runs on the node from which the workflow has moved
 /// @param isCancelledStuck whether the workflow was cancelled while it was stuck at this place
-record Frontier(long place, Next next, Optional<Finishing> finishing, boolean isCancelledStuck) {
+/// @param begun the call that may have begun, if it is known. Read it with [#call()]
+record Frontier(
+    long place,
+    Next next,
+    Optional<Finishing> finishing,
+    boolean isCancelledStuck,
+    Optional<Begun> begun) {
+
+  /// @param place repeats that of the frontier, because an older node copies unknown fields to the
+  ///   next frontier
+  record Begun(long place, Pending.StoredCall call) {}
 
   /// How far a run has come with the next call. The names of the constants are stored.
   enum Next {
@@ -30,18 +40,37 @@ record Frontier(long place, Next next, Optional<Finishing> finishing, boolean is
   /// the first entry, and for a run that was stuck.
   static Frontier implied(long place, boolean isStuck) {
     return new Frontier(
-        place, place == 0 || isStuck ? Next.UNKNOWN : Next.BEGUN, Optional.empty(), false);
+        place,
+        place == 0 || isStuck ? Next.UNKNOWN : Next.BEGUN,
+        Optional.empty(),
+        false,
+        Optional.empty());
   }
 
   Frontier with(Next value) {
-    return new Frontier(place, value, finishing, isCancelledStuck);
+    return new Frontier(
+        place, value, finishing, isCancelledStuck, begun.filter(_ -> value == Next.BEGUN));
+  }
+
+  /// {@return the frontier of a run that has reached its next call}
+  ///
+  /// @param step empty if that is a wait, or is not known
+  Frontier reached(Optional<Call> step) {
+    Optional<Begun> known =
+        step.or(this::call).map(it -> new Begun(place, Pending.StoredCall.of(it)));
+    return new Frontier(place, Next.BEGUN, finishing, isCancelledStuck, known);
+  }
+
+  /// {@return the step that may have had an effect, if its name is stored}
+  Optional<Call> call() {
+    return begun.filter(it -> it.place == place && next == Next.BEGUN).map(it -> it.call.toCall());
   }
 
   Frontier withFinishing(Optional<Finishing> value) {
-    return new Frontier(place, next, value, isCancelledStuck);
+    return new Frontier(place, next, value, isCancelledStuck, begun);
   }
 
   Frontier cancelledStuck() {
-    return new Frontier(place, next, finishing, true);
+    return new Frontier(place, next, finishing, true, begun);
   }
 }

@@ -250,7 +250,7 @@ final class Keys {
     long calls = Entry.callsIn(fork.journal().subList(0, fork.ending()));
     if (hasBegunNext && !fork.hasEnding()) {
       calls++;
-      if (progress.pending().isEmpty()
+      if (progress.openCall(calls - 1).isEmpty()
           && (progress.isOpen() || progress.phase() == WorkflowStatus.Phase.ABANDONED)) {
         effects.put(
             Lineage.keyOfUnnamed(calls), "its call number " + calls + ", which may have begun");

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /// each older permit whether it still needs it. That question also repeats a lost offer.
 final class LimitActor {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-  private static final String NAME = "limit";
+  static final String NAME = "limit";
+  static final String LABEL = "LIMIT";
   private static final Duration AUDIT = Duration.ofSeconds(2);
 
   /// After this time, an offer to a workflow that does not answer goes to the end of the backlog.
@@ -83,7 +84,7 @@ final class LimitActor {
             ctx.journal(),
             Storage.of(ctx.system())
                 .codec(declaredIn(ctx.system(), name), tickets.name(), tickets));
-    ctx.journal().label(Optional.of("LIMIT"));
+    ctx.journal().label(Optional.of(LABEL));
   }
 
   private record Declared(String name, LimitRules rules) implements Actor<LimitCommand> {
@@ -293,7 +294,9 @@ final class LimitActor {
     CompletableFuture<Boolean> answer;
     try {
       var workflow = (ActorRef<Command>) Storage.of(system).references().refer(ticket.workflow());
-      answer = workflow.askAsync(new Command.NeedsPermit(ticket.id(), holder.isOffer()));
+      answer =
+          workflow.askAsync(
+              new Command.NeedsPermit(ticket.id(), holder.isOffer(), Optional.of(name)));
     } catch (TalmaException | IllegalStateException | IllegalArgumentException unknown) {
       answer = CompletableFuture.failedFuture(unknown);
     }

@@ -37,6 +37,10 @@ final class Link {
   private final List<Entry> journal;
 
   private Optional<Pending> pending;
+
+  /// The step after the last call that an earlier run may have begun.
+  private Optional<Call> begun;
+
   private Inbox inbox = new Inbox();
   private Cancels cancel = Cancels.NONE;
 
@@ -106,7 +110,10 @@ final class Link {
     this.ctx = ctx;
     this.journal = new ArrayList<>(start.journal);
     this.pending = start.progress.pending();
-    this.isAnnounced = !start.progress.saysNotBegun(Entry.callsIn(journal));
+    long calls = Entry.callsIn(journal);
+    this.isAnnounced = !start.progress.saysNotBegun(calls);
+    this.begun =
+        start.progress.frontierAt(calls).call().filter(_ -> run.next() == Frontier.Next.BEGUN);
   }
 
   /// {@return the journal for one execution of the function, from its beginning}
@@ -115,7 +122,7 @@ final class Link {
   Replay replay(String id) {
     inbox = new Inbox();
     journal.forEach(inbox::add);
-    return new Replay(id, lineage, journal, pending);
+    return new Replay(id, lineage, journal, pending).after(begun);
   }
 
   boolean isDry() {
@@ -157,6 +164,7 @@ final class Link {
     }
     if (entry.call().kind().isOfFunction()) {
       pending = Optional.empty();
+      begun = Optional.empty();
       cancel = cancel.forced(false);
     }
   }
@@ -222,15 +230,15 @@ final class Link {
               String detail = "a permit of the limit \"%s\" for %s".formatted(limit.name(), what);
               run.leave(
                   new Report.Queued(
-                      Optional.of(new Permit.Queue(ticket, Permit.Wanted.of(limit))),
+                      new Permit.Queue(ticket, Permit.Wanted.of(limit)),
                       WorkflowStatus.of(WorkflowStatus.Phase.WAITING, detail)));
               return stop();
             });
   }
 
   /// Ends the run until a cancelled child has news. {@return the error to throw}
-  Unwind pause(WorkflowStatus status) {
-    run.leave(new Report.Queued(Optional.empty(), status));
+  Unwind awaitChild(String child, WorkflowStatus status) {
+    run.leave(new Report.AwaitsChild(child, status));
     return stop();
   }
 
@@ -254,14 +262,15 @@ final class Link {
   /// Waits until all results are stored.
   void flush() {
     if (run.hasNews()) {
-      report(new Report.Stepped());
+      report(new Report.Stepped(Optional.empty()));
     }
   }
 
-  /// As [#flush()], and the store then knows that the next step may have begun.
-  void announce() {
+  /// As [#flush()], and the store then knows that a step may have begun. If it knows that
+  /// already, the name of the step gets no commit of its own.
+  void announce(Call step) {
     if (run.hasNews() || !isAnnounced) {
-      report(new Report.Stepped());
+      report(new Report.Stepped(Optional.of(step)));
     }
   }
 

@@ -8,6 +8,8 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Storage;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.ValueType;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
@@ -18,9 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +63,9 @@ final class LocalRuns implements Companion, RunQueue.Effects {
 
   /// Whether a queued workflow may be neither in the memory of the queue, nor in its search.
   private volatile boolean hasMissed;
+
+  /// Whether a workflow may still wait for one of the [RetiredLimits].
+  private volatile boolean hasMissedLimits;
 
   // The lock of this object guards these fields.
   private final Set<Run> runs = new HashSet<>();
@@ -117,6 +124,32 @@ final class LocalRuns implements Companion, RunQueue.Effects {
     if (hasNewActors || hasMissed || (isDue && queue.isIdle())) {
       hasMissed = false;
       queue.search();
+    }
+    if (hasNewActors || hasMissedLimits) {
+      hasMissedLimits = true; // until the search has succeeded
+      wakeForRetiredLimits();
+    }
+  }
+
+  private void wakeForRetiredLimits() {
+    var retired = new RetiredLimits(type, system, system.settings().store().orElseThrow());
+    try {
+      List<String> names = retired.names();
+      hasMissedLimits = false;
+      if (!names.isEmpty()) {
+        inActor(() -> names.forEach(name -> wake(retired, name)));
+      }
+    } catch (StoreException outage) { // the system reports it
+      LOG.debug("The search for retired limits has failed", outage);
+    }
+  }
+
+  private void wake(RetiredLimits retired, String limit) {
+    try {
+      retired.wake(limit);
+    } catch (TalmaException | CompletionException failure) {
+      LOG.debug("The workflows of the retired limit {} were not all woken", limit, failure);
+      hasMissedLimits = true;
     }
   }
 
@@ -280,6 +313,18 @@ final class LocalRuns implements Companion, RunQueue.Effects {
   @Override
   public void rehearse(String name, Object state, List<JournalEntry> journal) throws Exception {
     new DryRun<>(type.on(system, name), this).check((Progress) state, journal);
+  }
+
+  @Override
+  public Map<String, ValueType<?>> valueTypes(Set<String> stored) {
+    Map<String, ValueType<?>> types = new HashMap<>();
+    StoredTypes present = StoredTypes.of(type);
+    stored.forEach(name -> present.find(name).ifPresent(it -> types.put(name, it)));
+    Stream.<ValueType<?>>concat(
+            Stream.of(type.input(), type.result()),
+            type.declaredClasses().stream().map(ValueType::of))
+        .forEach(it -> types.put(it.name(), it));
+    return types;
   }
 
   @Override

@@ -34,6 +34,10 @@ record Pending(
       return new StoredCall(
           isJoin ? StoredKind.AWAIT : StoredKind.valueOf(call.kind().name()), call.name(), isJoin);
     }
+
+    Call toCall() {
+      return new Call(isJoin ? Call.Kind.JOIN : Call.Kind.valueOf(kind.name()), name);
+    }
   }
 
   enum StoredKind {
@@ -53,7 +57,7 @@ record Pending(
   }
 
   Call toCall() {
-    return new Call(call.isJoin ? Call.Kind.JOIN : Call.Kind.valueOf(call.kind.name()), call.name);
+    return call.toCall();
   }
 
   static Pending of(Call call, String key, Instant now, Optional<Instant> until) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The stored state of a workflow. A step does not change it.
+/// The stored state of a workflow.
 ///
 /// @param id see [Workflow#id()]
 /// @param trace the trace in which the workflow was started
@@ -128,6 +128,11 @@ record Progress(
         .cancels()
         .orElseGet(() -> Cancels.NONE.and(isOverdue, 0))
         .forced(frontierAt(place).isCancelledStuck());
+  }
+
+  /// {@return the call after so many calls, if it has waited or may have begun}
+  Optional<Call> openCall(long place) {
+    return pending.map(Pending::toCall).or(() -> frontierAt(place).call());
   }
 
   End end() {

@@ -17,6 +17,7 @@ final class Replay {
   private final List<Pivot> pivots = new ArrayList<>();
   private final Map<Call, Integer> occurrences = new HashMap<>();
   private Optional<Pending> pending;
+  private Optional<Call> begun = Optional.empty();
   private int next;
 
   /// How many calls the function has made, with those that the journal had not.
@@ -63,6 +64,14 @@ final class Replay {
     this.pending = pending;
   }
 
+  /// {@return this replay}
+  ///
+  /// @param step the step after the last call, if an earlier run may have begun it
+  Replay after(Optional<Call> step) {
+    begun = step;
+    return this;
+  }
+
   /// {@return the stored result of the function's next call; empty if the journal has none}
   ///
   /// @throws MismatchException if an earlier run has made another call at this place
@@ -71,9 +80,22 @@ final class Replay {
     if (expected.isPresent() && !expected.get().equals(call)) {
       throw new MismatchException("the " + expected.get(), "the " + call);
     }
+    if (next == stored.size()) {
+      requireBegun(Optional.of(call));
+    }
     occurrences.merge(call, 1, Integer::sum);
     made++;
     return next < stored.size() ? Optional.of(stored.get(next++).value()) : Optional.empty();
+  }
+
+  /// Under another name, the step would get another key, and would have its effect again.
+  private void requireBegun(Optional<Call> call) {
+    if (begun.isPresent() && !begun.equals(call)) {
+      throw new MismatchException(
+          "the " + begun.get() + ", which may have begun,",
+          call.map(it -> "the " + it).orElse("its end"));
+    }
+    begun = Optional.empty();
   }
 
   private Optional<Call> expected() {
@@ -145,7 +167,7 @@ final class Replay {
   }
 
   /// {@return the key of the last call} It does not depend on calls with other names, so it stays
-  /// the same if new code adds a step before an unfinished one.
+  /// the same if new code adds a step before one whose beginning a crash has hidden.
   String keyOf(Call call) {
     return lineage.key(id, call, occurrences.getOrDefault(call, 0));
   }
@@ -183,5 +205,6 @@ final class Replay {
     if (expected.isPresent()) {
       throw new MismatchException("the " + expected.get(), "its end");
     }
+    requireBegun(Optional.empty());
   }
 }

@@ -7,7 +7,9 @@ import java.util.Optional;
 sealed interface Report {
 
   /// The function has reached its next step or wait, and goes on when the entries are stored.
-  record Stepped() implements Report {}
+  ///
+  /// @param step the step that begins then; empty for a wait
+  record Stepped(Optional<Call> step) implements Report {}
 
   /// The function goes on when its call may have a result. An attempt that was cut off at its time
   /// limit leaves this report, too.
@@ -26,9 +28,10 @@ sealed interface Report {
   record Stuck(String detail, String cause, Failure failure) implements Report {}
 
   /// The run has ended, and goes on when a limit offers a permit.
-  ///
-  /// @param queue empty if it waits for cancelled [Children] instead
-  record Queued(Optional<Permit.Queue> queue, WorkflowStatus status) implements Report {}
+  record Queued(Permit.Queue queue, WorkflowStatus status) implements Report {}
+
+  /// The run has ended, and goes on when one of its cancelled [Children] has news.
+  record AwaitsChild(String child, WorkflowStatus status) implements Report {}
 
   /// The whole workflow has got its permit, and goes on when that is stored.
   record Admitted(Permit permit) implements Report {}

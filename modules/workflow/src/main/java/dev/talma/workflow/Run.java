@@ -38,6 +38,7 @@ final class Run {
   private @Nullable Report report;
   private Next next;
   private @Nullable Call step;
+  private @Nullable Call begun;
   private @Nullable Object attempt;
   private RunQueue.@Nullable Permit permit;
   private CompletableFuture<Boolean> released = CompletableFuture.completedFuture(true);
@@ -65,7 +66,13 @@ final class Run {
   ///
   /// @param next how far the run has come after these entries
   /// @param step the step that runs; its result is not among the entries
-  record Taken(List<Entry> entries, Next next, Optional<Call> step, Optional<Encoded> published) {}
+  /// @param begun the step that this run has begun after these entries, even if it has ended
+  record Taken(
+      List<Entry> entries,
+      Next next,
+      Optional<Call> step,
+      Optional<Call> begun,
+      Optional<Encoded> published) {}
 
   Run(WorkflowHandle<?, ?> workflow, ActorRef<Command> keeper, Next next) {
     this.workflow = workflow;
@@ -83,6 +90,7 @@ final class Run {
     isInterruptible = interruptible;
     thread = Thread.currentThread();
     step = call;
+    begun = call;
     next = Next.BEGUN;
     attempt = new Object();
     return Optional.of(attempt);
@@ -99,6 +107,7 @@ final class Run {
       entries.add(entry);
       if (entry.call().kind().isOfFunction()) {
         next = Next.NOT_BEGUN;
+        begun = null;
         step = null;
       }
     }
@@ -161,7 +170,8 @@ final class Run {
   }
 
   synchronized Taken take() {
-    var taken = new Taken(List.copyOf(entries), next, step(), published);
+    var taken =
+        new Taken(List.copyOf(entries), next, step(), Optional.ofNullable(begun), published);
     entries.clear();
     published = Optional.empty();
     return taken;

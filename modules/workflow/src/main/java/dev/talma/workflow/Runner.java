@@ -53,7 +53,7 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
 
   /// Gets the permit of the whole workflow. {@return false if it was cancelled before it began}
   private boolean isAdmitted(Link link) {
-    if (!self.type().hasLimit() || start.extras().permit().isPresent()) {
+    if (!self.type().hasLimit()) {
       return true;
     }
     boolean hasBegun =
@@ -65,6 +65,9 @@ record Runner<I, R>(WorkflowHandle<I, R> self, Link.Start start, Run run)
       return false;
     }
     Limit limit = self.type().limitOf(input(link));
+    if (link.holds(limit)) { // after a deploy, it may hold a permit of another limit
+      return true;
+    }
     if (!link.cancel().isCancelled()) { // a wrong bound keeps no undo from running
       link.requireDeclared(limit, "the workflow");
     }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// A type of *workflows*: a blocking function that survives crashes. See [Workflow] for its rules.
 ///
@@ -383,6 +384,11 @@ public final class WorkflowType<I, R> {
     throw new IllegalArgumentException(
         "The workflow type %s receives %s, and no %s; nothing was delivered. Name the class in withMessages"
             .formatted(name, options.messages.keySet(), message.getClass().getName()));
+  }
+
+  /// {@return the classes of the messages and of the progress}
+  List<Class<?>> declaredClasses() {
+    return Stream.concat(options.messages.values().stream(), options.progress.stream()).toList();
   }
 
   Optional<Class<?>> declaredProgress() {

@@ -12,9 +12,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -166,5 +169,52 @@ class ChangesTest extends Office {
     code = (_, flow) -> charge(flow, flow.changed("provider", false) ? "new" : "old");
     pass(stuck);
     assertOneChargeAfterDeploy(code, "old");
+  }
+
+  private String printLabel(String sku) {
+    return effect("label of " + sku);
+  }
+
+  private String labels(List<String> skus, Workflow flow) {
+    List<String> labels = new ArrayList<>();
+    for (String sku : skus) {
+      labels.add(flow.step("label " + sku, String.class, _ -> printLabel(sku)));
+    }
+    return labels + flow.receive(Note.class).text();
+  }
+
+  @Test
+  @Tag("WF-11")
+  void loopWhoseStepsHaveTheNamesOfTheirItemsIsStuckInAnotherOrder() {
+    start((_, flow) -> labels(List.of("tea", "cup"), flow));
+    await(Phase.WAITING, "Note");
+    code = (_, flow) -> labels(List.of("cup", "tea"), flow);
+    crashAndRestart();
+    job().deliver("1", new Note("go"));
+    await(Phase.STUCK, "the step \"label tea\" where the code has the step \"label cup\"");
+  }
+
+  @Test
+  @Tag("WF-11")
+  void stepThatCrashHasCutOffCannotBeRenamedOrRemoved() {
+    var begun = new CompletableFuture<Boolean>();
+    start(
+        (_, flow) -> {
+          step(flow, "check");
+          flow.run("charge", _ -> new CountDownLatch(begun.complete(true) ? 1 : 0).await());
+          return "paid";
+        });
+    begun.join();
+    crash();
+    code = (_, flow) -> step(flow, "check") + step(flow, "charge card");
+    await(
+        Phase.STUCK,
+        "\"charge\", which may have begun, where the code has the step \"charge card\"");
+    code = (_, flow) -> step(flow, "check");
+    job().retry();
+    await(Phase.STUCK, "where the code has its end");
+    code = (_, flow) -> step(flow, "check") + step(flow, "charge");
+    job().retry();
+    assertEquals("checkcharge", job().result(LONG));
   }
 }

@@ -241,7 +241,15 @@ public final class Json {
     /// @throws MalformedException if the text is not valid JSON, or does not fit the classes of
     ///   this program
     public Object read(String text) {
-      return read(text, null);
+      return read(text, new JsonConverter.From(null));
+    }
+
+    /// {@return as [#read(String)]}
+    ///
+    /// @param text as for [#read(String)]
+    /// @throws MalformedException also if a set or a map would keep fewer entries than the text has
+    public Object readWhole(String text) {
+      return read(text, new JsonConverter.From(null, true));
     }
 
     /// {@return the value that a JSON text describes, and a writer that keeps its unknown fields}
@@ -252,14 +260,14 @@ public final class Json {
     /// @throws MalformedException as for [#read(String)]
     public LoadedState load(String text, History history) {
       UnknownFields.Found found = new UnknownFields.Found(history);
-      Object value = read(text, found);
+      Object value = read(text, new JsonConverter.From(found));
       return new LoadedState(
           value, new FirstWriter(UnknownFields.after(this, value, found), found.hasDefaults));
     }
 
-    private Object read(String text, UnknownFields.@Nullable Found unknown) {
+    private Object read(String text, JsonConverter.From from) {
       try {
-        return converter.read(JsonText.parse(text), new JsonConverter.From(unknown));
+        return converter.read(JsonText.parse(text), from);
       } catch (JsonMisfit e) {
         String place = e.place().isEmpty() ? "" : "in " + JsonFit.words(type) + e.place() + ", ";
         throw new MalformedException(what + " cannot be read: " + place + e.getMessage(), e);

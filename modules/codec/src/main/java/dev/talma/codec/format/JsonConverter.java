@@ -46,10 +46,25 @@ interface JsonConverter {
     /// Gets the fields that the present classes lack; null if such fields are ignored.
     final UnknownFields.@Nullable Found unknown;
 
+    private final boolean refusesMerges;
     private int depth;
 
     From(UnknownFields.@Nullable Found unknown) {
+      this(unknown, false);
+    }
+
+    From(UnknownFields.@Nullable Found unknown, boolean refusesMerges) {
       this.unknown = unknown;
+      this.refusesMerges = refusesMerges;
+    }
+
+    /// Called for each set and map, whose equal entries have merged.
+    void kept(int count, int stored) {
+      if (refusesMerges && count < stored) {
+        throw new JsonMisfit(
+            "only %d of %d stored entries are left, because the others are equal now. Keep the list, or the field that tells them apart"
+                .formatted(count, stored));
+      }
     }
 
     void enter() {

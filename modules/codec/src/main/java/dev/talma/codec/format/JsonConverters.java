@@ -295,7 +295,10 @@ final class JsonConverters {
 
       @Override
       public Object read(JsonNode node, From from) {
-        return kind.of(elements(node, element, from));
+        Object[] elements = elements(node, element, from);
+        Object collection = kind.of(elements);
+        from.kept(((Collection<?>) collection).size(), elements.length);
+        return collection;
       }
     };
   }
