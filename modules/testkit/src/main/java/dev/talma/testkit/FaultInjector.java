@@ -278,6 +278,29 @@ final class FaultInjector {
     }
   }
 
+  /// Shuts the only system down, runs some code, and starts the next system. {@return false if a
+  /// fault is in progress}
+  boolean deploy(Runnable whileDown) {
+    CompletableFuture<?> deploy;
+    synchronized (this) {
+      if (!isCalm()) {
+        return false;
+      }
+      ActorSystem node = first().orElseThrow();
+      deploy =
+          clock.fork(
+              "a deploy",
+              () -> {
+                leave(node);
+                whileDown.run();
+                nodes().add();
+              });
+      inProgress = deploy;
+    }
+    clock.await(deploy);
+    return true;
+  }
+
   private void replace(FaultPlan.Hit hit, Runnable end) {
     inProgress =
         clock.fork(

@@ -288,6 +288,13 @@ public final class Trial {
     }
   }
 
+  /// Replaces the system by one whose settings may differ, as a deploy does.
+  void deploy(Runnable whileDown) {
+    while (!injector.deploy(whileDown)) {
+      clock.sleep(SECOND);
+    }
+  }
+
   /// Runs the scenario, while the calling thread moves the clock. {@return its failure}
   Optional<Throwable> run(Simulation.Scenario scenario, Duration patience) {
     CompletableFuture<?> end =

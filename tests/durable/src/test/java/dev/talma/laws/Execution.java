@@ -11,8 +11,10 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
+import java.lang.reflect.Constructor;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -140,6 +142,9 @@ final class Execution {
 
   private void step(Step step) {
     String name = step.name();
+    if (steps.isEmpty()) {
+      shop.firstSteps.add(name);
+    }
     steps.put(name, step);
     if (step.is(UNDO_BEFORE)) {
       freeUndo(step);
@@ -162,8 +167,8 @@ final class Execution {
         promises.put(name, flow.async(name, Integer.class, shop.service.code(visit), options));
         forgotten.add(name);
       } else if (step.is(NUMBERED)) {
-        Workflow.Step<Integer> code = shop.service.code(visit);
-        use(name, flow.step(name, Receipt.class, key -> new Receipt(code.run(key)), options));
+        Class<?> receipt = Deployer.releaseOf(shop).get("RECEIPT", Class.class);
+        use(name, numbered(name, receipt, shop.service.code(visit), options));
       } else {
         use(name, flow.step(name, Integer.class, shop.service.code(visit), options));
       }
@@ -175,13 +180,27 @@ final class Execution {
     }
   }
 
-  record Receipt(int effect) {}
+  /// {@return the effect of a step whose result is a record of the present release}
+  private <T> Object numbered(
+      String name, Class<T> type, Workflow.Step<Integer> code, StepOptions<Object> options) {
+    Constructor<?> constructor = type.getConstructors()[0];
+    Workflow.Step<T> step =
+        key -> {
+          Object[] fields = {code.run(key), 0L};
+          return type.cast(
+              constructor.newInstance(Arrays.copyOf(fields, constructor.getParameterCount())));
+        };
+    T receipt = flow.step(name, type, step, options);
+    try {
+      return type.getRecordComponents()[0].getAccessor().invoke(receipt);
+    } catch (ReflectiveOperationException impossible) {
+      throw new LinkageError(name, impossible);
+    }
+  }
 
   private void use(String step, Object result) {
-    switch (result) {
-      case Integer effect -> used.put(step, effect);
-      case Receipt(int effect) -> used.put(step, effect);
-      default -> {} // a child, a message or a timer
+    if (result instanceof Integer effect) { // else a child, a message or a timer
+      used.put(step, effect);
     }
   }
 
@@ -217,9 +236,9 @@ final class Execution {
       options = Mending.declare(options, undone.map(Execution::undoName));
     }
     if (step.is(NARROWED) && !shop.isRepaired()) {
-      options = options.withLimit(Shop.BANK.withMaxRunning(1));
+      options = options.withLimit(shop.bank().withMaxRunning(1));
     } else if (step.is(NARROWED) || step.is(LIMITED)) {
-      options = options.withLimit(Shop.BANK);
+      options = options.withLimit(shop.bank());
     }
     return step.is(INTERRUPTIBLE) ? options.interruptible() : options;
   }

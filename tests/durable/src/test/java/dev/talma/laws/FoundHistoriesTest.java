@@ -8,7 +8,6 @@ import static dev.talma.laws.Op.Plain.*;
 import static dev.talma.laws.Trait.*;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.talma.store.MemoryStore;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +16,7 @@ import org.junit.jupiter.api.Test;
 @Tag("WF-31")
 class FoundHistoriesTest {
   private static void holds(History history) {
-    new Laws(MemoryStore::new)
+    new Laws(Database::memory)
         .breach(history)
         .ifPresent(
             breach -> {

@@ -193,7 +193,7 @@ final class Histories {
         actions.add(new Action(random.nextInt(3), Verb.CANCEL, child, ""));
       }
     }
-    if (hasDeploy) {
+    if (hasDeploy || chance(15)) {
       actions.add(
           random.nextInt(actions.size() + 1), new Action(pick(DELAYS), Verb.DEPLOY, "", ""));
     }

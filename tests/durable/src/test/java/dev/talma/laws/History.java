@@ -19,7 +19,13 @@ record History(List<Op> body, Set<Option> options, List<Action> actions, long se
     /// Children have the limit of the orders, too.
     SHARED_LIMIT,
     /// Two more orders run beside the one that the operator works on.
-    CROWD
+    CROWD,
+    /// The deploy adds a field to the class of some results.
+    NEW_FIELD,
+    /// The deploy renames a field of that class.
+    RENAMED_FIELD,
+    /// The deploy renames the limit of the bank.
+    RENAMED_LIMIT
   }
 
   enum Verb {

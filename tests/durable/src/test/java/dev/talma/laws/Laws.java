@@ -1,6 +1,5 @@
 package dev.talma.laws;
 
-import dev.talma.durable.Store;
 import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.Fault;
 import dev.talma.testkit.Simulation;
@@ -11,7 +10,7 @@ import java.util.concurrent.Callable;
 /// Runs histories on a kind of store.
 ///
 /// @param stores makes an empty store
-record Laws(Callable<Store> stores) {
+record Laws(Callable<Database> stores) {
   /// {@return the broken law, or another failure of the trial}
   Optional<Throwable> breach(History history) {
     Simulation simulation =

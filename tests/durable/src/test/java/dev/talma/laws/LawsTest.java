@@ -1,8 +1,5 @@
 package dev.talma.laws;
 
-import dev.talma.durable.Store;
-import dev.talma.store.MemoryStore;
-import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +30,7 @@ class LawsTest {
 
   @Test
   void lawsHoldInMemory() {
-    check("memory", FIRST, 200, MemoryStore::new);
+    check("memory", FIRST, 200, Database::memory);
   }
 
   @ParameterizedTest
@@ -45,14 +42,14 @@ class LawsTest {
           database,
           FIRST + 400_000,
           20,
-          () -> Stores.sqlite(folder.resolve(UUID.randomUUID() + ".db")));
+          () -> Database.sqlite(folder.resolve(UUID.randomUUID() + ".db")));
     } else {
       var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
-      check(database, FIRST + 700_000, 20, () -> Stores.postgres(TestPostgres.newSchema()));
+      check(database, FIRST + 700_000, 20, () -> Database.postgres(TestPostgres.newSchema()));
     }
   }
 
-  private static void check(String store, long first, int count, Callable<Store> stores) {
+  private static void check(String store, long first, int count, Callable<Database> stores) {
     var laws = new Laws(stores);
     long end = System.nanoTime() + TIME.toNanos();
     long histories =

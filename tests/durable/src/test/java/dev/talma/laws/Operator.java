@@ -30,13 +30,15 @@ final class Operator {
   private final Shop shop;
   private final Trial trial;
   private final Judge judge;
+  private final Deployer deployer;
 
   /// The present name of each forked workflow.
   private final Map<String, String> forks = new HashMap<>();
 
   private int messages;
 
-  Operator(Shop shop) {
+  Operator(Shop shop, Deployer deployer) {
+    this.deployer = deployer;
     this.shop = shop;
     this.trial = shop.trial;
     this.judge = shop.judge;
@@ -90,7 +92,7 @@ final class Operator {
       case DELIVER -> deliver(workflow);
       case PAUSE -> pause(true);
       case RESUME -> pause(false);
-      case DEPLOY -> shop.isDeployed = true;
+      case DEPLOY -> deployer.deploy();
       case REPAIR -> repair();
     }
   }
@@ -120,7 +122,7 @@ final class Operator {
 
   private void pause(boolean isPaused) {
     for (Limit limit : shop.limits()) {
-      int bound = limit.equals(Shop.BANK) ? 2 : shop.orderBound;
+      int bound = limit.equals(Shop.ORDERS) ? shop.orderBound : 2;
       trial.submit(limit.withMaxRunning(isPaused ? 0 : bound)::applyTo);
     }
   }
@@ -210,6 +212,7 @@ final class Operator {
       shop.orderBound++;
       pause(false);
     } else if (detail.contains("the journal has") || detail.contains("Receipt")) {
+      judge.require(!shop.isGreen, 6, "%s is stuck after a green rehearsal: %s", workflow, detail);
       shop.versions.put(workflow, !shop.isDeployed(workflow));
     }
     ask(workflow, WorkflowHandle::retry);

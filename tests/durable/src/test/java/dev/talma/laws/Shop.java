@@ -1,7 +1,6 @@
 package dev.talma.laws;
 
 import dev.talma.ActorType;
-import dev.talma.durable.Store;
 import dev.talma.laws.History.Option;
 import dev.talma.laws.History.Verb;
 import dev.talma.testkit.Trial;
@@ -19,7 +18,8 @@ import java.util.stream.Stream;
 
 /// The program of a [History], in one trial. A child has the name of its parent, a dot, and its own.
 final class Shop {
-  static final Limit BANK = Limit.of("bank").withMaxRunning(2);
+  private static final Limit BANK = Limit.of("bank").withMaxRunning(2);
+  private static final Limit NEW_BANK = Limit.of("new-bank").withMaxRunning(2);
   static final Limit ORDERS = Limit.of("orders").withMaxRunning(1);
 
   final History history;
@@ -35,6 +35,13 @@ final class Shop {
   volatile Instant repair = Instant.MAX;
 
   volatile boolean isDeployed;
+  volatile boolean renamesField;
+
+  /// Whether a rehearsal has allowed the deploy.
+  volatile boolean isGreen;
+
+  /// The steps that were the first one of an execution.
+  final Set<String> firstSteps = ConcurrentHashMap.newKeySet();
 
   /// The workflows whose stuck code the operator has mended with the other version.
   final Map<String, Boolean> versions = new ConcurrentHashMap<>();
@@ -70,10 +77,10 @@ final class Shop {
   /// Runs the history to its end.
   ///
   /// @throws AssertionError if a law is broken
-  void run(Store store) {
+  void run(Database database) {
     try {
-      trial.start(store, types().toArray(ActorType<?>[]::new));
-      var operator = new Operator(this);
+      trial.start(database.store(), it -> it.withTypes(types().toArray(ActorType<?>[]::new)));
+      var operator = new Operator(this, new Deployer(this, database));
       for (String name : history.has(Option.CROWD) ? List.of("1", "2", "3") : List.of("1")) {
         trial.submit(system -> orders.on(system, name).start(""));
       }
@@ -86,7 +93,7 @@ final class Shop {
   }
 
   /// Each type costs time at each start of a system, so only those in use are given.
-  private List<ActorType<?>> types() {
+  List<ActorType<?>> types() {
     List<ActorType<?>> types = new ArrayList<>();
     workflowTypes().forEach(it -> types.add(it.actors()));
     limits().forEach(it -> types.add(it.actors()));
@@ -101,14 +108,18 @@ final class Shop {
     return hasChildren ? List.of(orders, parts) : List.of(orders);
   }
 
+  Limit bank() {
+    return isDeployed && history.has(Option.RENAMED_LIMIT) ? NEW_BANK : BANK;
+  }
+
   List<Limit> limits() {
     return Stream.concat(
-            Stream.of(BANK).filter(_ -> uses(Trait.LIMITED) || uses(Trait.NARROWED)),
+            Stream.of(bank()).filter(_ -> uses(Trait.LIMITED) || uses(Trait.NARROWED)),
             Stream.of(ORDERS).filter(_ -> history.has(Option.ORDER_LIMIT)))
         .toList();
   }
 
-  private boolean uses(Trait trait) {
+  boolean uses(Trait trait) {
     return Op.all(history.body()).anyMatch(op -> op instanceof Op.Step step && step.is(trait));
   }
 
@@ -145,7 +156,7 @@ final class Shop {
         && Op.all(history.body()).noneMatch(Op.Pivot.class::isInstance);
   }
 
-  /// {@return the steps whose beginning a fault may have hidden before the deploy has moved them}
+  /// {@return the first steps whose beginning a crash may have hidden before the deploy has moved them}
   private Set<String> hiddenSteps() {
     return trial.faults().isEmpty()
         ? Set.of()
@@ -153,6 +164,7 @@ final class Shop {
             .filter(it -> !namesIn(it.before()).equals(namesIn(it.after())))
             .flatMap(
                 it -> Stream.concat(namesIn(it.before()).stream(), namesIn(it.after()).stream()))
+            .filter(firstSteps::contains)
             .collect(Collectors.toSet());
   }
 

@@ -1,0 +1,61 @@
+package dev.talma.laws;
+
+import dev.talma.ActorType;
+import dev.talma.laws.History.Option;
+import dev.talma.store.RehearsalReport;
+import dev.talma.testkit.Deploys;
+import dev.talma.upgrade.Release;
+import java.util.Optional;
+
+/// Deploys the second version of a history's program: a shutdown, a rehearsal if the store has a
+/// database, and a start. It also deploys after a red report, but then renames no field.
+record Deployer(Shop shop, Database database) {
+  private static final String SHOP =
+      "public class Shop { public record Receipt(%s) {} public static final Class<?> RECEIPT = Receipt.class; }";
+
+  /// Each is compiled at its first use.
+  private static final class First {
+    static final Release RELEASE = new Release(SHOP.formatted("int effect"));
+  }
+
+  private static final class NewField {
+    static final Release RELEASE = new Release(SHOP.formatted("int effect, long fee"));
+  }
+
+  private static final class RenamedField {
+    static final Release RELEASE = new Release(SHOP.formatted("int number"));
+  }
+
+  /// {@return the classes of a shop's present version}
+  static Release releaseOf(Shop shop) {
+    if (shop.isDeployed && shop.renamesField) {
+      return RenamedField.RELEASE;
+    }
+    return shop.isDeployed && shop.history.has(Option.NEW_FIELD) ? NewField.RELEASE : First.RELEASE;
+  }
+
+  void deploy() {
+    if (!shop.isDeployed) {
+      Deploys.deploy(shop.trial, this::replaceCode);
+    }
+  }
+
+  private void replaceCode() {
+    var next = new Shop(shop.history, shop.trial); // its judge does not count
+    next.isDeployed = true;
+    next.renamesField = shop.history.has(Option.RENAMED_FIELD) && database.rehearsals().isPresent();
+    next.repair = shop.repair;
+    if (shop.uses(Trait.NUMBERED)) {
+      Thread.currentThread().setContextClassLoader(releaseOf(next));
+    }
+    Optional<RehearsalReport> report =
+        database
+            .rehearsals()
+            .map(
+                it ->
+                    it.apply(next.types().toArray(ActorType<?>[]::new)).withIgnored("bank").run());
+    shop.isGreen = report.filter(it -> it.exitCode() == 0).isPresent();
+    shop.renamesField = next.renamesField && shop.isGreen;
+    shop.isDeployed = true;
+  }
+}
