@@ -293,6 +293,7 @@ final class FaultInjector {
               () -> {
                 leave(node);
                 whileDown.run();
+                clock.forgetSearchedTypes();
                 nodes().add();
               });
       inProgress = deploy;

@@ -93,6 +93,12 @@ final class TrialClock implements TimeSource {
     awaitedSearches.remove(type);
   }
 
+  /// Called between two systems whose types may differ.
+  void forgetSearchedTypes() {
+    searchedTypes.clear();
+    awaitedSearches.clear();
+  }
+
   /// A search runs outside of actors, so no snapshot shows it.
   boolean isSearching() {
     return !awaitedSearches.isEmpty();
