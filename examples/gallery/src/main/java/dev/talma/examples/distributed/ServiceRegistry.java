@@ -1,5 +1,8 @@
 package dev.talma.examples.distributed;
 
+import java.util.concurrent.TimeUnit;
+import java.util.HashSet;
+import dev.talma.AskException;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
@@ -37,7 +40,8 @@ public final class ServiceRegistry {
     record GetServices() implements Registry, Request<Registry, Map<String, String>> {}
 
     /// Subscribes to the registry: from now on, the subscriber gets a notice about each change.
-    record Subscribe(ActorRef<Notice> subscriber) implements Registry, Request<Registry, Done> {}
+    /// The reply has the present services. A subscriber may repeat this request.
+    record Subscribe(ActorRef<Notice> subscriber) implements Registry, Request<Registry, Map<String, String>> {}
 
     /// A subscriber has ended, or its node is lost.
     record Gone(ActorRef<Notice> subscriber) implements Registry {}
@@ -59,11 +63,11 @@ public final class ServiceRegistry {
   /// The type of the registry. The example has only one registry, named `services`.
   public static final ActorType<Registry> REGISTRY =
       ActorType.of("registry", Registry.class, ServiceRegistry::registry)
-          .withRole(ExampleTypes.ROLE);
+          .withRole(ExampleTypes.ROLE).withConstantInitialState(); // the heartbeats fill a new registry
 
   /// The type of the services. Each name stands for one service.
   public static final ActorType<Service> SERVICE =
-      ActorType.of("service", Service.class, ServiceRegistry::service).withRole(ExampleTypes.ROLE);
+      ActorType.of("service", Service.class, ServiceRegistry::service).withRole(ExampleTypes.ROLE).withConstantInitialState();
 
   static Actor<Service> service() {
     return (mailbox, ctx) -> {
@@ -84,7 +88,7 @@ public final class ServiceRegistry {
   static Actor<Registry> registry() {
     return (mailbox, ctx) -> {
       Map<String, String> nodes = new TreeMap<>();
-      List<ActorRef<Notice>> subscribers = new ArrayList<>();
+      Set<ActorRef<Notice>> subscribers = new HashSet<>();
       for (var msg : mailbox) {
         switch (msg) {
           case Registry.Heartbeat(String service, String node) -> {
@@ -102,9 +106,10 @@ public final class ServiceRegistry {
           case Registry.GetServices get -> ctx.reply(get, Map.copyOf(nodes));
           case Registry.Subscribe subscribe -> {
             ActorRef<Notice> subscriber = subscribe.subscriber();
-            subscribers.add(subscriber);
-            ctx.monitor(subscriber, _ -> new Registry.Gone(subscriber));
-            ctx.reply(subscribe);
+            if (subscribers.add(subscriber)) {
+              ctx.monitor(subscriber, _ -> new Registry.Gone(subscriber));
+            }
+            ctx.reply(subscribe, Map.copyOf(nodes));
           }
           case Registry.Gone(ActorRef<Notice> subscriber) -> subscribers.remove(subscriber);
         }
@@ -116,13 +121,12 @@ public final class ServiceRegistry {
     try (var nodes =
         Nodes.start(3, args, settings -> settings.withMessages(Notice.class), REGISTRY, SERVICE)) {
       Cluster here = nodes.here();
-      BlockingQueue<Notice> notices = new LinkedBlockingQueue<>();
-      ActorRef<Notice> reader = here.spawn("reader", (mailbox, _) -> mailbox.forEach(notices::add));
-      here.actor(REGISTRY, "services").ask(new Registry.Subscribe(reader));
+      Watcher watcher = new Watcher(here);
 
       IO.println("services start:");
-      Set<String> names = Set.of("billing", "mail", "prices", "reviews", "search", "shipping");
-      Map<String, String> up = await(notices, true, start(here, names));
+      Map<String, String> up =
+          watcher.start(Set.of("billing", "mail", "prices", "reviews", "search", "shipping"));
+      up.forEach((name, node) -> IO.println("  " + name + " is up on " + node));
 
       // choose any node except the node of the registry and the node in this JVM
       String registry = here.owner(REGISTRY, "services").orElseThrow().name();
@@ -134,32 +138,69 @@ public final class ServiceRegistry {
       IO.println(victim + " is killed, with all its services:");
       nodes.kill(victim);
       up.values().removeIf(node -> !node.equals(victim));
-      await(notices, false, up.keySet());
+      watcher.awaitLossOf(victim);
+      up.forEach((name, node) -> IO.println("  " + name + " was on " + node));
 
       IO.println("the missing services are started again:");
-      await(notices, true, start(here, up.keySet()));
+      watcher.start(up.keySet()).forEach((name, node) -> IO.println("  " + name + " is up on " + node));
     }
   }
 
-  private static Set<String> start(Cluster cluster, Set<String> services) {
-    services.forEach(service -> cluster.actor(SERVICE, service).ask(new Service.Start()));
-    return services;
-  }
+  /// Follows the notices of the registry. A registry in memory forgets its subscribers when it
+  /// moves, or when its node loses its lease. So after a silence, the watcher subscribes again.
+  static final class Watcher {
+    private final Cluster cluster;
+    private final BlockingQueue<Notice> notices = new LinkedBlockingQueue<>();
+    private final ActorRef<Notice> reader;
 
-  /// Waits until all given services are up or, if `up` is false, until all are down. Prints and
-  /// returns the node of each service.
-  private static Map<String, String> await(
-      BlockingQueue<Notice> notices, boolean up, Set<String> services) throws InterruptedException {
-    Map<String, String> nodes = new TreeMap<>();
-    while (!nodes.keySet().containsAll(services)) {
-      Notice notice = notices.take();
-      if (notice.up() == up) {
-        nodes.put(notice.service(), notice.node());
+    /// The node of each service that is up.
+    private final Map<String, String> nodes = new TreeMap<>();
+
+    Watcher(Cluster cluster) {
+      this.cluster = cluster;
+      this.reader = cluster.spawn("reader", (mailbox, _) -> mailbox.forEach(notices::add));
+      subscribe();
+    }
+
+    /// Starts services until all of them are up. {@return the node of each of them}
+    Map<String, String> start(Set<String> services) throws InterruptedException {
+      while (!nodes.keySet().containsAll(services)) {
+        services.stream()
+            .filter(service -> !nodes.containsKey(service))
+            .forEach(service -> cluster.actor(SERVICE, service).send(new Service.Beat()));
+        follow();
+      }
+      Map<String, String> started = new TreeMap<>(nodes);
+      started.keySet().retainAll(services);
+      return started;
+    }
+
+    void awaitLossOf(String node) throws InterruptedException {
+      while (nodes.containsValue(node)) {
+        follow();
       }
     }
-    nodes.forEach(
-        (name, node) -> IO.println("  " + name + (up ? " is up on " : " was on ") + node));
-    return nodes;
+
+    private void follow() throws InterruptedException {
+      Notice notice = notices.poll(MISSING.toMillis(), TimeUnit.MILLISECONDS);
+      if (notice == null) {
+        subscribe();
+      } else if (notice.up()) {
+        nodes.put(notice.service(), notice.node());
+      } else {
+        nodes.remove(notice.service());
+      }
+    }
+
+    private void subscribe() {
+      try {
+        var present = cluster.actor(REGISTRY, "services").ask(new Registry.Subscribe(reader));
+        nodes.clear();
+        nodes.putAll(present);
+      } catch (AskException unavailable) {
+        IO.println("  the registry does not answer yet: " + unavailable.getMessage());
+      }
+    }
   }
 
   private ServiceRegistry() {}
