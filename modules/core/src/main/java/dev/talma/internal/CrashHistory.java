@@ -31,14 +31,28 @@ final class CrashHistory {
 
   private boolean limitReached;
 
+  /// Whether the next run begins only after a delay. It is set before the asker of the fatal
+  /// message learns of the crash, so a router never gives the asker's next message to this actor.
+  private volatile boolean isDelayed;
+
   /// Called when a run begins.
   void runBegins(LocalSystem system) {
     startedAt = system.time().nanoTime();
     firstId = system.nextId();
+    isDelayed = false;
   }
 
   boolean isFromFormerRun(ActorCell<?> child) {
     return child.id < firstId;
+  }
+
+  /// Every thread may call this method.
+  boolean isDelayed() {
+    return isDelayed;
+  }
+
+  boolean hasCrashed() {
+    return inARow > 0;
   }
 
   boolean isLimitReached() {
@@ -71,6 +85,8 @@ final class CrashHistory {
       }
       counted.add(ran);
     }
-    return Optional.of(policy.backoff().delay(inARow++, random));
+    Duration delay = policy.backoff().delay(inARow++, random);
+    isDelayed = delay.isPositive();
+    return Optional.of(delay);
   }
 }

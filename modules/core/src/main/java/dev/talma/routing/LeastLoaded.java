@@ -1,5 +1,6 @@
 package dev.talma.routing;
 
+import dev.talma.internal.Restarts;
 import dev.talma.ActorRef;
 import java.util.List;
 
@@ -7,6 +8,9 @@ import java.util.List;
 /// queue, so an actor with an empty queue may be busy. Therefore, routees with equally short queues
 /// take turns.
 final class LeastLoaded<M> implements Choice<M> {
+  /// The load of a routee that waits for its restart: more than any queue.
+  private static final int DELAYED = Integer.MAX_VALUE / 2;
+
   private int next;
 
   @Override
@@ -16,7 +20,8 @@ final class LeastLoaded<M> implements Choice<M> {
     int shortest = Integer.MAX_VALUE;
     for (int i = 0; i < size && shortest > 0; i++) {
       int index = (next + i) % size;
-      int waiting = routees.get(index).waiting();
+      ActorRef<M> routee = routees.get(index);
+      int waiting = routee.waiting() + (Restarts.isDelayed(routee) ? DELAYED : 0);
       if (waiting < shortest) {
         shortest = waiting;
         chosen = index;

@@ -1,15 +1,20 @@
 package dev.talma.routing;
 
+import dev.talma.internal.Restarts;
 import dev.talma.ActorRef;
 import java.util.List;
 
-/// Chooses the routees in turn.
+/// Chooses the routees in turn. A routee that waits for its restart misses its turn, unless all
+/// routees wait.
 final class RoundRobin<M> implements Choice<M> {
   private int next;
 
   @Override
   public int choose(M message, List<ActorRef<M>> routees) {
     int chosen = next < routees.size() ? next : 0;
+    for (int i = 0; i < routees.size() && Restarts.isDelayed(routees.get(chosen)); i++) {
+      chosen = (chosen + 1) % routees.size();
+    }
     next = chosen + 1;
     return chosen;
   }

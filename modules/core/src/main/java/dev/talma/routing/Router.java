@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// use a router as if it were one of the routees.
 ///
 /// {@snippet :
-/// Actor<Job> workers = Router.pool(8, worker().supervised(Restart.upTo(3)), Routing.roundRobin());
+/// Actor<Job> workers = Router.pool(8, worker().supervised(Restart.always()), Routing.roundRobin());
 /// ActorRef<Job> ref = system.spawn("workers", workers);
 /// Report report = ref.ask(new Job.Count(page));      // one of the eight workers replies
 /// }
@@ -26,6 +26,10 @@ import java.util.stream.IntStream;
 /// [NoRouteesException], so the router's supervision can start a new pool. If a message was
 /// forwarded to a routee just before the end of the routee, the message becomes a dead letter. If
 /// an asker waits for the reply, the ask fails at once.
+///
+/// *Routees that wait for their restart* get no messages while another routee can take them. This
+/// does not hold for [Routing#byKey(java.util.function.Function)], for a broadcast, or for a routee
+/// on another node. Messages that are in the mailbox of a crashed routee wait for its restart.
 ///
 /// *Full routees* (see [Actor#bounded(int, Overflow)]): with
 /// [Overflow.BLOCK][dev.talma.Overflow#BLOCK], the router waits for room, and further messages wait

@@ -1,5 +1,6 @@
 package dev.talma.routing;
 
+import dev.talma.internal.Restarts;
 import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.Context;
@@ -104,13 +105,15 @@ final class RouterHandler<M> implements Handler<M> {
     passToNobody(message, ctx);
   }
 
-  /// Offers the message to some routees, one after the other, until one takes it.
+  /// Offers the message to some routees, one after the other, until one takes it. The routees
+  /// that wait for their restart get their offer in a second round.
   private void offer(M message, int first, int tries, Context<M> ctx) {
     RuntimeException refusal = null;
-    for (int i = 0; i < tries; i++) {
+    int offers = tries == 1 ? 1 : 2 * tries;
+    for (int i = 0; i < offers; i++) {
       ActorRef<M> routee = routees.get((first + i) % routees.size());
       // the caller has already checked the first routee
-      if (i > 0 && !routee.isAlive()) {
+      if (i > 0 && (!routee.isAlive() || Restarts.isDelayed(routee) != (i >= tries))) {
         continue;
       }
       try {

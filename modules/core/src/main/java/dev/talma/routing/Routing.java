@@ -1,5 +1,7 @@
 package dev.talma.routing;
 
+import dev.talma.internal.Restarts;
+import java.util.stream.IntStream;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -54,7 +56,7 @@ public abstract sealed class Routing<M> {
   /// other routees. Two routers with the same routees choose the same routee for a key, and so does
   /// a router after a restart.
   ///
-  /// If the routee is full, the message goes to no other routee: see [Router].
+  /// If the routee is full, or waits for its restart, the message goes to no other routee: see [Router].
   ///
   /// @param key returns the key of a message. The key needs `hashCode` and `equals` that agree, as
   ///   for a map. If the function throws or returns null, or if the `hashCode` throws, the message
@@ -75,7 +77,14 @@ public abstract sealed class Routing<M> {
   }
 
   private static <M> Choice<M> random(SplittableRandom random) {
-    return (message, routees) -> random.nextInt(routees.size());
+    return (_, routees) -> {
+      int chosen = random.nextInt(routees.size());
+      if (!Restarts.isDelayed(routees.get(chosen))) {
+        return chosen;
+      }
+      int[] ready = IntStream.range(0, routees.size()).filter(i -> !Restarts.isDelayed(routees.get(i))).toArray();
+      return ready.length == 0 ? chosen : ready[random.nextInt(ready.length)];
+    };
   }
 
   /// Each message goes to one routee.

@@ -43,7 +43,7 @@ class RouterSnippetsTest {
       Page page = new Page("to be or not to be");
 
       Actor<Job> workers =
-          Router.pool(8, worker().supervised(Restart.upTo(3)), Routing.roundRobin());
+          Router.pool(8, worker().supervised(Restart.always()), Routing.roundRobin());
       ActorRef<Job> ref = system.spawn("workers", workers);
       Report report = ref.ask(new Job.Count(page)); // one of the eight workers replies
 

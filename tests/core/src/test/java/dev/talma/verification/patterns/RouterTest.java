@@ -274,6 +274,7 @@ class RouterTest {
     Actor<Job> worker = worker().supervised(Restart.upTo(3).backoff(Backoff.fixed(MILLI)));
     ActorRef<Job> pool = system.spawn("pool", Router.pool(2, worker, Routing.roundRobin()));
     assertThrows(AskException.class, () -> pool.ask(new Job.Crash()));
+    Await.until("the worker has restarted", () -> pool.ask(new Job.Who()).equals("worker-1"));
     assertEquals(List.of("worker-2", "worker-1", "worker-2", "worker-1"), whoGets(pool, 4));
   }
 

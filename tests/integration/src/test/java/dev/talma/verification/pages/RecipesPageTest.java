@@ -1,5 +1,8 @@
 package dev.talma.verification.pages;
 
+import dev.talma.testkit.junit.TolerateCrashes;
+import dev.talma.TargetStoppedException;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Actor;
@@ -125,18 +128,30 @@ class RecipesPageTest {
   record Resize(String picture) implements Request<Resize, String> {}
 
   static Actor<Resize> worker() {
-    return Actor.handler(() -> (job, ctx) -> ctx.reply(job, job.picture() + " 200x200"));
+    return Actor.handler(() -> (job, ctx) -> {
+      if (job.picture().isEmpty()) {
+        throw new IllegalArgumentException("no picture");
+      }
+      ctx.reply(job, job.picture() + " 200x200");
+    });
   }
 
   @Test
+  @OnVirtualTime
+  @TolerateCrashes(IllegalArgumentException.class)
   void poolSharesWork(TestSystem system) {
     ActorRef<Resize> pool =
         system.spawn(
             "resizers",
-            Router.pool(8, worker().supervised(Restart.upTo(3)), Routing.leastLoaded()));
+            Router.pool(8, worker().supervised(Restart.always()), Routing.leastLoaded()));
     String small = pool.ask(new Resize("cat.png")); // one of the 8 workers replies
 
     assertEquals("cat.png 200x200", small);
+    for (int bad = 0; bad < 40; bad++) {
+      assertThrows(TargetStoppedException.class, () -> pool.ask(new Resize("")));
+      system.advance(Duration.ofSeconds(1));
+    }
+    assertEquals("dog.png 200x200", pool.ask(new Resize("dog.png")));
   }
 
   sealed interface Sensor {
