@@ -347,6 +347,8 @@ public final class ActorType<M> {
   /// Talma then stores no state before its first change, so reading a new name writes no state.
   /// Without this declaration, the initial state is stored before the actor's first output leaves,
   /// because the state may contain a random number or the time.
+  ///
+  /// A loop or handler of such a type gets no warning if it saves no state.
   public ActorType<M> withConstantInitialState() {
     return with(copy -> copy.isInitialStateConstant = true);
   }

@@ -205,7 +205,12 @@ final class ActorContext<M> implements BehaviourContext<M> {
     if (durable != null) {
       durable.data().state.save(state);
     } else {
-      cell.resources().saved = state;
+      ActorResources has = cell.resources();
+      if (has.isReceivedUnread) {
+        has.isReceivedUnread = false;
+        cell.system.typedActors().unsavedStates.replaces(cell);
+      }
+      has.saved = state;
     }
   }
 
@@ -214,6 +219,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
     cell.requireSelf("Context.saved");
     Objects.requireNonNull(type, "type");
     ActorResources has = cell.resourcesIfAny();
+    if (has != null) {
+      has.isReceivedUnread = false;
+    }
     DurableActor durable = DurableGate.of(cell);
     Object state =
         durable != null

@@ -67,6 +67,9 @@ public final class ActorResources {
   /// The state that the former actor with this name has saved; used in the first run.
   @Nullable Object received;
 
+  /// Whether there is a [#received] state that the actor has not asked for.
+  boolean isReceivedUnread;
+
   /// The state that this actor has saved for its successor.
   @Nullable Object saved;
 
@@ -93,6 +96,7 @@ public final class ActorResources {
   /// this actor saves no other state, its own successor gets this state, too.
   void begin(Object left) {
     received = left;
+    isReceivedUnread = true;
     saved = left;
   }
 
@@ -234,6 +238,7 @@ public final class ActorResources {
     ofLibraries = null;
     deferred.release(failure);
     received = null;
+    isReceivedUnread = false;
     signalHandler = null;
     systemHandler = null;
     trapsExits = false;

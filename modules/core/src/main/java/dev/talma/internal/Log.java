@@ -114,6 +114,25 @@ final class Log {
             LOG.error("The saved state could not be given to the successor {}", successor, cause));
   }
 
+  static void movesUnsaved(ActorCell<?> cell) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} has handled messages, and moves without a saved state. Its variables and fields"
+                    + " begin afresh: begin with ctx.saved, call ctx.save after each change, and give the type withState."
+                    + " If the type needs no state, declare withConstantInitialState()",
+                cell));
+  }
+
+  static void movedUnread(ActorCell<?> cell) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} replaces a moved state that it has not read. Begin with ctx.saved, or each move"
+                    + " of the actor loses its state",
+                cell));
+  }
+
   static void notKeptRunning(ActorType<?> type, String name, Throwable cause) {
     SafeLog.say(
         () ->

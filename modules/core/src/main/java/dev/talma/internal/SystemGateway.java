@@ -239,4 +239,11 @@ public final class SystemGateway implements Gateway {
                 AbstractActorRef.of(monitorTarget),
                 onState));
   }
+
+  @Override
+  public void warnIfUnsaved(ActorRef<?> target) {
+    if (target instanceof ActorRuntime<?> cell) {
+      system.typedActors().unsavedStates.leaves(cell);
+    }
+  }
 }

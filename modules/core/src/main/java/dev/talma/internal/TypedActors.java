@@ -43,6 +43,8 @@ final class TypedActors {
   /// The references to names, by their steps. A cluster has its own references.
   private final WeakTable<String, NamedRef<?>> references = new WeakTable<>();
 
+  final UnsavedStates unsavedStates = new UnsavedStates(this);
+
   private volatile boolean runsNone;
 
   /// See [Store#isForRehearsal()].

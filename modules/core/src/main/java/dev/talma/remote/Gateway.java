@@ -235,4 +235,10 @@ public interface Gateway {
       ActorRef<?> heir,
       String detail,
       Consumer<? super Optional<Object>> onState);
+
+  /// Warns, once for each type, that a named actor leaves without a state although it has handled
+  /// messages. Only the `onState` of [#depart] may call this method.
+  ///
+  /// @param target the actor that leaves
+  default void warnIfUnsaved(ActorRef<?> target) {}
 }

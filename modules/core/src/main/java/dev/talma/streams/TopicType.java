@@ -38,6 +38,7 @@ public final class TopicType<E> {
     return new TopicType<>(
         ActorType.<E>of(name, messages, () -> Actor.handler(messages, TopicActor<E>::new))
             .withState(TopicMessages.Relays.class)
+            .withConstantInitialState()
             .withIdleTimeout(IDLE));
   }
 

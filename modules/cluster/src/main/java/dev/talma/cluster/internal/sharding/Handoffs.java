@@ -113,7 +113,12 @@ final class Handoffs implements Mover.Actors {
             desk.gateway().ref(to.target().path(), new Remains(activation)).ref(),
             to.ref(),
             why,
-            state -> activation.leaves(state.filter(saved -> isDeclared(to, saved))));
+            state -> {
+              if (keepsState && state.isEmpty()) {
+                desk.gateway().warnIfUnsaved(actor.get());
+              }
+              activation.leaves(state.filter(saved -> isDeclared(to, saved)));
+            });
   }
 
   private boolean isDeclared(NamedRoute to, Object state) {
