@@ -510,7 +510,7 @@ public interface Context<M> extends ActorOwner {
   /// due message, and the new setting applies afterwards.
   ///
   /// @param key names the reminder; a new one replaces the reminder with the same key
-  /// @param delay zero or longer
+  /// @param delay the time until the message; with a negative one, the reminder is due at once
   /// @param message the message
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
   void remind(String key, Duration delay, M message);

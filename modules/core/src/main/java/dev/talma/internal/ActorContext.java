@@ -441,7 +441,8 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void remind(String key, Duration delay, M message) {
-    remind("Context.remind", key, Nanos.notNegative(delay, "The delay"), null, message);
+    long nanos = Objects.requireNonNull(delay, "The delay").isNegative() ? 0 : Nanos.of(delay);
+    remind("Context.remind", key, nanos, null, message);
   }
 
   @Override
