@@ -1,5 +1,6 @@
 package com.example;
 
+import dev.talma.testkit.TestSystem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
@@ -14,15 +15,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CounterTest {
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withSystem(s -> s.withStore(new MemoryStore())));
+      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
 
   @Test
-  void countBeginsAgainAfterADay(ActorSystem system, VirtualTime time) {
+  void countBeginsAgainAfterADay(TestSystem system) {
     ActorRef<Counter> counter = system.actor(Counter.TYPE, "home");
     assertEquals(1, counter.ask(new Counter.Visit()));
     assertEquals(2, counter.ask(new Counter.Visit()));
 
-    time.advance(Duration.ofDays(1)); // the test does not wait
+    system.advanceThrough(Duration.ofDays(1)); // the test does not wait
 
     assertEquals(1, counter.ask(new Counter.Visit()));
   }

@@ -201,11 +201,30 @@ public final class TestSystem implements ActorSystem {
   /// An actor that blocks until the clock moves, as in an ask with a timeout, never gets idle. Pass
   /// this actor as `busy`.
   ///
+  /// The clock does not stop for a sleeping workflow, or for the reminder of a durable actor that is
+  /// not in memory. For these, use [#advanceThrough].
+  ///
   /// @param by how far to move the clock
   /// @param busy actors that need not be idle; actors that wait at a [gate][#gate(String)] of this
   ///   system count as idle
   /// @throws IllegalStateException if the system runs on real time
   public void advance(Duration by, ActorRef<?>... busy) {
+    move(by, Optional.empty(), busy);
+  }
+
+  /// As [#advance], but the clock also stops at the due time of each stored reminder, and at the
+  /// end of each wait of a workflow. So a renewal after 28 days runs on day 28, and the next one on
+  /// day 56. This method reads the store, so the test must not hold or disconnect it.
+  ///
+  /// @param by how far to move the clock
+  /// @param busy actors that need not be idle, as for [#advance(Duration, ActorRef...)]
+  /// @throws IllegalStateException if the system runs on real time
+  /// @throws ExpectationError if a reminder is due, but the system does not know its type
+  public void advanceThrough(Duration by, ActorRef<?>... busy) {
+    move(by, system.settings().store().map(store -> new StoredReminders(store, system, context, time())), busy);
+  }
+
+  private void move(Duration by, Optional<StoredReminders> stored, ActorRef<?>... busy) {
     VirtualTime time = time();
     if (by.isNegative()) {
       throw new IllegalArgumentException(
@@ -216,12 +235,18 @@ public final class TestSystem implements ActorSystem {
     settle(busy);
     long quietSince = time.timersSet();
     while (true) {
-      time.skipPolls(quietSince, target);
+      Duration stop = stored.map(reminders -> reminders.nextStop(target, busy)).orElse(target);
+      time.skipPolls(quietSince, stop);
       Optional<Duration> next = time.untilNext().map(time.elapsed()::plus);
-      if (next.isEmpty() || next.get().compareTo(target) > 0) {
-        time.advanceTo(target);
+      if (next.isEmpty() || next.get().compareTo(stop) > 0) {
+        boolean isLast = stored.isEmpty() || time.elapsed().compareTo(target) >= 0;
+        time.advanceTo(stop);
         settle(busy);
-        return;
+        if (isLast) {
+          return;
+        }
+        quietSince = time.timersSet();
+        continue;
       }
       boolean onlyPolls = time.arePollsNext();
       Counters before = counters();

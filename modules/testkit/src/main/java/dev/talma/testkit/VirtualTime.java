@@ -36,7 +36,7 @@ import java.util.function.LongSupplier;
 /// A timer usually only puts a message into a mailbox. The actor handles the message later, on its
 /// own thread, and this clock does not wait for the actor. [TestSystem#advance] moves the clock
 /// *and* waits for the actors, at each instant at which a timer is due. Use `advance` if your
-/// actors set new timers when a timer fires.
+/// actors set new timers when a timer fires, and [TestSystem#advanceThrough] if they have reminders.
 ///
 /// The timeout of an ask runs on this clock, too. A test that waits in `ask` cannot move the clock.
 /// If no reply comes, the test's ask therefore fails with an
@@ -90,10 +90,14 @@ public final class VirtualTime implements TimeSource {
     /// The period of a [poll][#schedulePoll] in nanoseconds; zero for another timer.
     private final long period;
 
+    /// Whether this timer begins a [search of the store][#scheduleSearch].
+    private final boolean isSearch;
+
     /// Changes only while the timer is not in `timers`.
     private long due;
 
-    Timer(long due, long sequence, Runnable task, long period) {
+    Timer(long due, long sequence, Runnable task, long period, boolean isSearch) {
+      this.isSearch = isSearch;
       this.due = due;
       this.sequence = sequence;
       this.task = task;
@@ -146,11 +150,22 @@ public final class VirtualTime implements TimeSource {
     return add(period, task, after(0, period));
   }
 
+  /// Sets a timer that [TestSystem#advanceThrough] postpones until a stored reminder is due. All
+  /// other methods run it like any other timer.
+  @Override
+  public Cancellable scheduleSearch(Duration period, Runnable task) {
+    return add(period, task, 0, true);
+  }
+
   private Cancellable add(Duration delay, Runnable task, long period) {
+    return add(delay, task, period, false);
+  }
+
+  private Cancellable add(Duration delay, Runnable task, long period, boolean isSearch) {
     Objects.requireNonNull(task, "task");
     lock.lock();
     try {
-      Timer timer = new Timer(after(elapsed, delay), sequence++, task, period);
+      Timer timer = new Timer(after(elapsed, delay), sequence++, task, period, isSearch);
       timers.add(timer);
       added.signalAll();
       return () -> cancel(timer);
@@ -321,6 +336,21 @@ public final class VirtualTime implements TimeSource {
         poll.due =
             Math.min(END, poll.due + Math.ceilDiv(until - poll.due, poll.period) * poll.period);
         timers.add(poll);
+      }
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /// Postpones the searches of the store that are due before an instant, until that instant.
+  void postponeSearches(Duration instant) {
+    lock.lock();
+    try {
+      long until = after(0, instant);
+      for (Timer search : timers.stream().filter(it -> it.isSearch && it.due < until).toList()) {
+        timers.remove(search);
+        search.due = until;
+        timers.add(search);
       }
     } finally {
       lock.unlock();

@@ -1,5 +1,6 @@
 package dev.talma.verification;
 
+import dev.talma.testkit.TestSystem;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
@@ -59,9 +60,9 @@ class DurableSnippetsTest {
           test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
 
   @Test
-  void reminderComesAfterAnHour(ActorSystem system, VirtualTime time) {
+  void reminderComesAfterAnHour(TestSystem system) {
     system.actor(CART, "ada").ask(new Cart.Add("book"));
-    time.advance(Duration.ofHours(1));
+    system.advanceThrough(Duration.ofHours(1));
     assertTrue(system.actor(CART, "ada").ask(new Cart.IsReminded()));
   }
 
