@@ -43,7 +43,7 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope> <!-- a simulation holds the log back, if the program has Logback -->
     </dependency>
   </dependencies>
 </project>

@@ -2,6 +2,9 @@
 /// framework.
 module dev.talma.testkit {
   requires transitive dev.talma;
+  requires org.slf4j;
+  requires static ch.qos.logback.classic;
+  requires static ch.qos.logback.core;
   requires static dev.talma.workflow;
   requires static org.jspecify;
 

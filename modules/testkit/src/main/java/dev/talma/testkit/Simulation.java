@@ -61,7 +61,7 @@ public final class Simulation {
     void run(Trial trial) throws Exception;
   }
 
-  private record Failure(List<FaultPlan.Hit> hits, Throwable cause) {}
+  private record Failure(List<FaultPlan.Hit> hits, Throwable cause, TrialLog log) {}
 
   private Simulation(
       long firstSeed, int seeds, Set<Fault> kinds, int most, int spacing, Duration patience) {
@@ -143,13 +143,17 @@ public final class Simulation {
       long seed = firstSeed + i;
       Deadline deadline = Deadline.atMost(SHRINKING);
       Function<FaultPlan, Optional<Failure>> run =
-          plan ->
-              new Trial(seed, plan)
+          plan -> {
+            try (TrialLog log = TrialLog.hold()) {
+              return new Trial(seed, plan)
                   .run(scenario, patience)
-                  .map(cause -> new Failure(plan.hits(), cause));
+                  .map(cause -> new Failure(plan.hits(), cause, log));
+            }
+          };
       Optional<Failure> failure = run.apply(FaultPlan.seeded(seed, kinds, most, spacing));
       if (failure.isPresent()) {
         Failure shortest = shrink(failure.get(), run, deadline);
+        shortest.log().show();
         throw report(seed, failure.get(), shortest, deadline.isOver());
       }
     }
