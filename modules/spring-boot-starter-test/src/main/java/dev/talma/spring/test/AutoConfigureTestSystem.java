@@ -1,5 +1,6 @@
 package dev.talma.spring.test;
 
+import org.junit.jupiter.api.extension.ExtendWith;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -17,10 +18,11 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 /// [MemoryStore][dev.talma.store.MemoryStore], which is new for each test, too. The system is never
 /// a cluster node. If an actor crashes, and the test does not expect the crash, the test fails.
 ///
-/// The test gets the system with `@Autowired TestSystem system`.
+/// The test gets the system with `@Autowired TestSystem system`, in a field or in its constructor.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
 @Inherited
 @ImportAutoConfiguration
+@ExtendWith(FreshSystem.BeforeConstructor.class)
 public @interface AutoConfigureTestSystem {}

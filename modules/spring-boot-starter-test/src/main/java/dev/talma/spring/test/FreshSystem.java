@@ -1,5 +1,15 @@
 package dev.talma.spring.test;
 
+import org.springframework.util.ReflectionUtils;
+import org.springframework.test.util.AopTestUtils;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
+import org.springframework.context.ApplicationContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import java.lang.reflect.Modifier;
+import dev.talma.testkit.TestSystem;
+import dev.talma.ActorSystem;
 import java.sql.SQLException;
 import java.util.List;
 import org.springframework.context.SmartLifecycle;
@@ -17,6 +27,17 @@ final class FreshSystem implements TestExecutionListener, Ordered {
 
   FreshSystem() {}
 
+  /// Starts the system before JUnit calls the constructor of a test. Spring calls its listeners
+  /// only afterwards.
+  static final class BeforeConstructor implements TestInstancePreConstructCallback {
+    @Override
+    public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext test) {
+      if (hasTestSystem(test.getRequiredTestClass())) {
+        start(SpringExtension.getApplicationContext(test));
+      }
+    }
+  }
+
   /// {@return an order before the injection into the test, which may need the system}
   @Override
   public int getOrder() {
@@ -32,23 +53,47 @@ final class FreshSystem implements TestExecutionListener, Ordered {
   @Override
   public void beforeTestMethod(TestContext test) throws SQLException {
     start(test);
+    if (hasTestSystem(test.getTestClass())) {
+      replaceClosedSystems(test.getTestInstance(), test.getApplicationContext());
+    }
     for (TestDatabase each : databases(test)) {
       each.save();
     }
   }
 
   private static void start(TestContext test) {
-    if (hasTestSystem(test) && !lifecycle(test).isRunning()) {
-      lifecycle(test).start();
+    if (hasTestSystem(test.getTestClass())) {
+      start(test.getApplicationContext());
     }
+  }
+
+  private static void start(ApplicationContext context) {
+    if (!lifecycle(context).isRunning()) {
+      lifecycle(context).start();
+    }
+  }
+
+  /// An instance that serves all tests of its class still has the system of an earlier test. No
+  /// proxy can stand in for it, because [TestSystem] is final.
+  private static void replaceClosedSystems(Object instance, ApplicationContext context) {
+    Object present = AopTestUtils.getUltimateTargetObject(context.getBean(ActorSystem.class));
+    ReflectionUtils.doWithFields(
+        instance.getClass(),
+        field -> {
+          ReflectionUtils.makeAccessible(field);
+          if (field.get(instance) instanceof TestSystem old && old.isTerminated()) {
+            field.set(instance, present);
+          }
+        },
+        field -> field.getType() == TestSystem.class && !Modifier.isStatic(field.getModifiers()));
   }
 
   /// Closes the system. This fails the test if an actor has crashed unexpectedly.
   @Override
   public void afterTestMethod(TestContext test) throws SQLException {
     try {
-      if (hasTestSystem(test)) {
-        lifecycle(test).stop();
+      if (hasTestSystem(test.getTestClass())) {
+        lifecycle(test.getApplicationContext()).stop();
       }
     } finally {
       for (TestDatabase each : databases(test)) {
@@ -58,17 +103,17 @@ final class FreshSystem implements TestExecutionListener, Ordered {
   }
 
   private static List<TestDatabase> databases(TestContext test) {
-    return hasTestSystem(test)
+    return hasTestSystem(test.getTestClass())
         ? test.getApplicationContext().getBeanProvider(TestDatabase.class).stream().toList()
         : List.of();
   }
 
-  private static boolean hasTestSystem(TestContext test) {
+  private static boolean hasTestSystem(Class<?> test) {
     return TestContextAnnotationUtils.hasAnnotation(
-        test.getTestClass(), AutoConfigureTestSystem.class);
+        test, AutoConfigureTestSystem.class);
   }
 
-  private static SmartLifecycle lifecycle(TestContext test) {
-    return test.getApplicationContext().getBean(LIFECYCLE, SmartLifecycle.class);
+  private static SmartLifecycle lifecycle(ApplicationContext context) {
+    return context.getBean(LIFECYCLE, SmartLifecycle.class);
   }
 }
