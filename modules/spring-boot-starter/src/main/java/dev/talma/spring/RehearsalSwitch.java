@@ -36,8 +36,10 @@ final class RehearsalSwitch implements ApplicationListener<ApplicationEnvironmen
       throw new InvalidConfigurationPropertyValueException(
           "talma.rehearsal", slip, "Write " + ENABLED + "=true");
     }
-    if (!binder.bind(ENABLED, String.class).isBound()
-        || !new PropertyChecks(event.getEnvironment()).isOn(ENABLED)) {
+    boolean isOn = binder.bind(ENABLED, String.class).isBound()
+        && new PropertyChecks(event.getEnvironment()).isOn(ENABLED);
+    UnknownProperties.check(event.getEnvironment(), isOn);
+    if (!isOn) {
       return;
     }
     if (!ClassUtils.isPresent("dev.talma.store.Rehearsal", getClass().getClassLoader())) {
