@@ -1,5 +1,10 @@
 package dev.talma.cli;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.Objects;
+import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
@@ -13,12 +18,19 @@ import picocli.CommandLine.Option;
 final class Database {
   static final String URL_VARIABLE = "TALMA_DATABASE_URL";
   private static final String EXAMPLE = "jdbc:postgresql://HOST/DATABASE?user=NAME";
+  private static final String URI_EXAMPLE = "postgres://NAME:PASSWORD@HOST/DATABASE";
+
+  /// The form of `psql`, and of most hosting services.
+  private static final Pattern URI =
+      Pattern.compile(
+          "postgres(?:ql)?://(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?"
+              + "(?<host>(?:(?:\\[[^]]*]|[^@:/?,]+)(?::\\d+)?,?)*+)(?:/(?<database>[^?@]*))?(?<options>\\?.*)?");
 
   @Option(
       names = "--postgres",
       paramLabel = "URL",
       description = {
-        "The database, as " + EXAMPLE + ".",
+        "The database, as " + EXAMPLE + " or " + URI_EXAMPLE + ".",
         "By default, the variable " + URL_VARIABLE + ". PGPASSWORD may have the password."
       })
   private @Nullable String postgres;
@@ -46,16 +58,40 @@ final class Database {
         .map(Database::source);
   }
 
-  private static DataSource source(String url) {
+  static PGSimpleDataSource source(String url) {
     var source = new PGSimpleDataSource();
+    Matcher uri = URI.matcher(url);
     try {
-      source.setUrl(url);
+      if (uri.matches()) {
+        setUri(source, uri);
+      } else {
+        source.setUrl(url);
+      }
     } catch (IllegalArgumentException _) { // its text would show the password
-      throw CommandFailure.wrongUse("--postgres needs a URL like " + EXAMPLE);
+      throw CommandFailure.wrongUse("--postgres needs a URL like " + EXAMPLE + " or " + URI_EXAMPLE + ". In a password, write / as %2F, ? as %3F and % as %25");
     }
     if (source.getPassword() == null) {
       source.setPassword(System.getenv("PGPASSWORD"));
     }
     return source;
+  }
+
+  private static void setUri(PGSimpleDataSource source, Matcher uri) {
+    String host = uri.group("host").isEmpty() ? "localhost" : uri.group("host");
+    source.setUrl(
+        "jdbc:postgresql://%s/%s%s"
+            .formatted(
+                host,
+                Objects.requireNonNullElse(uri.group("database"), ""),
+                Objects.requireNonNullElse(uri.group("options"), "")));
+    decoded(uri.group("user")).ifPresent(source::setUser);
+    decoded(uri.group("password")).ifPresent(source::setPassword);
+  }
+
+  /// Unlike in a form, a `+` is no space.
+  private static Optional<String> decoded(@Nullable String part) {
+    return Optional.ofNullable(part)
+        .filter(text -> !text.isEmpty())
+        .map(text -> URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8));
   }
 }

@@ -1,5 +1,7 @@
 package dev.talma.cli;
 
+import java.time.ZonedDateTime;
+import java.time.ZoneId;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.observer.stored.StoredLimit;
@@ -37,7 +39,7 @@ final class Matches {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Last changed since a time (2027-01-31T08:00Z) or an age (30m, 2h, 7d).")
+      description = "Last changed since an age (30m, 2h, 1 day), a date (2027-01-31), or a time (08:00, 2027-01-31T08:00Z). Without a zone, that of this machine counts.")
   private Optional<String> since = Optional.empty();
 
   @Option(
@@ -53,13 +55,14 @@ final class Matches {
   /// {@return the matches after a name} Each page is read when it is needed.
   Stream<List<StoreAdmin.Row>> pages(
       StoreAdmin store, Optional<String> type, String after, int size) {
+    ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     var filter =
         new WorkflowFilter(
             type,
             phase.map(Phase::name),
             name,
-            since.map(Matches::time),
-            before.map(Matches::time));
+            since.map(text -> Times.parse(text, now)),
+            before.map(text -> Times.parse(text, now)));
     List<String> known = WorkflowFilter.types(store);
     if (type.isPresent() && !known.contains(type.get())) {
       throw CommandFailure.notFound(
@@ -72,16 +75,5 @@ final class Matches {
             Optional::isPresent,
             page -> page.orElseThrow().next().map(next -> filter.page(store, next, size)))
         .map(page -> page.orElseThrow().rows());
-  }
-
-  private static Instant time(String text) {
-    try {
-      return StoredLimit.duration(text)
-          .map(Instant.now()::minus)
-          .orElseGet(() -> OffsetDateTime.parse(text).toInstant());
-    } catch (DateTimeException _) {
-      throw CommandFailure.wrongUse(
-          "A time is like 2027-01-31T08:00Z, 30m, 2h or 7d, and not " + text);
-    }
   }
 }

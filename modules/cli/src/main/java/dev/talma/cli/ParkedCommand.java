@@ -126,6 +126,7 @@ final class ParkedCommand {
         }
         page = store.parkedAfter(page.getLast().id(), Requests.BATCH);
       }
+      output.remark("Items to retry: " + all.size() + ".");
       return requests.makeAll(
           all.values().stream().gather(Gatherers.windowFixed(Requests.BATCH)), store, output);
     }

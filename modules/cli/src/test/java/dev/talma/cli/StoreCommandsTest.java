@@ -256,7 +256,7 @@ class StoreCommandsTest {
     assertFalse(Files.exists(missing));
     Path text = Files.writeString(folder.resolve("notes.txt"), "no database".repeat(100));
     Run.of("parked", "list", "--sqlite", text).fails(1, "not a database");
-    Run wrongUrl = Run.of("parked", "list", "--postgres", "postgres://ada:secret@db/shop");
+    Run wrongUrl = Run.of("parked", "list", "--postgres", "postgres://ada:secret/x@127.0.0.1/shop");
     wrongUrl.fails(2, "needs a URL like");
     assertFalse(wrongUrl.err().contains("secret"));
     Run.of("parked", "lst").fails(2, "Did you mean");
