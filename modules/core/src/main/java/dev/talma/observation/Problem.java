@@ -77,7 +77,7 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "parked_work",
             Severity.DEGRADED,
             "Work is parked",
-            "Read its error, mend the cause, and then retry or discard the work.");
+            "Read its error, mend the cause, and retry the work. Discard deletes it for good.");
 
     /// Reminders were due more than 30 s ago. The subject is the type of their actors.
     public static final Kind OVERDUE_REMINDERS =
@@ -93,7 +93,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "stuck_workflows",
             Severity.DEGRADED,
             "Workflows are stuck",
-            "Read the cause, and deploy mended code. Or abandon the workflows.");
+            "Read the cause. If another service was down, retry the workflows. If the code is wrong, deploy"
+                + " mended code. To give up, cancel them: abandon skips their undos, such as refunds.");
 
     /// A projection is far behind its events. The subject is the name of the projection.
     public static final Kind LAGGING_PROJECTION =
@@ -101,7 +102,7 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "lagging_projection",
             Severity.DEGRADED,
             "A projection lags",
-            "Its handler is slow, or fails. Look for its errors in the log.");
+            "Its handler is slow, or fails. Mend the cause, and it goes on by itself. A skipped event is never applied.");
 
     /// The retention has deleted events that a projection had not applied. The subject is the name
     /// of the projection.

@@ -139,6 +139,7 @@ final class Agent implements Handler<Question> {
       case Question.StoredActors ask -> askStore(ask, ctx, store -> store.entries(ask));
       case Question.Intervene ask -> askStore(ask, ctx, store -> store.intervene(ask));
       case Question.Workflows ask -> askStore(ask, ctx, store -> store.workflows(ask));
+      case Question.CountMatches ask -> askStore(ask, ctx, store -> store.count(ask));
       case Question.ParkedIds ask -> askStore(ask, ctx, store -> store.parkedIds(ask));
       case Question.Mend ask ->
           askStore(ask, ctx, store -> store.mender(ask.by()).make(ask.change()));
@@ -308,7 +309,8 @@ final class Agent implements Handler<Question> {
     var left = new ArrayDeque<ActorSnapshot>();
     for (ActorSnapshot each = look.top(); each != null; each = left.poll()) {
       shown(each).forEach(left::add);
-      if (each != look.top() && each.path().toLowerCase(Locale.ROOT).contains(text)) {
+      String path = each.path().toLowerCase(Locale.ROOT);
+      if (each != look.top() && (path.contains(text) || path.replace("%2f", "/").contains(text))) {
         total++;
         if (rows.size() < ask.count()) {
           rows.add(row(each));

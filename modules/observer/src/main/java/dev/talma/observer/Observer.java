@@ -61,11 +61,22 @@ public final class Observer implements AutoCloseable {
   /// @throws UncheckedIOException if the port is not free, or the file with the certificate cannot
   ///   be read
   public static Observer open(ActorSystem system, UnaryOperator<ObserverSettings> configure) {
+    return open(system, "", configure);
+  }
+
+  /// As [#open(ActorSystem, UnaryOperator)], for a page that names its application. In a cluster,
+  /// the name of the system is only that of a node.
+  ///
+  /// @param system the system to show
+  /// @param application the name at the top of the page; if empty, the name of the system
+  /// @param configure changes the default settings
+  /// @return the page
+  public static Observer open(ActorSystem system, String application, UnaryOperator<ObserverSettings> configure) {
     Objects.requireNonNull(system, "system");
     ObserverSettings settings = configure.apply(ObserverSettings.defaults());
     settings.check();
     try {
-      Observer observer = new Observer(WebServer.start(Nodes.of(system), settings));
+      Observer observer = new Observer(WebServer.start(ObserverPage.of(system, application), settings));
       LOG.info("The observer of {} is at {}", system.name(), observer.address());
       Thread _ = Thread.ofVirtual().name("talma-observer").start(() -> observer.closeAfter(system));
       return observer;

@@ -51,7 +51,7 @@ public final class ObserverPage {
 
   /// A user who may look at the page.
   ///
-  /// @param name the name of the user, for the log of changes; may be empty
+  /// @param name the name of the user, for the top of the page and the log of changes; may be empty
   /// @param address the address of the browser, for the same log
   /// @param mayChange whether the user may do what [ObserverSettings#withControl()] allows
   /// @param csrf the form fields with the CSRF token of the server. If there are any, the page
@@ -67,15 +67,23 @@ public final class ObserverPage {
 
   private final Questions questions;
 
-  ObserverPage(Nodes nodes) {
-    this.questions = new Questions(nodes);
+  ObserverPage(Nodes nodes, String application) {
+    this.questions = new Questions(nodes, application);
   }
 
   /// {@return the page of a running system} It needs no closing.
   ///
   /// @param system the system to show; it may be a node of a cluster
   public static ObserverPage of(ActorSystem system) {
-    return new ObserverPage(Nodes.of(Objects.requireNonNull(system, "system")));
+    return of(system, "");
+  }
+
+  /// {@return the page of a running system, with the name of its application}
+  ///
+  /// @param system the system to show
+  /// @param application the name at the top of the page; if empty, the name of the system
+  public static ObserverPage of(ActorSystem system, String application) {
+    return new ObserverPage(Nodes.of(Objects.requireNonNull(system, "system")), Objects.requireNonNull(application, "application"));
   }
 
   /// {@return the response to a request} Waits up to 30 s for the nodes.

@@ -1,5 +1,6 @@
 package dev.talma.observer;
 
+import dev.talma.observer.stored.Remedy;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -65,6 +66,11 @@ sealed interface Question {
 
   /// Asks for a page of workflows, with the numbers of all workflows and the limits.
   record Workflows(WorkflowFilter filter, ActorId after)
+      implements Question, Request<Question, Reply> {}
+
+  /// Asks how many workflows of the next rows a remedy would change. The reply is a [Reply.Mended],
+  /// although nothing changes.
+  record CountMatches(WorkflowFilter filter, ActorId after, Remedy remedy)
       implements Question, Request<Question, Reply> {}
 
   /// Asks for a page of parked work, without its texts.

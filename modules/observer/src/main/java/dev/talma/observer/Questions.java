@@ -34,6 +34,7 @@ final class Questions {
       JsonTranslator.of(Agent.TYPE.withState(Replies.class), new NoReferences());
 
   private final Nodes nodes;
+  private final String application;
 
   /// The questions and replies contain no references to actors.
   private static final class NoReferences implements References {
@@ -48,7 +49,8 @@ final class Questions {
     }
   }
 
-  Questions(Nodes nodes) {
+  Questions(Nodes nodes, String application) {
+    this.application = application;
     this.nodes = nodes;
   }
 
@@ -77,7 +79,7 @@ final class Questions {
     answers.keySet().removeIf(isOther);
     asked.keySet().removeIf(isOther);
     answers.putAll(ask(asked, signed(question, visitor)));
-    Replies replies = new Replies(answers, nodes.neighbours(), visitor.mayChange());
+    Replies replies = new Replies(answers, nodes.neighbours(), visitor.mayChange(), application, visitor.name());
     return ObserverPage.response(200, "application/json", JSON.writeState(replies));
   }
 

@@ -349,5 +349,7 @@ sealed interface Reply {
   /// @param nodes the reply of each node, by the name of the node
   /// @param cluster the cluster; empty if there is none
   /// @param control whether the page may change anything
-  record Replies(Map<String, Reply> nodes, Optional<Neighbours> cluster, boolean control) {}
+  /// @param application the name of the application; may be empty
+  /// @param user the name of the visitor; may be empty
+  record Replies(Map<String, Reply> nodes, Optional<Neighbours> cluster, boolean control, String application, String user) {}
 }

@@ -157,6 +157,12 @@ record StoreReader(ActorSystem system) {
         StoredLimit.all(admin()));
   }
 
+  Reply count(Question.CountMatches ask) {
+    WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), MOST_ROWS);
+    long count = page.rows().stream().filter(row -> ask.remedy().includes(admin(), row)).count();
+    return new Reply.Mended((int) count, List.of(), page.next());
+  }
+
   Reply parkedIds(Question.ParkedIds ask) {
     return new Reply.ParkedIds(
         admin().parkedAfter(ask.after(), MOST_ROWS).stream()

@@ -29,8 +29,8 @@ final class WebServer implements AutoCloseable {
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  private WebServer(Nodes nodes, ObserverSettings settings, HttpServer server) {
-    this.page = new ObserverPage(nodes);
+  private WebServer(ObserverPage page, ObserverSettings settings, HttpServer server) {
+    this.page = page;
     this.settings = settings;
     this.guard = new Guard(settings.password());
     this.server = server;
@@ -38,7 +38,7 @@ final class WebServer implements AutoCloseable {
     var _ = server.createContext("/", this::serve);
   }
 
-  static WebServer start(Nodes nodes, ObserverSettings settings) throws IOException {
+  static WebServer start(ObserverPage page, ObserverSettings settings) throws IOException {
     var address = new InetSocketAddress(settings.host(), settings.port());
     HttpServer server;
     if (settings.tls().isPresent()) {
@@ -50,7 +50,7 @@ final class WebServer implements AutoCloseable {
     } else {
       server = HttpServer.create(address, 0);
     }
-    WebServer made = new WebServer(nodes, settings, server);
+    WebServer made = new WebServer(page, settings, server);
     // the thread of the server inherits that it is a daemon, so it does not keep the JVM alive
     Thread starter = Thread.ofPlatform().daemon().start(server::start);
     while (starter.isAlive()) {

@@ -183,7 +183,7 @@ class GuardTest {
             return Optional.empty();
           }
         };
-    try (var server = WebServer.start(nodes, ObserverSettings.defaults())) {
+    try (var server = WebServer.start(new ObserverPage(nodes, ""), ObserverSettings.defaults())) {
       String reply = Http.ask(server.address(), PULSE);
       assertTrue(reply.contains("did not reply"), reply);
       assertFalse(reply.contains("module"), reply);

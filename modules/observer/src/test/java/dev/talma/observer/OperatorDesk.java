@@ -65,7 +65,12 @@ abstract class OperatorDesk {
     return browser.switchTo().alert();
   }
 
-  void confirm() {
+  /// Accepts the question of the page, which must have some parts.
+  void confirm(String... parts) {
+    String question = dialog().getText();
+    for (String part : parts) {
+      assertTrue(question.contains(part), question);
+    }
     dialog().accept();
   }
 

@@ -166,7 +166,8 @@ class WorkflowsBrowserTest extends OperatorDesk {
       fill("//button[.='Next →']");
       shows("main", "order:A1025");
       picture("outage-of-supplier");
-      press("//main//button[.='Retry now']");
+      fill("//main//button[.='Retry now']");
+      confirm("This changes 1,000 workflows.");
       shows(".notice", "1,000 done, 0 not done.");
       Await.until("all orders are done", SOON, () -> inPhase(shop, Phase.DONE) == 1_000);
       assertEquals(List.of(1_000, 0), List.of(charges.get(), refunds.get()));
@@ -254,6 +255,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       }
       Await.until("the mails are parked", SOON, () -> shop.parkedWork().count() == 60);
       open(shop, "#overview");
+      shows(".causes", "The supplier is down", "60 of the first 60");
       press("//button[.='Skip event']");
       shows(".notice", "Done: Skip the event");
       sums.awaitCurrent(shop, SOON);
@@ -262,7 +264,8 @@ class WorkflowsBrowserTest extends OperatorDesk {
       shows(".parked", "callSupplier(");
       picture("parked-trace");
       isDown = false;
-      press("//button[.='Retry all']");
+      fill("//button[.='Retry all']");
+      confirm("This retries 60 items.");
       shows(".notice", "60 done, 0 not done.");
       Await.until("the mails are sent", SOON, () -> sent.get() == 60);
       assertEquals(List.of(), errors(browser));

@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import org.springframework.core.env.Environment;
 import dev.talma.ActorSystem;
 import dev.talma.observer.ObserverPage;
 import dev.talma.observer.ObserverPage.Call;
@@ -31,10 +32,12 @@ final class GuardedObserver implements SmartLifecycle {
   private final ObserverProperties properties;
   private final RoleHierarchy hierarchy;
   private final String folder;
+  private final String application;
   private volatile @Nullable ObserverPage page;
 
   GuardedObserver(
-      ActorSystem system, ObserverProperties properties, ObjectProvider<RoleHierarchy> hierarchy) {
+      ActorSystem system, ObserverProperties properties, ObjectProvider<RoleHierarchy> hierarchy, Environment environment) {
+    this.application = ObserverProperties.application(environment);
     this.system = system;
     this.properties = properties;
     this.hierarchy = hierarchy.getIfUnique(NullRoleHierarchy::new);
@@ -92,7 +95,7 @@ final class GuardedObserver implements SmartLifecycle {
 
   @Override
   public void start() {
-    page = ObserverPage.of(system);
+    page = ObserverPage.of(system, application);
     LOG.info(
         "The observer of {} is at {}/. The role {} may look, and {} may {}",
         system.name(),

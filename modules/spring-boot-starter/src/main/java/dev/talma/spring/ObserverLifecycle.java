@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import org.springframework.core.env.Environment;
 import dev.talma.ActorSystem;
 import dev.talma.observer.Observer;
 import dev.talma.observer.ObserverSettings;
@@ -12,14 +13,16 @@ import org.springframework.context.SmartLifecycle;
 /// Opens the observer's page after the start of the actor system, and closes it before the end.
 final class ObserverLifecycle implements SmartLifecycle {
   private final ActorSystem system;
+  private final String application;
   private final ObserverSettings settings;
   private final PropertyChecks checks;
   private volatile @Nullable Observer page;
 
-  ObserverLifecycle(ActorSystem system, ObserverProperties properties, PropertyChecks checks) {
+  ObserverLifecycle(ActorSystem system, ObserverProperties properties, Environment environment) {
     this.system = system;
+    this.application = ObserverProperties.application(environment);
+    this.checks = new PropertyChecks(environment);
     this.settings = settings(properties, checks);
-    this.checks = checks;
   }
 
   private static ObserverSettings settings(ObserverProperties properties, PropertyChecks checks) {
@@ -52,7 +55,7 @@ final class ObserverLifecycle implements SmartLifecycle {
             settings,
             "talma.observer.host",
             checked -> {
-              page = Observer.open(system, _ -> checked);
+              page = Observer.open(system, application, _ -> checked);
               return checked;
             });
   }

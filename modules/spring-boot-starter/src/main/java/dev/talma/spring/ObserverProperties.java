@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import org.springframework.core.env.Environment;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -52,5 +53,10 @@ record ObserverProperties(
   @Override
   public String toString() {
     return "observer at " + host + ":" + port;
+  }
+
+  /// {@return the name at the top of the page; empty if the application has none}
+  static String application(Environment environment) {
+    return environment.getProperty("talma.name", environment.getProperty("spring.application.name", ""));
   }
 }

@@ -84,6 +84,6 @@ public final class TalmaObserverAutoConfiguration {
   @Conditional(HasNoPath.class)
   SmartLifecycle talmaObserver(
       ActorSystem system, ObserverProperties properties, Environment environment) {
-    return new ObserverLifecycle(system, properties, new PropertyChecks(environment));
+    return new ObserverLifecycle(system, properties, environment);
   }
 }

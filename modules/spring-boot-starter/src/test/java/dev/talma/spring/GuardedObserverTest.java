@@ -110,6 +110,7 @@ class GuardedObserverTest {
         .initializers(it -> it.getBeanFactory().registerSingleton("store", store))
         .properties(
             "spring.main.web-application-type=" + stack,
+            "spring.application.name=Web shop",
             "server.address=127.0.0.1",
             "server.port=0",
             "server.shutdown=immediate",
@@ -177,7 +178,7 @@ class GuardedObserverTest {
       assertThat(new Caller(address(app), "").open().body()).contains("needs a login");
       assertThat(new Caller(address(app), "customer").open().body()).contains("needs the role");
       var viewer = new Caller(address(app), "viewer");
-      assertThat(viewer.ask(PULSE).body()).contains("\"control\":false");
+      assertThat(viewer.ask(PULSE).body()).contains("\"control\":false", "\"application\":\"Web shop\"", "\"user\":\"viewer\"");
       assertEquals(403, viewer.ask(STOP).statusCode());
       var operator = new Caller(address(app), "operator");
       assertEquals(403, operator.ask(STOP, "_csrf=wrong", "same-origin").statusCode());

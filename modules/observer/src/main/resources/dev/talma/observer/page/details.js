@@ -1,7 +1,7 @@
 // Everything about one actor.
 
 import { crashed } from "./failures.js";
-import { count, duration, list, number, simple, tag } from "./parts.js";
+import { count, duration, list, number, shownPath, simple, tag } from "./parts.js";
 import { due, json } from "./store.js";
 import { workflow } from "./workflow.js";
 
@@ -16,7 +16,7 @@ export function details(state, act) {
     { class: "details", "aria-label": path },
     header(
       null,
-      h2(null, path, Object.keys(state.nodes).length > 1 && (reply?.row || !isNamed(path)) ? span({ class: "node" }, node) : null),
+      h2(null, shownPath(path), Object.keys(state.nodes).length > 1 && (reply?.row || !isNamed(path)) ? span({ class: "node" }, node) : null),
       a({ class: "close", href: `#${state.view}`, "aria-label": "Close", title: "Close (Esc)" }, "×"),
     ),
     reply === null
@@ -51,7 +51,7 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
       : part(
           work?.age > 1000 ? `Has been in this message for at least ${duration(work.age)}` : "Handles this message",
           pre(null, message),
-          sender === null ? null : p({ class: "soft" }, "from ", code(null, sender)),
+          sender === null ? null : p({ class: "soft" }, "from ", code(null, shownPath(sender))),
         ),
     asks.length === 0 ? null : part("Waits for a reply of", requests(asks)),
     owed.length === 0 ? null : part("Will reply later to", requests(owed)),
@@ -88,7 +88,7 @@ const requests = (asks) =>
     [["Actor", "main"], ["Request", ""], ["For", "number"], ["Timeout", "number minor"]],
     asks.map((ask, i) => ({
       key: i,
-      cells: [ask.target, simple(ask.request), duration(ask.age), ask.timeout > 1e12 ? "none" : duration(ask.timeout)],
+      cells: [shownPath(ask.target), simple(ask.request), duration(ask.age), ask.timeout > 1e12 ? "none" : duration(ask.timeout)],
     })),
   );
 

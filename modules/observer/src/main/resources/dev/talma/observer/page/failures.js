@@ -1,6 +1,6 @@
 // Crashes with their causes, and dead letters.
 
-import { actor, brief, card, clock, count, list, nothing, number, place, simple, tag } from "./parts.js";
+import { actor, brief, card, clock, count, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
 
 const { code, details, div, li, ol, pre, span, strong, summary } = tag;
 
@@ -91,7 +91,7 @@ export const crashed = (state, node, crash) =>
         crash.history.map((step, i) => li({ key: i }, code(null, step.actor), " handled ", strong(null, simple(step.message)))),
         li(
           { class: "end" },
-          code(null, crash.path),
+          code(null, shownPath(crash.path)),
           crash.message === "none" ? " crashed outside of any message" : [" crashed while it handled ", strong(null, simple(crash.message))],
         ),
       ),

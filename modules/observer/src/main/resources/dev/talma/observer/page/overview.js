@@ -1,8 +1,9 @@
 // What needs attention, the load, and the busiest actors.
 
 import { h } from "./preact.js";
+import { advice, causes } from "./causes.js";
 import { skipEvent } from "./mend.js";
-import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, simple, tag } from "./parts.js";
+import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
 import { types } from "./types.js";
 import { filterWorkflows } from "./workflows.js";
 
@@ -50,7 +51,7 @@ export function overview(state, act) {
 const where = (each) =>
   each.awaits === null
     ? span({ title: each.place }, each.place.replace(/^.*\(|\)$/g, ""))
-    : `waits for ${each.awaits}`;
+    : `waits for ${shownPath(each.awaits)}`;
 
 function work(state, nodes, field, order, none, columns) {
   const all = nodes
@@ -76,7 +77,7 @@ function work(state, nodes, field, order, none, columns) {
 /** The problems whose causes the view of the store shows. */
 const IN_STORE = { parked_work: "Show the parked work", stuck_workflows: "Show the workflows", overdue_reminders: "Show the reminders" };
 
-const TO_STUCK = { href: "#workflows", onClick: () => filterWorkflows({ actorType: "", phase: "STUCK", name: "", since: "", before: "" }) };
+const toStuck = (actorType) => ({ href: "#workflows", onClick: () => filterWorkflows({ actorType, phase: "STUCK", name: "", since: "", before: "" }) });
 
 const RANKS = { OUTAGE: 0, DEGRADED: 1 };
 
@@ -125,7 +126,8 @@ function attention(state, act, nodes) {
           trouble.ended === null ? null : span({ class: "note" }, ` ended ${duration(trouble.ended)} ago`),
         ),
         p(null, linked(state, node, trouble.detail, trouble.actors)),
-        p({ class: "advice" }, trouble.advice, " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", ...(trouble.problem.kind === "stuck_workflows" ? TO_STUCK : { href: "#store" }) }, IN_STORE[trouble.problem.kind]) : null),
+        trouble.ended === null ? causes(trouble.problem) : null,
+        p({ class: "advice" }, advice(trouble.problem, trouble.advice), " ", trouble.problem?.kind in IN_STORE ? a({ class: "link", ...(trouble.problem.kind === "stuck_workflows" ? toStuck(trouble.problem.subject) : { href: "#store" }) }, IN_STORE[trouble.problem.kind]) : null),
         state.control && trouble.ended === null ? skipEvent(act, node, trouble) : null,
       )),
     silent.map(([node, reply]) =>

@@ -2,16 +2,17 @@
 
 import { h, render } from "./preact.js";
 import { actors, STEP } from "./actors.js";
+import { lookAtCauses } from "./causes.js";
 import { changes, cluster } from "./cluster.js";
 import { details } from "./details.js";
 import { failures } from "./failures.js";
 import { changeOne, results } from "./mend.js";
 import { overview, troubles } from "./overview.js";
-import { tag } from "./parts.js";
+import { shownPath, tag, ZONE } from "./parts.js";
 import { forgetStore, lookAtStore, store, storeNode } from "./store.js";
 import { filterWorkflows, lookAtWorkflows, workflows } from "./workflows.js";
 
-const { a, button, div, header, img, input, main, nav, span } = tag;
+const { a, button, div, header, img, input, main, nav, p, span } = tag;
 
 const PAUSE = 2000;
 const POINTS = 300;
@@ -32,6 +33,9 @@ const state = {
   cluster: null,
   changes: [],
   control: false,
+  /** The names of the application and of the visitor; each may be empty. */
+  application: "",
+  user: "",
   /** The load over time, for each node. */
   times: [],
   history: {},
@@ -84,6 +88,8 @@ async function look() {
   state.changes = [...texts.map((text) => ({ time: Date.now(), text })), ...state.changes].slice(0, 100);
   state.cluster = replies.cluster;
   state.control = replies.control;
+  state.application = replies.application;
+  state.user = replies.user;
   state.nodes = replies.nodes;
 }
 
@@ -156,11 +162,20 @@ async function lookAtActor() {
 /** The views that need a store, and their questions. */
 const OF_STORE = { store: lookAtStore, workflows: lookAtWorkflows };
 
+function lookAtView() {
+  if (state.view === "overview") {
+    show(); // the store may be slow
+    const present = troubles(state.pulses()).filter(({ trouble }) => trouble.ended === null && trouble.problem !== null);
+    return lookAtCauses(state, askOne, present.map(({ trouble }) => trouble.problem));
+  }
+  return state.view === "actors" && state.text === "" ? lookAtTree() : OF_STORE[state.view]?.(state, askOne);
+}
+
 /** Asks everything that the page shows now. */
 async function refresh() {
   try {
     await Promise.all([
-      look().then(() => (state.view === "actors" && state.text === "" ? lookAtTree() : OF_STORE[state.view]?.(state, askOne))),
+      look().then(lookAtView),
       state.view === "actors" && state.text !== "" ? search().then(show) : null,
       state.shown === null ? null : lookAtActor().then(show),
     ]);
@@ -214,7 +229,7 @@ const act = {
   },
   async stop(kill) {
     const { node, path } = state.shown;
-    if (confirm(`${kill ? "Kill" : "Stop"} ${path} on ${node}?`)) {
+    if (confirm(`${kill ? "Kill" : "Stop"} ${shownPath(path)} on ${node}?`)) {
       const reply = await askOne({ type: "Stop", path, kill }, node);
       if (reply.type === "Failed") alert(reply.reason);
       await refresh();
@@ -283,7 +298,8 @@ function badge(view) {
 }
 
 function page() {
-  const name = state.cluster === null ? (state.pulses()[0]?.[1].system ?? "") : state.cluster.self;
+  const system = state.cluster === null ? (state.pulses()[0]?.[1].system ?? "") : state.cluster.self;
+  const name = state.application === "" ? system : state.cluster === null ? state.application : `${state.application} on ${system}`;
   const view = state.view === "cluster" && state.cluster === null ? "overview" : state.view;
   return div(
     { class: state.shown === null ? "page" : "page with-details" },
@@ -305,17 +321,18 @@ function page() {
         title: "Press / to search",
         onInput: type,
       }),
+      state.user === "" ? null : span({ class: "soft user" }, state.user),
       button({ class: "plain theme", title: "Light or dark", onClick: () => { theme(true); show(); } }, `◐ ${document.documentElement.dataset.theme}`),
     ),
     state.trouble === null ? null : div({ class: "offline", role: "status" }, state.trouble),
-    main(null, CONTENT[view](state, act)),
+    main(null, CONTENT[view](state, act), p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`)),
     state.shown === null ? null : details(state, act),
     results(act),
   );
 }
 
 function show() {
-  const name = state.pulses()[0]?.[1].system;
+  const name = state.application || state.pulses()[0]?.[1].system;
   document.title = name === undefined ? "Talma" : `${name} · Talma`;
   render(h(page), document.body);
 }

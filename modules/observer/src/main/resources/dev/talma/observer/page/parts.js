@@ -33,7 +33,16 @@ export function duration(millis) {
   return minutes < 48 * 60 ? `${Math.round(minutes / 60)} h` : `${Math.round(minutes / 60 / 24)} days`;
 }
 
-export const clock = (time) => new Date(time).toLocaleTimeString("en-GB");
+/** The time zone of the browser, in which the page shows and reads all times. */
+export const ZONE = Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+export const clock = (time) => new Date(time).toLocaleTimeString("en-GB", { timeZoneName: "short" });
+
+/**
+ * A path for people. In a path, the `/` and the `%` of a name are escaped.
+ * @param {string} path
+ */
+export const shownPath = (path) => path.replace(/%2F|%25/g, decodeURIComponent);
 
 /** The name of a class without its package. */
 export const simple = (name) => name.slice(name.lastIndexOf(".") + 1).replaceAll("$", ".");
@@ -51,8 +60,8 @@ export function actor(state, node, path) {
   const end = path.lastIndexOf("/") + 1;
   return a(
     { class: "path", href: link(state.view, node, path), title: path },
-    span({ class: "way" }, path.slice(0, end)),
-    path.slice(end),
+    span({ class: "way" }, shownPath(path.slice(0, end))),
+    shownPath(path.slice(end)),
   );
 }
 

@@ -2,7 +2,7 @@
 // What the store keeps: parked work, workflows, stored actors and reminders.
 
 import { changeAll } from "./mend.js";
-import { actor, brief, card, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
+import { actor, brief, card, count, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
 
 const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 
@@ -114,7 +114,12 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
   const receivers = [...new Set(parked.map(({ receiver }) => receiver.slice(1, receiver.indexOf(":"))))];
   const retry = (/** @type {string} */ type) => {
     const what = `Retry all parked work${type && ` for ${type}`}`;
-    const onClick = () => confirm(`${what}? Partly done work stays parked.`) && changeAll(act, what, retries(act, type));
+    const onClick = async () => {
+      const all = await allParked(act, type).catch((failure) => alert(`The parked work cannot be listed: ${failure.message}`));
+      if (all === undefined) return;
+      const items = count(all.filter((work) => !work.isPartlyDone).length, "item", "items");
+      if (confirm(`${what}? This retries ${items}. Partly done work stays parked.`)) await changeAll(act, what, retries(act, all));
+    };
     return button({ onClick }, `Retry all${type && ` for ${type}`}`);
   };
   return card(
@@ -164,7 +169,7 @@ function parkedItem(state, act, work) {
  * @param {Act} act
  * @param {string} receiverType the empty text for all types
  */
-async function* retries(act, receiverType) {
+async function allParked(act, receiverType) {
   /** @type {Map<string, ParkedId>} */
   const found = new Map();
   for (let after = ""; after !== undefined; ) {
@@ -173,7 +178,14 @@ async function* retries(act, receiverType) {
     for (const work of reply.items) found.set(work.id, work);
     after = reply.items.at(-1)?.id;
   }
-  const all = [...found.values()].filter((work) => receiverType === "" || work.receiverType === receiverType);
+  return [...found.values()].filter((work) => receiverType === "" || work.receiverType === receiverType);
+}
+
+/**
+ * @param {Act} act
+ * @param {ParkedId[]} all
+ */
+async function* retries(act, all) {
   yield { type: "Mended", done: 0, refusals: all.filter((work) => work.isPartlyDone).map(({ id }) => `The work ${id} is partly done. Retry it by itself`) };
   for (const actorType of new Set(all.map((work) => work.actorType))) {
     const ids = all.filter((work) => work.actorType === actorType && !work.isPartlyDone).map(({ id }) => id);

@@ -3,7 +3,7 @@
 
 import { limits } from "./limits.js";
 import { changeAll } from "./mend.js";
-import { actor, brief, card, duration, list, nothing, tag } from "./parts.js";
+import { actor, brief, card, count, duration, list, nothing, tag, ZONE } from "./parts.js";
 import { chip, storeNode } from "./store.js";
 import { ACTIONS } from "./workflow.js";
 
@@ -21,6 +21,7 @@ const { button, div, input, label, option, p, select, span } = tag;
  */
 
 const PHASES = ["RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED"];
+const MOST_COUNTED_PAGES = 100;
 const START = { type: "", name: "" };
 
 /** What this view shows. */
@@ -110,8 +111,8 @@ function filters(act) {
       label(null, "Type", select(field("actorType"), any(), types().map((type) => option({ value: type }, type)))),
       label(null, "Phase", select(field("phase"), any(), PHASES.map((phase) => option({ value: phase }, phase.toLowerCase())))),
       label(null, "Name begins with", input({ ...field("name"), placeholder: "* stands for any text" })),
-      label(null, "Changed since", input({ ...field("since"), type: "datetime-local" })),
-      label(null, "Changed before", input({ ...field("before"), type: "datetime-local" })),
+      label(null, `Changed since (${ZONE})`, input({ ...field("since"), type: "datetime-local" })),
+      label(null, `Changed before (${ZONE})`, input({ ...field("before"), type: "datetime-local" })),
     ),
   ];
 }
@@ -154,8 +155,9 @@ function matches(state, act, { entries, next }) {
  * @param {Act} act
  * @param {string} action
  */
-function mendAll(act, action) {
-  const { actorType, phase, name, since, before } = shown.fields;
+async function mendAll(act, action) {
+  const { fields } = shown;
+  const { actorType, phase, name, since, before } = fields;
   const { title, effect, question } = ACTIONS[action];
   const step = question === undefined ? "" : prompt(question);
   const suffix = action === "fork" && step !== null ? prompt("Each fork gets the name of its origin, and this suffix:", "-fork") : "";
@@ -164,11 +166,32 @@ function mendAll(act, action) {
     phase.toLowerCase(),
     `workflows of ${actorType ? `the type ${actorType}` : "all types"}`,
     name && `named ${name}*`,
-    since && `changed since ${since}`,
-    before && `changed before ${before}`,
+    since && `changed since ${since} ${ZONE}`,
+    before && `changed before ${before} ${ZONE}`,
   ].filter(Boolean).join(" ");
-  if (step === null || suffix === null || !confirm(`${what}? ${effect}`)) return;
-  return changeAll(act, what, batches(act, shown.fields, { action, step, suffix }));
+  if (step === null || suffix === null) return;
+  const remedy = { action, step, suffix };
+  if (confirm(`${what}? ${await extent(act, fields, remedy)} ${effect}`)) await changeAll(act, what, batches(act, fields, remedy));
+}
+
+/**
+ * Says how many workflows a remedy would change now.
+ * @param {Act} act
+ * @param {Fields} fields
+ * @param {{ action: string, step: string, suffix: string }} remedy
+ */
+async function extent(act, fields, remedy) {
+  let total = 0;
+  for (let after = START, pages = 0; after; pages++) {
+    if (pages === MOST_COUNTED_PAGES) return `This changes at least ${count(total, "workflow", "workflows")}.`;
+    const reply = await act
+      .ask({ type: "CountMatches", filter: filter(fields), after, remedy }, shown.node)
+      .catch((failure) => ({ type: "Failed", reason: failure.message }));
+    if (reply.type === "Failed") return `Their number is unknown: ${reply.reason}.`;
+    total += reply.done;
+    after = reply.next;
+  }
+  return `This changes ${count(total, "workflow", "workflows")}.`;
 }
 
 /**
