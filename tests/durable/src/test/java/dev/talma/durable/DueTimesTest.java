@@ -90,6 +90,7 @@ class DueTimesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("DU-12")
   void clockStopsAtEachReminder(boolean endsWhenIdle) {
     ActorType<Plan> type = endsWhenIdle ? plans.withIdleTimeout(Duration.ofMinutes(1)) : plans;
     try (var system = system()) {
@@ -103,6 +104,7 @@ class DueTimesTest {
   }
 
   @Test
+  @Tag("WF-20")
   void clockStopsAtEachSleepOfAWorkflow() {
     var billing =
         WorkflowType.of(
@@ -124,6 +126,7 @@ class DueTimesTest {
   }
 
   @Test
+  @Tag("DU-12")
   void dueReminderOfAnUnknownTypeFailsWithAdvice() {
     try (var system = system(plans)) {
       system.actor(plans, "ada").ask(new Plan.Begin());
