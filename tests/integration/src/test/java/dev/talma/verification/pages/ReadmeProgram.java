@@ -12,15 +12,15 @@ final class ReadmeProgram {
   }
 
   static Actor<Counter> counter() {
-    return Actor.stateful(
-        () -> 0,
-        (count, message, ctx) ->
-            switch (message) {
-              case Counter.Visit visit -> {
-                ctx.reply(visit, count + 1);
-                yield count + 1; // the next state
-              }
-            });
+  return (mailbox, ctx) -> {
+    int count = ctx.saved(Integer.class).orElse(0); // the state is a local variable
+    for (Counter message : mailbox) {
+      switch (message) {
+        case Counter.Visit visit -> ctx.reply(visit, ++count);
+      }
+      ctx.save(count); // for a store, or another node
+    }
+  };
   }
 
   static void main() {

@@ -1,5 +1,8 @@
 package dev.talma.verification.pages;
 
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Store;
+import java.util.List;
 import static dev.talma.verification.pages.ReadmeProgram.counter;
 
 import dev.talma.ActorSystem;
@@ -21,15 +24,16 @@ final class ReadmeSteps {
     }
   }
 
-  static Cluster node(String name, ActorType<Counter> type, DataSource dataSource) {
+  static List<AutoCloseable> nodes(String name, ActorType<Counter> type, Store store, DataSource dataSource) {
+    var cluster = DevelopmentCluster.start(3, s -> s.withTypes(type).withSystem(x -> x.withStore(store))); // one JVM
     var system =
         Cluster.join(
             c ->
                 c.withNode(name)
-                    .withPostgres(dataSource)
+                    .withPostgres(dataSource) // production
                     .withTypes(type)
                     .withSystem(s -> s.withStore(Stores.postgres(dataSource))));
-    return system;
+    return List.of(cluster, system);
   }
 
   private ReadmeSteps() {}
