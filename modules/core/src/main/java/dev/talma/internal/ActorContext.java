@@ -205,7 +205,12 @@ final class ActorContext<M> implements BehaviourContext<M> {
     if (durable != null) {
       durable.data().state.save(state);
     } else {
-      cell.resources().saved = state;
+      ActorResources has = cell.resources();
+      if (has.isReceivedUnread) {
+        has.isReceivedUnread = false;
+        cell.system.typedActors().unsavedStates.replaces(cell);
+      }
+      has.saved = state;
     }
   }
 
@@ -214,6 +219,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
     cell.requireSelf("Context.saved");
     Objects.requireNonNull(type, "type");
     ActorResources has = cell.resourcesIfAny();
+    if (has != null) {
+      has.isReceivedUnread = false;
+    }
     DurableActor durable = DurableGate.of(cell);
     Object state =
         durable != null
@@ -433,7 +441,8 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void remind(String key, Duration delay, M message) {
-    remind("Context.remind", key, Nanos.notNegative(delay, "The delay"), null, message);
+    long nanos = Objects.requireNonNull(delay, "The delay").isNegative() ? 0 : Nanos.of(delay);
+    remind("Context.remind", key, nanos, null, message);
   }
 
   @Override
