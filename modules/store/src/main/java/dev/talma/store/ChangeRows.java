@@ -182,7 +182,11 @@ final class ChangeRows {
       writeParts(session, withParts);
     }
     if (outcomes.size() < group.size()) {
+      int written = outcomes.size();
       session.read(REPEATED, hasAll ? states(entries, false) : rows, stored);
+      if (outcomes.size() > written) {
+        session.awaitSafety(); // the earlier attempt was never confirmed
+      }
       for (Change change : group) {
         outcomes.putIfAbsent(change.actor(), new Outcome.NotOwner());
       }

@@ -181,7 +181,7 @@ final class EventRows implements EventStore {
   @Override
   public List<Event<String>> of(ActorId actor, long after, int limit) {
     tables.require(actor.type());
-    return sessions.read(
+    return sessions.show(
         "read the events of " + actor,
         session -> {
           List<Event<String>> page = new ArrayList<>();
@@ -245,6 +245,7 @@ final class EventRows implements EventStore {
     if (batches.isEmpty()) {
       return new Page(events, after);
     }
+    session.awaitSafety();
     long end = Math.min(Math.max(after, batches.getFirst().before) + limit, batches.getLast().last);
     Rows rows = new Rows("id bigint", "before bigint", "low bigint", "high bigint");
     batches.stream()

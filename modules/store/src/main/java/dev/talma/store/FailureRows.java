@@ -119,6 +119,7 @@ final class FailureRows {
 
   /// See [Store#discard].
   static boolean discard(Session session, String id) throws SQLException {
+    session.awaitSafety(); // an attempt that was never confirmed may have deleted the row
     return session.write(DISCARD, Texts.write(id)) > 0;
   }
 

@@ -105,7 +105,7 @@ final class IndexRows implements IndexStore {
 
   private List<String> list(String type, String sql, Object... parameters) {
     tables.require(type);
-    return sessions.read(
+    return sessions.show(
         "list actors",
         session -> {
           List<String> names = new ArrayList<>();

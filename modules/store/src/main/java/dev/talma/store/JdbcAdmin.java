@@ -68,6 +68,11 @@ final class JdbcAdmin implements StoreAdmin {
     return hasTables.getAsBoolean() ? reads.read(what, work) : withoutTables;
   }
 
+  /// As [#read], for the data of actors. Counts stay available while a standby is missing.
+  private <T> T show(String what, T withoutTables, Sessions.Work<T> work) {
+    return hasTables.getAsBoolean() ? reads.show(what, work) : withoutTables;
+  }
+
   @Override
   public List<Group> groups(int most) {
     return read("count actors", List.of(), session -> AdminRows.groups(session, most));
@@ -75,23 +80,23 @@ final class JdbcAdmin implements StoreAdmin {
 
   @Override
   public List<Row> actors(String type, Optional<String> label, String after, int limit) {
-    return read(
+    return show(
         "list actors", List.of(), session -> AdminRows.actors(session, type, label, after, limit));
   }
 
   @Override
   public Optional<Loaded> read(ActorId actor) {
-    return read("read an actor", Optional.empty(), session -> ActorRows.read(session, actor));
+    return show("read an actor", Optional.empty(), session -> ActorRows.read(session, actor));
   }
 
   @Override
   public boolean hasData(ActorId actor) {
-    return read("read an actor", false, session -> ErasedRows.hasData(session, actor));
+    return show("read an actor", false, session -> ErasedRows.hasData(session, actor));
   }
 
   @Override
   public List<JournalEntry> entries(ActorId actor, long after, int limit) {
-    return read(
+    return show(
         "read a journal",
         List.of(),
         session -> JournalRows.pageForTool(session, actor, after, limit));
@@ -99,13 +104,13 @@ final class JdbcAdmin implements StoreAdmin {
 
   @Override
   public List<Reminder> reminders(int limit) {
-    return read("list reminders", List.of(), session -> AdminRows.reminders(session, limit));
+    return show("list reminders", List.of(), session -> AdminRows.reminders(session, limit));
   }
 
   @Override
   public List<StoredFailure> parkedAfter(String after, int limit) {
     Instant time = parked(after).map(StoredFailure::time).orElse(Instant.MIN);
-    return read(
+    return show(
         "list parked work",
         List.of(),
         session -> FailureRows.parkedAfter(session, time, after, limit));
@@ -113,7 +118,7 @@ final class JdbcAdmin implements StoreAdmin {
 
   @Override
   public Optional<StoredFailure> parked(String id) {
-    return read("read parked work", Optional.empty(), session -> FailureRows.parked(session, id));
+    return show("read parked work", Optional.empty(), session -> FailureRows.parked(session, id));
   }
 
   @Override

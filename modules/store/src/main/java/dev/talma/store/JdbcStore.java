@@ -227,7 +227,7 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public Optional<Loaded> read(ActorId actor) {
     return tables.exist(Set.of(actor.type()))
-        ? sessions.read("read an actor", session -> ActorRows.read(session, actor))
+        ? sessions.show("read an actor", session -> ActorRows.read(session, actor))
         : Optional.empty();
   }
 
@@ -276,7 +276,7 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public List<String> labelled(String type, String label, String after, int limit) {
     return tables.exist(Set.of(type))
-        ? sessions.read(
+        ? sessions.show(
             "list actors", session -> JournalRows.labelled(session, type, label, after, limit))
         : List.of();
   }
@@ -317,7 +317,7 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public List<StoredFailure> parkedAfter(Instant time, String id, int limit) {
     return hasTables()
-        ? sessions.read(
+        ? sessions.show(
             "list parked work", session -> FailureRows.parkedAfter(session, time, id, limit))
         : List.of();
   }
@@ -325,13 +325,13 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public Optional<StoredFailure> parked(String id) {
     return hasTables()
-        ? sessions.read("read parked work", session -> FailureRows.parked(session, id))
+        ? sessions.show("read parked work", session -> FailureRows.parked(session, id))
         : Optional.empty();
   }
 
   @Override
   public long countParked() {
-    return hasTables() ? sessions.read("count parked work", FailureRows::countParked) : 0;
+    return hasTables() ? sessions.show("count parked work", FailureRows::countParked) : 0;
   }
 
   @Override

@@ -30,7 +30,9 @@ final class Postgres implements Database {
 
   final SearchPath searchPath = new SearchPath();
   final WalWatch wal = new WalWatch();
+  final Standby standby = new Standby();
   private final PoolBypass source;
+  private final boolean isForTool;
   private final AtomicInteger closedInARow = new AtomicInteger();
   private volatile String name = "PostgreSQL";
 
@@ -38,7 +40,18 @@ final class Postgres implements Database {
   private volatile @Nullable PostgresSettings settings;
 
   Postgres(DataSource source) {
+    this(source, false);
+  }
+
+  /// @param isForTool whether the role or the server may lack the right to write
+  Postgres(DataSource source, boolean isForTool) {
     this.source = new PoolBypass(source);
+    this.isForTool = isForTool;
+  }
+
+  /// {@return whether a write has failed because this is a tool that may only read}
+  boolean mayOnlyLook(SQLException failure) {
+    return isForTool && Set.of("42501", "25006").contains(state(failure));
   }
 
   @Override
@@ -249,6 +262,8 @@ final class Postgres implements Database {
           "A pooler such as PgBouncer does not know the prepared statements: add prepareThreshold=0 to the URL";
       case "42501" ->
           "Grant the user select, insert, update and delete on the tables, and usage on the sequence. If the tables are missing or old, first let their owner run the SQL of Stores.postgresSql()";
+      case Standby.UNCONFIRMED ->
+          "Check the standbys in pg_stat_replication, and the setting synchronous_standby_names";
       case "25P03" -> "This process has paused for too long in the middle of a transaction";
       case "57014" -> "Check the load of the server, and the triggers on the tables of the store";
       default -> adviceByKind(failure);

@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import java.sql.SQLWarning;
+import dev.talma.jdbc.CommitWarnings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -52,7 +54,14 @@ final class PostgresSession extends Session {
 
   private Mode mode = Mode.READ;
   private String opening = "";
+  private Duration limit = Duration.ZERO;
   private boolean isInTransaction;
+
+  /// Whether commits wait for a standby, as the last transaction has seen it.
+  private boolean hasStandby;
+
+  /// Whether the call has to end with [#awaitStandby()].
+  private boolean mayBeUnsafe;
 
   /// Whether the next statement is for a group with few rows.
   private boolean hasFewRows;
@@ -81,7 +90,10 @@ final class PostgresSession extends Session {
 
   @Override
   void begin(Mode next, Duration limit) throws SQLException {
+    this.limit = limit;
     mode = next;
+    hasStandby = false;
+    mayBeUnsafe = false;
     opening = settings.opening(next != Mode.READ, limit, postgres.searchPath.chosen());
     if (networkTimeout == 0) {
       Duration silence = settings.statementLimit(limit).plus(LATE_ANSWER);
@@ -116,6 +128,9 @@ final class PostgresSession extends Session {
     boolean hasRows = statement.execute();
     isInTransaction = !isLast;
     for (int i = 0; i < skipped; i++) {
+      if (isFirst && hasRows) {
+        readAll(statement.getResultSet(), row -> hasStandby = row.getBoolean(1));
+      }
       hasRows = statement.getMoreResults();
     }
     int changed = hasRows ? 0 : statement.getUpdateCount();
@@ -137,6 +152,41 @@ final class PostgresSession extends Session {
       isInTransaction = false;
       watch(statement, hasRows);
     }
+    if (mayBeUnsafe && hasStandby) {
+      awaitStandby();
+    }
+  }
+
+  @Override
+  void awaitSafety() {
+    mayBeUnsafe = true;
+  }
+
+  private void awaitStandby() throws SQLException {
+    PreparedStatement statement =
+        prepared(
+            settings.opening(true, limit, postgres.searchPath.chosen())
+                + "; "
+                + Standby.WRITE
+                + "; commit");
+    statement.setLong(1, postgres.standby.nextSlot());
+    isInTransaction = true;
+    try {
+      statement.execute();
+    } catch (SQLException failure) {
+      if (postgres.mayOnlyLook(failure)) {
+        rollBack();
+        return;
+      }
+      throw postgres.trouble(failure) == Database.Trouble.SILENT
+          ? failure
+          : Standby.unconfirmed(failure);
+    }
+    isInTransaction = false;
+    Optional<SQLWarning> cancelled = CommitWarnings.of(statement);
+    if (cancelled.isPresent()) {
+      throw Standby.unconfirmed(cancelled.get());
+    }
   }
 
   private boolean isWatched() {
@@ -147,13 +197,17 @@ final class PostgresSession extends Session {
     return isWatched() ? WalWatch.QUERY + "; commit" : "commit";
   }
 
-  /// Passes on the result of [WalWatch#QUERY], if it is the present result of a statement.
+  /// Called after a commit. Passes on the result of [WalWatch#QUERY], if it is the present result of a statement.
   private void watch(PreparedStatement statement, boolean hasRows) throws SQLException {
+    boolean isCancelled = hasStandby && CommitWarnings.of(statement).isPresent();
+    mayBeUnsafe |= isCancelled;
     if (isWatched() && hasRows) {
       long lineage = settings.lineage().orElseThrow();
       readAll(
           statement.getResultSet(),
-          row -> postgres.wal.committed(new WalWatch.Run(lineage, row.getLong(1)), row.getLong(2)));
+          row ->
+              postgres.wal.committed(
+                  new WalWatch.Run(lineage, row.getLong(1)), isCancelled ? 0 : row.getLong(2)));
     }
   }
 

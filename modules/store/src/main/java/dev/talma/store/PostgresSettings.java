@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.CommitWarnings;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -68,18 +69,19 @@ record PostgresSettings(
   }
 
   /// {@return the statements that begin a transaction} The last one is a `select` of settings, to
-  /// which the caller may add. A shorter limit of the user stays.
+  /// which the caller may add. Its first column is [Standby#IS_AWAITED]. A shorter limit of the user stays.
   ///
   /// @param limit how long a statement may take, and how long the server waits for the next one
   /// @param schema an SQL literal with the schema of the tables; empty for the first one in the
   ///   path
   String opening(boolean writes, Duration limit, Optional<String> schema) {
     StringBuilder sql = new StringBuilder("begin isolation level read committed; select ");
+    sql.append(Standby.IS_AWAITED).append(", ");
     sql.append(set("statement_timeout", statementLimit(limit)));
     if (writes) {
       sql.append(", ").append(set("lock_timeout", shorter(lock, LOCK)));
       sql.append(", ").append(set("idle_in_transaction_session_timeout", shorter(idle, limit)));
-      sql.append(WAIT_FOR_DISK);
+      sql.append(WAIT_FOR_DISK).append(", ").append(CommitWarnings.SHOW);
       sql.append(prefersLz4 ? ", set_config('default_toast_compression', 'lz4', true)" : "");
     }
     schema.ifPresent(

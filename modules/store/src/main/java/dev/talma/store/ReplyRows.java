@@ -86,6 +86,7 @@ final class ReplyRows {
               requireNonNull(
                   written.get(new RequestId(ActorRows.actor(row), row.getString(3))),
                   "a request that was not asked for");
+          session.awaitSafety();
           replies.put(request, reader.read(request, row));
         });
     return requests.stream()

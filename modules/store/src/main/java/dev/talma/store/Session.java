@@ -54,6 +54,10 @@ abstract sealed class Session permits PostgresSession, SqliteSession {
   /// Ends a call that has worked.
   abstract void commit() throws SQLException;
 
+  /// Lets the call end only when all data that it has read are as safe as a confirmed commit. A
+  /// call needs this if it shows data of other transactions, and may write nothing itself.
+  void awaitSafety() {}
+
   /// Ends a call that has failed.
   abstract void rollBack() throws SQLException;
 

@@ -74,6 +74,17 @@ final class Sessions implements AutoCloseable {
     return run(what, Mode.READ, Patience.SHORT, work);
   }
 
+  /// As [#read], for data that the program or an operator gets to see: see
+  /// [Session#awaitSafety()].
+  <T> T show(String what, Work<T> work) {
+    return read(
+        what,
+        session -> {
+          session.awaitSafety();
+          return work.run(session);
+        });
+  }
+
   /// Runs code that writes data, in one transaction.
   <T> T write(String what, Work<T> work) {
     return run(what, Mode.WRITE, Patience.SHORT, work);

@@ -132,7 +132,7 @@ public final class Stores {
   /// @throws StoreException if the database cannot be reached, or has no tables of this version of
   ///   Talma
   public static StoreAdmin admin(DataSource source) {
-    Postgres database = new Postgres(Objects.requireNonNull(source, "source"));
+    Postgres database = new Postgres(Objects.requireNonNull(source, "source"), true);
     return JdbcAdmin.ofTool(database, database);
   }
 

@@ -1,5 +1,9 @@
 package dev.talma.cluster.internal.postgres;
 
+import java.util.Optional;
+import java.sql.Connection;
+import java.sql.SQLWarning;
+import dev.talma.jdbc.CommitWarnings;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Command;
 import dev.talma.cluster.internal.agreement.Report;
@@ -57,8 +61,8 @@ public final class PostgresViews implements ViewStore {
   private static final String SETTINGS =
       """
       (select set_config('lock_timeout', '1s', true) || case current_setting('synchronous_commit') \
-      when 'off' then set_config('synchronous_commit', 'on', true) else '' end) is not null\
-      """;
+      when 'off' then set_config('synchronous_commit', 'on', true) else '' end || %s) is not null\
+      """.formatted(CommitWarnings.SHOW);
 
   /// Returns whether the node has to create the tables. It uses tables in a later schema of the
   /// search path only if it may not create its own.
@@ -100,6 +104,7 @@ public final class PostgresViews implements ViewStore {
           renew(statement, renewal);
         } else {
           statement.executeUpdate(sql(command));
+          requireConfirmed(statement);
         }
       }
       return read(statement);
@@ -115,9 +120,25 @@ public final class PostgresViews implements ViewStore {
         " returning (select o.beat from talma_node o where (o.cluster, o.name, o.incarnation)"
             + " = (n.cluster, n.name, n.incarnation))";
     try (ResultSet row = statement.executeQuery(sql(renewal) + before)) {
+      requireConfirmed(statement);
       if (row.next() && losses.renewed(renewal.node(), row.getLong(1), renewal.beat())) {
         last = empty; // another view may have the number of the last one now
       }
+    }
+  }
+
+  /// A failover could undo a write that no standby has, and then another node would get the lease.
+  private static void requireConfirmed(Statement statement) throws SQLException {
+    Optional<SQLWarning> warning = CommitWarnings.of(statement);
+    if (warning.isPresent() && hasStandby(statement.getConnection())) {
+      throw warning.get();
+    }
+  }
+
+  private static boolean hasStandby(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("show synchronous_standby_names")) {
+      return row.next() && !row.getString(1).isEmpty();
     }
   }
 
