@@ -170,6 +170,7 @@ public final class PoolBypass {
       copy.set("PoolName", get("PoolName") + "-talma");
       copy.set("Username", get("Username"));
       copy.set("Password", get("Password")); // a subclass may compute it
+      copy.takeCredentials(this);
       copy.set("MaximumPoolSize", 1);
       copy.set("MinimumIdle", 1);
       copy.set("InitializationFailTimeout", 1L);
@@ -178,6 +179,19 @@ public final class PoolBypass {
       copy.set(get("MetricRegistry") == null ? "MetricsTrackerFactory" : "MetricRegistry", null);
       copy.set("HealthCheckRegistry", null);
       return (DataSource) copy.instance;
+    }
+
+    /// From version 6 on, HikariCP logs in with `getCredentials()`, which a subclass may compute.
+    private void takeCredentials(Pool original) throws ReflectiveOperationException {
+      Method getter;
+      try {
+        getter = original.instance.getClass().getMethod("getCredentials");
+      } catch (NoSuchMethodException _) {
+        return;
+      }
+      if (getter.getDeclaringClass() != api.getSuperclass()) {
+        set("Credentials", original.get("Credentials"));
+      }
     }
 
     private @Nullable Object get(String property) throws ReflectiveOperationException {

@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import java.util.concurrent.CompletionStage;
+import dev.talma.jdbc.Migrating;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
@@ -42,7 +44,7 @@ import java.util.stream.Stream;
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
 /// a failure concerns.
-final class JdbcStore implements Store, Replicated {
+final class JdbcStore implements Store, Replicated, Migrating {
   /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
   private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
 
@@ -72,6 +74,11 @@ final class JdbcStore implements Store, Replicated {
     sessions.read("be opened", _ -> true);
     tables.require();
     inbox.locate();
+  }
+
+  @Override
+  public CompletionStage<?> migration() {
+    return tables.migration();
   }
 
   @Override

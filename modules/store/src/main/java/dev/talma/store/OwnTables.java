@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import dev.talma.durable.UnreadableStateException;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class OwnTables {
   private final Sessions sessions;
   private final Database database;
+  private final MigrationLocks locks;
+  private final CompletableFuture<Boolean> migration = new CompletableFuture<>();
   private final Set<String> types = ConcurrentHashMap.newKeySet();
 
   /// The types that no other tables hold.
@@ -25,6 +29,7 @@ final class OwnTables {
   OwnTables(Sessions sessions, Database database) {
     this.sessions = sessions;
     this.database = database;
+    this.locks = new MigrationLocks(sessions, database);
   }
 
   void add(String type) {
@@ -60,7 +65,25 @@ final class OwnTables {
   }
 
   private boolean prepare(Set<String> wanted, boolean mustChoose) {
-    return isReady || prepareNow(wanted, mustChoose);
+    if (isReady) {
+      return true;
+    }
+    boolean isLocked = false;
+    try {
+      return prepareNow(wanted, mustChoose);
+    } catch (Sessions.FailedException e) {
+      isLocked = e.trouble == Database.Trouble.LOCKED;
+      throw e;
+    } finally {
+      if (!isLocked) {
+        migration.complete(true);
+      }
+    }
+  }
+
+  /// See [dev.talma.jdbc.Migrating#migration()].
+  CompletionStage<?> migration() {
+    return migration;
   }
 
   private synchronized boolean prepareNow(Set<String> wanted, boolean mustChoose) {
@@ -72,7 +95,7 @@ final class OwnTables {
               "find its tables", session -> database.chooseTables(session, all, mustChoose));
     }
     if (isChosen && !isReady) {
-      Tables.prepare(sessions, database);
+      Tables.prepare(sessions, database, locks);
       Sequences.advance(sessions, database);
       isReady = true;
     }

@@ -161,8 +161,9 @@ final class Postgres implements Database {
       case "random" -> "(random() * 1e15)::bigint";
       case "schema" -> "select quote_ident(current_schema)";
       case "column" -> "column if not exists";
-      // a waiting change of a table would block all other nodes
       case "impatient" -> "set local lock_timeout = '5s'";
+      // a waiting change of a table blocks all other nodes
+      case "brief" -> "set local lock_timeout = '200ms'";
       case "writable" ->
           "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox in row exclusive mode";
       case "exists" ->

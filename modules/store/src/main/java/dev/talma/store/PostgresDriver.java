@@ -45,6 +45,24 @@ record PostgresDriver(Class<?> api, Object physical) {
     }
   }
 
+  /// {@return whether the URL has `prepareThreshold=-1`} The driver then describes each statement
+  /// before it runs it, and mixes up the results of a text with several statements.
+  boolean forcesBinary() {
+    try {
+      return (Boolean) physical.getClass().getMethod("getForceBinary").invoke(physical);
+    } catch (ReflectiveOperationException _) {
+      return false; // a driver without this option
+    }
+  }
+
+  void forceBinary(boolean value) {
+    try {
+      physical.getClass().getMethod("setForceBinary", boolean.class).invoke(physical, value);
+    } catch (ReflectiveOperationException e) {
+      throw unusable(e);
+    }
+  }
+
   boolean isWrappedBy(Connection connection) {
     return physical != connection;
   }

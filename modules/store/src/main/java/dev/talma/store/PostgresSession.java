@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.WriteLimit;
 import java.sql.SQLWarning;
 import dev.talma.jdbc.CommitWarnings;
 import java.sql.Connection;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class PostgresSession extends Session {
   /// How much longer than for a statement the connection may be silent.
   private static final Duration LATE_ANSWER = Duration.ofSeconds(5);
+
+  /// More characters than the names of a group have.
+  private static final int LARGE = 512 * 1024;
 
   private static final int ALIVE_WITHIN_SECONDS = 2;
 
@@ -51,6 +55,7 @@ final class PostgresSession extends Session {
   private final boolean hadAutoCommit;
   private final int networkTimeout;
   private final int prepareThreshold;
+  private final boolean forcedBinary;
 
   private Mode mode = Mode.READ;
   private String opening = "";
@@ -65,6 +70,9 @@ final class PostgresSession extends Session {
 
   /// Whether the next statement is for a group with few rows.
   private boolean hasFewRows;
+
+  /// About how many characters the arrays of the next statement have.
+  private long sizeOfRows;
 
   /// Whether the last statement has set [#KEEP_PLAN].
   private boolean keepsPlan;
@@ -82,6 +90,13 @@ final class PostgresSession extends Session {
     this.hadAutoCommit = connection.getAutoCommit();
     this.networkTimeout = connection.getNetworkTimeout();
     this.prepareThreshold = driver.map(PostgresDriver::prepareThreshold).orElse(0);
+    this.forcedBinary = driver.filter(PostgresDriver::forcesBinary).isPresent();
+    if (forcedBinary) {
+      driver.orElseThrow().forceBinary(false);
+    }
+    if (prepareThreshold < 0) { // which also forces the binary format
+      driver.orElseThrow().setPrepareThreshold(1);
+    }
     connection.setAutoCommit(true);
     if (settings.isBehindPooler()) { // another session would not know a prepared statement
       driver.ifPresent(known -> known.setPrepareThreshold(0));
@@ -96,9 +111,8 @@ final class PostgresSession extends Session {
     mayBeUnsafe = false;
     opening = settings.opening(next != Mode.READ, limit, postgres.searchPath.chosen());
     if (networkTimeout == 0) {
-      Duration silence = settings.statementLimit(limit).plus(LATE_ANSWER);
       connection.setNetworkTimeout(
-          Runnable::run, Math.clamp(silence.toMillis(), 1, Integer.MAX_VALUE));
+          Runnable::run, Math.clamp(silence().toMillis(), 1, Integer.MAX_VALUE));
     }
   }
 
@@ -125,7 +139,9 @@ final class PostgresSession extends Session {
     PreparedStatement statement = prepared(before + sql + (isLast ? "; " + closing() : ""));
     bind(statement, parameters);
     isInTransaction = true;
-    boolean hasRows = statement.execute();
+    long size = sizeOfRows + sizeOf(parameters);
+    sizeOfRows = 0;
+    boolean hasRows = WriteLimit.execute(connection, size, longestCall(size), statement::execute);
     isInTransaction = !isLast;
     for (int i = 0; i < skipped; i++) {
       if (isFirst && hasRows) {
@@ -142,6 +158,25 @@ final class PostgresSession extends Session {
     }
     statement.clearParameters(); // so that large parameters do not stay in memory
     return changed;
+  }
+
+  private static long sizeOf(@Nullable Object[] values) {
+    long size = 0;
+    for (Object value : values) {
+      size += Long.BYTES + (value instanceof String text ? text.length() : 0);
+    }
+    return size;
+  }
+
+  private Duration silence() {
+    return settings.statementLimit(limit).plus(LATE_ANSWER);
+  }
+
+  /// The user's `socketTimeout` does not limit an answer that keeps arriving. Only a large statement
+  /// is known to have a short answer.
+  private Duration longestCall(long size) {
+    Duration users = Duration.ofMillis(networkTimeout);
+    return users.compareTo(silence()) > 0 || (networkTimeout > 0 && size > LARGE) ? users : silence();
   }
 
   @Override
@@ -230,6 +265,7 @@ final class PostgresSession extends Session {
           rows.values.stream()
               .map(row -> row[column])
               .toArray(size -> text ? new String[size] : new Object[size]);
+      sizeOfRows += sizeOf(values);
       arrays[i] = connection.createArrayOf(text ? "text" : rows.columns.get(i).type(), values);
     }
     return List.<@Nullable Object[]>of(arrays);
@@ -262,6 +298,9 @@ final class PostgresSession extends Session {
       }
       closeStatements();
       driver.ifPresent(known -> known.setPrepareThreshold(prepareThreshold));
+      if (forcedBinary) {
+        driver.orElseThrow().forceBinary(true);
+      }
       connection.setNetworkTimeout(Runnable::run, networkTimeout);
       connection.setAutoCommit(hadAutoCommit);
     }

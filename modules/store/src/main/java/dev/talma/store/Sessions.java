@@ -50,7 +50,7 @@ final class Sessions implements AutoCloseable {
 
     final Trouble trouble;
 
-    FailedException(String message, SQLException cause, Trouble trouble) {
+    FailedException(String message, Exception cause, Trouble trouble) {
       super(message, cause);
       this.trouble = trouble;
     }

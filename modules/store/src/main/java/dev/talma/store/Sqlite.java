@@ -116,7 +116,7 @@ final class Sqlite implements Database {
       case "column" -> "column";
       case "type" -> "r.type";
       case "own" -> "instr(?, ',' || type || ',') > 0";
-      case "lock", "impatient", "writable" -> "select 1"; // only one transaction writes at a time
+      case "lock", "impatient", "brief", "writable" -> "select 1"; // only one transaction writes at a time
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
           """

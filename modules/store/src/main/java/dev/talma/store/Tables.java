@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,6 +17,8 @@ import java.util.stream.IntStream;
 /// the last migration that a process must know to use the tables. A migration that only adds leaves
 /// that number as it is, so nodes of the release before keep working.
 final class Tables {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
   private static final String FIRST =
       """
       create table if not exists talma_state (
@@ -182,15 +186,22 @@ final class Tables {
       """
       $impatient;
       $lock;
+      $brief;
       create table if not exists talma_migration (number bigint not null primary key)\
       """;
 
+  /// Logical replication refuses to change a table that has neither a key nor this identity.
+  private static final String IDENTITY = "alter table talma_version replica identity full";
+
+  private static final String LACKS_IDENTITY =
+      "select 1 from pg_class where oid = to_regclass('talma_version') and relreplident = 'd' and not relhasindex and pg_has_role(relowner, 'usage')";
+
   private Tables() {}
 
-  /// {@return a script that applies all migrations} For PostgreSQL, it also runs on tables that
+  /// {@return a script for PostgreSQL that applies all migrations} It also runs on tables that
   /// have some or all of them.
   static String script(UnaryOperator<String> words) {
-    return Session.translated(words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\ncommit;\n");
+    return Session.translated(words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\n" + IDENTITY + ";\ncommit;\n");
   }
 
   private static String after(int applied) {
@@ -205,10 +216,26 @@ final class Tables {
   /// Applies the missing migrations.
   ///
   /// @throws IllegalStateException if the tables need a later version of Talma
-  static void prepare(Sessions sessions, Database database) {
+  static void prepare(Sessions sessions, Database database, MigrationLocks locks) {
     int needed = requireKnown(sessions, database);
     if (sessions.read("read its tables", Tables::applied) < MIGRATIONS.size()) {
-      sessions.write("create or change its tables", session -> migrate(session, needed));
+      locks.attempt(
+          () -> sessions.write("create or change its tables", session -> migrate(session, needed)));
+    }
+    if (database instanceof Postgres) {
+      addIdentity(sessions);
+    }
+  }
+
+  /// This is no migration, because the store works without it. So neither a missing right nor a
+  /// dump keeps a node from starting. The next start tries again.
+  private static void addIdentity(Sessions sessions) {
+    if (sessions.read("read its tables", session -> session.finds(LACKS_IDENTITY))) {
+      try {
+        int _ = sessions.write("change its tables", session -> session.write(IDENTITY));
+      } catch (Sessions.FailedException e) {
+        LOG.debug("The table talma_version has got no replica identity", e);
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.engines;
 
+import com.zaxxer.hikari.util.Credentials;
 import static dev.talma.engines.Nodes.LONG;
 import static dev.talma.engines.PostgresEngineTest.on;
 import static dev.talma.engines.PostgresEngineTest.run;
@@ -133,6 +134,27 @@ class ExhaustedPoolTest {
   }
 
   @Test
+  void bypassLogsInWithComputedCredentials() throws Exception {
+    PGSimpleDataSource database = TestPostgres.newSchema();
+    try (var pool =
+        new HikariDataSource() {
+          @Override
+          public Credentials getCredentials() {
+            return Credentials.of("postgres", "token");
+          }
+        }) {
+      database.setUser("unknown");
+      pool.setDataSource(database);
+      pool.setMaximumPoolSize(1);
+      PoolBypass bypass = new PoolBypass(pool);
+      try (Connection _ = bypass.borrow();
+          Connection beside = bypass.open().orElseThrow()) {
+        assertEquals("postgres", beside.getMetaData().getUserName());
+      }
+    }
+  }
+
+  @Test
   @Tag("C-63")
   void leaseGetsRidOfReadOnlyConnectionsOfThePool() throws Exception {
     PGSimpleDataSource database = TestPostgres.newDatabase("select 1");
@@ -142,6 +164,11 @@ class ExhaustedPoolTest {
         database.setOptions("-c default_transaction_read_only=on"); // as a demoted primary
         endConnections(database);
         Await.until("the lease has lapsed", LONG, () -> !nodes.get(0).isReady());
+        Await.value(
+            "the problem has the cause",
+            LONG,
+            () -> nodes.get(0).problems().now().toString(),
+            text -> text.contains("read-only transaction"));
         database.setOptions("");
         Await.until("the node is ready again", LONG, nodes.get(0)::isReady);
       }

@@ -1,5 +1,7 @@
 package dev.talma.engines;
 
+import java.sql.Statement;
+import java.sql.Connection;
 import static dev.talma.engines.Nodes.LONG;
 import static dev.talma.engines.PostgresEngineTest.on;
 import static dev.talma.engines.PostgresEngineTest.run;
@@ -154,6 +156,49 @@ class PostgresBadDaysTest {
       door.open();
       nodes.awaitMembers();
       awaitHealth(nodes);
+    }
+  }
+
+  @Test
+  @Tag("DU-34")
+  void nodeJoinsOnlyAfterItsMigrationWhichWaitsForDump() throws Exception {
+    PGSimpleDataSource source = TestPostgres.newSchema();
+    try (Nodes nodes = durableOn(source).start(1);
+        Connection dump = source.getConnection();
+        Statement statement = dump.createStatement()) {
+      Cluster older = nodes.get(0);
+      Set<String> _ = expect(1, older, DURABLE);
+      run(source, "delete from talma_migration where number = 5");
+      statement.execute("set application_name = pg_dump; begin; lock talma_entry in access share mode");
+      Cluster newer = nodes.join(UnaryOperator.identity());
+      Await.until(
+          "the new node names the dump",
+          LONG,
+          () -> problems(newer, Kind.STORE_DOWN).toString().contains("pg_dump"));
+      assertEquals(Set.of(older.name()), expect(2, older, DURABLE));
+      assertFalse(newer.isReady());
+      statement.execute("commit");
+      nodes.awaitMembers();
+      assertEquals(names(nodes.all()), expect(3, newer, DURABLE));
+    }
+  }
+
+  @Test
+  void cancelledWaitForStandbyRenewsNoLease() throws Exception {
+    var source = new PGSimpleDataSource();
+    try (PostgresServer primary = TestPostgres.start()) {
+      source.setUrl(primary.url());
+      try (Nodes nodes = on(source, UnaryOperator.identity()).start(1)) {
+        run(source, "alter system set synchronous_standby_names = 'absent'");
+        run(source, "select pg_reload_conf()");
+        Await.until(
+            "the lease has lapsed",
+            LONG,
+            () -> {
+              run(source, "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'");
+              return problems(nodes.get(0), Kind.NO_QUORUM).toString().contains("canceling");
+            });
+      }
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.coordination;
 
+import java.util.concurrent.CompletionStage;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
@@ -65,6 +66,10 @@ public final class AgreedViews {
   private final @Nullable StoreCaller caller;
   private final Map<NodeId, Peer> peers = new ConcurrentHashMap<>();
   private @Nullable Agreement agreement;
+
+  /// The report with which the agreement will begin.
+  private @Nullable Report unsaid;
+
   private volatile long validUntil = System.nanoTime();
   private volatile boolean reachesEngine;
 
@@ -117,24 +122,30 @@ public final class AgreedViews {
   }
 
   /// Begins to agree with the other nodes. Other nodes may have connected before this call.
-  public void start(Report report) {
-    Rules rules = engine.rules();
+  ///
+  /// @param mayJoin until it completes, this node tells the others nothing
+  public void start(Report report, CompletionStage<?> mayJoin) {
     if (caller == null) {
       RaftLogLevel.raiseToError();
     }
-    execute(
-        () -> {
-          long now = System.nanoTime();
-          Agreement begun =
-              caller == null
-                  ? new SeedAgreement(self, report, rules, new Random(), new ToOthers(), now)
-                  : new StoreAgreement(self, report, rules, caller, new ToOthers(), now);
-          agreement = begun;
-          peers.forEach((id, peer) -> begun.connected(id, peer.mayJoin, now));
-        });
-    long pause = Math.max(1, rules.period() / TICKS);
+    execute(() -> unsaid = report);
+    var _ = mayJoin.thenRun(() -> execute(this::begin));
+    long pause = Math.max(1, engine.rules().period() / TICKS);
     var _ =
         thread.scheduleWithFixedDelay(Worker.guarded(this::tick), 0, pause, TimeUnit.NANOSECONDS);
+  }
+
+  private void begin() {
+    Report report = Objects.requireNonNull(unsaid);
+    if (report.phase() == Report.Phase.STAYS) {
+      long now = System.nanoTime();
+      Agreement begun =
+          caller == null
+              ? new SeedAgreement(self, report, engine.rules(), new Random(), new ToOthers(), now)
+              : new StoreAgreement(self, report, engine.rules(), caller, new ToOthers(), now);
+      agreement = begun;
+      peers.forEach((id, peer) -> begun.connected(id, peer.mayJoin, now));
+    }
   }
 
   /// {@return the view that this node follows; empty if it has none yet}
@@ -178,7 +189,19 @@ public final class AgreedViews {
 
   /// Changes what this node says about itself.
   public void say(UnaryOperator<Report> change) {
-    agree(known -> known.say(change, System.nanoTime()));
+    execute(
+        () -> {
+          if (agreement != null) {
+            agreement.say(change, System.nanoTime());
+          } else if (unsaid != null) {
+            unsaid = change.apply(unsaid);
+          }
+        });
+  }
+
+  /// {@return why the last call of the database has failed; empty if it has worked}
+  public Optional<String> failure() {
+    return caller == null ? Optional.empty() : caller.failure();
   }
 
   /// Returns whether the lease of this node is valid.

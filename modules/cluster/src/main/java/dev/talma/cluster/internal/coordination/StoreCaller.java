@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.coordination;
 
+import java.util.Optional;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Command;
 import dev.talma.cluster.internal.agreement.StoreAgreement;
@@ -30,6 +31,8 @@ final class StoreCaller implements StoreAgreement.Calls {
   /// How many calls in a row have failed. Only the thread of this class uses it.
   private int failures;
 
+  private volatile Optional<String> failure = Optional.empty();
+
   /// @param results runs code with the agreement, on its thread
   StoreCaller(NodeId self, ViewStore store, Consumer<Consumer<StoreAgreement>> results) {
     this.store = store;
@@ -56,6 +59,7 @@ final class StoreCaller implements StoreAgreement.Calls {
         LOG.info("The database of the cluster works again");
       }
       failures = 0;
+      failure = Optional.empty();
     } catch (MalformedException e) {
       String why =
           ("The view or a row in the database of the cluster cannot be read: %s. Use the newest"
@@ -63,6 +67,7 @@ final class StoreCaller implements StoreAgreement.Calls {
               .formatted(e.getMessage());
       results.accept(agreement -> agreement.end(why, System.nanoTime()));
     } catch (IOException | RuntimeException | Error e) { // the agreement waits for an answer
+      failure = Optional.of(String.valueOf(e.getMessage()));
       results.accept(StoreAgreement::failed);
       if (++failures == LOGGED_FAILURES) {
         LOG.warn(
@@ -70,6 +75,10 @@ final class StoreCaller implements StoreAgreement.Calls {
             String.valueOf(e.getMessage()));
       }
     }
+  }
+
+  Optional<String> failure() {
+    return failure;
   }
 
   /// Ends the thread after the present call.

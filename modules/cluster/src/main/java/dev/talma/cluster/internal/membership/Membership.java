@@ -334,6 +334,9 @@ public final class Membership implements SessionListener, AutoCloseable {
       }
       case MemberFrame.Probe probe -> {
         swim().received(probe);
+        if (probe.step() == Step.ACK && probe.issuer().isEmpty() && !probe.to().equals(peer)) {
+          mesh.answeredIndirectly(probe.to(), probeInterval);
+        }
         if (probe.version() > published.of(peer).version()) { // this node has missed a rumour
           send(peer, new MemberFrame.ValuesWanted());
         }

@@ -83,6 +83,9 @@ final class Mesh {
     /// When the last session ended.
     long downSince;
 
+    /// Until when the end of the session shows that only the direct way is cut.
+    long seemsCutUntil = System.nanoTime();
+
     /// Whether the present session is relayed. If there is no session now, whether the last session
     /// was relayed.
     boolean relayed;
@@ -150,8 +153,36 @@ final class Mesh {
       connect(link);
       if (link.relayed) { // this node knows already that direct connections fail
         ask(link);
+      } else if (link.wasDirect) {
+        askLater(link);
       }
     }
+  }
+
+  /// Called when a member has answered a probe only through another member. So the member is alive,
+  /// and its session may be cut.
+  ///
+  /// @param answer how long an answer on the session may take
+  void answeredIndirectly(NodeId id, Duration answer) {
+    Link link = links.get(id);
+    Session session = sessions.get(id);
+    if (link != null && session != null) {
+      link.seemsCutUntil = System.nanoTime() + 2 * answer.toNanos();
+      session.check(answer);
+    }
+  }
+
+  /// An attempt to connect fails only after seconds if a firewall drops its packets.
+  private void askLater(Link link) {
+    long since = link.downSince;
+    var _ =
+        loop.after(
+            link.seemsCutUntil - since > 0 ? GRACE : Duration.ofNanos(patience),
+            () -> {
+              if (link.downSince == since) {
+                ask(link);
+              }
+            });
   }
 
   private void down(Link link) {

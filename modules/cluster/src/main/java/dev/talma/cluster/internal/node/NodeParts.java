@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.node;
 
+import dev.talma.jdbc.Migrating;
 import dev.talma.ActorType;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.ClusterSettings;
@@ -277,7 +278,7 @@ final class NodeParts {
         settings.weight(),
         engineInWords());
     membership.start(network);
-    views.start(Report.of(offer()));
+    views.start(Report.of(offer()), migration());
     var _ = checks.scheduleWithFixedDelay(Worker.guarded(this::check), 1, 1, TimeUnit.SECONDS);
     // With a database, the first node after a crash of all nodes has to wait for their leases.
     Duration formation =
@@ -286,6 +287,15 @@ final class NodeParts {
         checks.schedule(() -> logNotJoined(formation), formation.toNanos(), TimeUnit.NANOSECONDS);
     Runnable quorum = Worker.guarded(new QuorumCheck(this, formation)::run);
     var _ = checks.scheduleWithFixedDelay(quorum, 1, 1, TimeUnit.SECONDS);
+  }
+
+  /// {@return see [Migrating]} Only durable types make a node use its store.
+  CompletableFuture<?> migration() {
+    return !isClient()
+            && types.values().stream().anyMatch(ActorType::isDurable)
+            && settings.system().store().orElse(null) instanceof Migrating store
+        ? store.migration().toCompletableFuture()
+        : CompletableFuture.completedFuture(true);
   }
 
   private String engineInWords() {
@@ -300,7 +310,7 @@ final class NodeParts {
   }
 
   private void logNotJoined(Duration time) {
-    if (mover.closed().isPresent()) {
+    if (mover.closed().isPresent() || !migration().isDone()) {
       return;
     }
     Optional<View> view = views.view();

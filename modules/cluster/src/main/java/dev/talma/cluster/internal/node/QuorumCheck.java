@@ -1,5 +1,7 @@
 package dev.talma.cluster.internal.node;
 
+import dev.talma.spi.PlainText;
+import java.util.Optional;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.observation.Problem.Kind;
@@ -45,6 +47,13 @@ final class QuorumCheck {
   private String why(Routing routing, List<AgreedMember> winners) {
     if (routing.isReady()) {
       return "It is cut off from the members that serve the durable actors, " + shown(winners);
+    }
+    if (!parts.migration().isDone()) {
+      return "It joins when its store has migrated the tables";
+    }
+    Optional<String> failure = parts.views.failure();
+    if (failure.isPresent() && !routing.isValid()) {
+      return "It cannot renew its lease in the database of its cluster: " + PlainText.of(failure.get());
     }
     if (routing.owners().isEmpty()) {
       return "It is no member of a cluster yet"

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.node;
 
+import dev.talma.spi.PlainText;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Origin;
@@ -87,7 +88,7 @@ final class ViewChanges implements AgreedViews.Listener {
           "The durable actors of this node start on other nodes, because {}. They come back"
               + " afterwards",
           parts.gateway.storeFails()
-              ? "only this node cannot reach the store"
+              ? "the store fails only for this node"
               : "it seemed to be dead, or older members do not reach it");
     }
   }
@@ -127,10 +128,11 @@ final class ViewChanges implements AgreedViews.Listener {
       LOG.info("This node has its lease again. Its named actors go on");
     } else {
       LOG.warn(
-          "This node has lost its lease, because it does not reach {}. So other nodes may run its"
+          "This node has lost its lease, because it could not renew it with {}. So other nodes may run its"
               + " named actors soon. The named actors of this node stop until it has its lease"
               + " again",
-          parts.engine.shown(view));
+          parts.engine.shown(view)
+              + parts.views.failure().map(why -> " (" + PlainText.of(why) + ")").orElse(""));
     }
   }
 

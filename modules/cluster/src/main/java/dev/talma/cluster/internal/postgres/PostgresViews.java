@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.postgres;
 
+import dev.talma.jdbc.WriteLimit;
 import java.util.Optional;
 import java.sql.Connection;
 import java.sql.SQLWarning;
@@ -74,6 +75,7 @@ public final class PostgresViews implements ViewStore {
       """;
 
   private final ReservedConnection connection;
+  private final Duration timeout;
   private final String cluster;
   private final View empty;
   private final LostCommits losses;
@@ -87,6 +89,7 @@ public final class PostgresViews implements ViewStore {
   public PostgresViews(
       DataSource source, String cluster, View empty, Duration timeout, LostCommits losses) {
     this.losses = losses;
+    this.timeout = timeout;
     this.connection = new ReservedConnection(source, timeout);
     this.cluster = text(cluster);
     this.empty = empty;
@@ -103,8 +106,7 @@ public final class PostgresViews implements ViewStore {
         if (command instanceof Command.Renew renewal) {
           renew(statement, renewal);
         } else {
-          statement.executeUpdate(sql(command));
-          requireConfirmed(statement);
+          write(statement, sql(command));
         }
       }
       return read(statement);
@@ -119,16 +121,18 @@ public final class PostgresViews implements ViewStore {
     String before =
         " returning (select o.beat from talma_node o where (o.cluster, o.name, o.incarnation)"
             + " = (n.cluster, n.name, n.incarnation))";
-    try (ResultSet row = statement.executeQuery(sql(renewal) + before)) {
-      requireConfirmed(statement);
+    write(statement, sql(renewal) + before);
+    try (ResultSet row = statement.getResultSet()) {
       if (row.next() && losses.renewed(renewal.node(), row.getLong(1), renewal.beat())) {
         last = empty; // another view may have the number of the last one now
       }
     }
   }
 
-  /// A failover could undo a write that no standby has, and then another node would get the lease.
-  private static void requireConfirmed(Statement statement) throws SQLException {
+  /// Fails if no standby has the write. A failover could undo it, and give away a lease that runs.
+  private void write(Statement statement, String sql) throws SQLException {
+    boolean _ =
+        WriteLimit.execute(statement.getConnection(), sql.length(), timeout, () -> statement.execute(sql));
     Optional<SQLWarning> warning = CommitWarnings.of(statement);
     if (warning.isPresent() && hasStandby(statement.getConnection())) {
       throw warning.get();

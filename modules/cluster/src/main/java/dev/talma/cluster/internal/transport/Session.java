@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.transport;
 
+import java.time.Duration;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 
@@ -103,6 +104,9 @@ public interface Session {
   ///
   /// @param now whether probes check the peer; false for a new session
   default void probed(boolean now) {}
+
+  /// Sends a ping, and closes the session if nothing arrives in time.
+  default void check(Duration patience) {}
 
   /// {@return whether the session is open}
   boolean isOpen();

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.transport;
 
+import java.time.Duration;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import io.netty.buffer.ByteBuf;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// reported only when the connection is closed, because frames may still arrive before that.
 final class TcpSession implements Session, FrameSink {
   private static final long FAREWELL_MILLIS = 500;
-  private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final Duration PROBE = Duration.ofSeconds(1);
 
   /// How many handled frames, and how many handled bytes, may wait for their confirmation.
   private static final int CONFIRMED_FRAMES = 256;
@@ -336,11 +337,16 @@ final class TcpSession implements Session, FrameSink {
   /// Sends a ping, and closes the session if the peer does not answer within 1 s. Every thread may
   /// call this method.
   void probe() {
+    check(PROBE);
+  }
+
+  @Override
+  public void check(Duration patience) {
     execute(
         () -> {
           Heartbeat beats = heartbeat;
           if (open.get() && beats != null) {
-            beats.probe(PROBE_NANOS);
+            beats.probe(patience.toNanos());
           }
         });
   }

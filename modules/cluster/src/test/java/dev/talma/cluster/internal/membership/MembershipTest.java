@@ -111,4 +111,17 @@ class MembershipTest {
     assertTrue(a.events.contains("b is reached"), a::toString);
     assertFalse(a.events.contains("c is lost"), a::toString);
   }
+
+  @Test
+  @Tag("C-24")
+  void forwardingWaitsForNoTimeoutOfTheNetwork() {
+    TestNode a = nodes.start("a", 1);
+    TestNode b = nodes.start("b", 2, 1);
+    TestNode c = nodes.start("c", 3, 1);
+    nodes.agree(a, b, c);
+    nodes.awaitTogether(a, b, c);
+    fabric.drop(a.network, b.network);
+    nodes.await("relayed", () -> a.network.session(b.id()).filter(Session::isRelayed).isPresent());
+    nodes.awaitTogether(a, b, c);
+  }
 }

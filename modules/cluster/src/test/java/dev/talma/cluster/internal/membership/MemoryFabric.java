@@ -38,6 +38,7 @@ final class MemoryFabric implements AutoCloseable {
   private final Set<Set<Address>> cuts = new HashSet<>();
   private final Queue<Sent> sent = new ConcurrentLinkedQueue<>();
   private Predicate<Sent> isLost = _ -> false;
+  private boolean hasTimeouts = true;
 
   MemoryFabric() {
     thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -57,6 +58,15 @@ final class MemoryFabric implements AutoCloseable {
           cuts.add(Set.of(one.address(), other.address()));
           thread.schedule(
               () -> silent((Node) one, (Node) other), SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+        });
+  }
+
+  /// As [#cut], but no heartbeat notices it, and attempts to connect never end.
+  void drop(Network one, Network other) {
+    run(
+        () -> {
+          cuts.add(Set.of(one.address(), other.address()));
+          hasTimeouts = false;
         });
   }
 
@@ -197,10 +207,12 @@ final class MemoryFabric implements AutoCloseable {
       if (ended || other == null || other == this) {
         result.completeExceptionally(new ConnectException("Connection refused: " + to));
       } else if (new Pipe(this, other, relay).isCut()) {
+        if (hasTimeouts) {
         thread.schedule(
             () -> result.completeExceptionally(new IOException("Timed out: " + to)),
             SILENCE.toMillis(),
             TimeUnit.MILLISECONDS);
+        }
       } else {
         Pipe pipe = pipes.get(other.self);
         if (pipe == null) {
@@ -308,6 +320,16 @@ final class MemoryFabric implements AutoCloseable {
             }
           });
       return Offer.ACCEPTED;
+    }
+
+    @Override
+    public void check(Duration patience) {
+      thread.execute(
+          () -> {
+            if (pipe.isCut() && !hasTimeouts) {
+              pipe.end("no answer");
+            }
+          });
     }
 
     @Override
