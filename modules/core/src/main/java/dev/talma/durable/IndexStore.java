@@ -62,6 +62,15 @@ public interface IndexStore {
   /// @param index the name of the index
   boolean isFilled(String type, String index);
 
+  /// {@return whether a process without an index may have changed states since [#markFilled]} Only
+  /// then does the runtime [#scan] all states of a filled index. True by default.
+  ///
+  /// @param type the name of the actors' type
+  /// @param index the name of the index
+  default boolean needsScan(String type, String index) {
+    return true;
+  }
+
   /// Remembers that all states of a type have got their keys once.
   ///
   /// @param type the name of the actors' type

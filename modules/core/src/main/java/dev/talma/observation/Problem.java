@@ -120,6 +120,14 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "Old events are not deleted",
             "Run the projection again, or call Projection.unregister.");
 
+    /// A session of the database holds a snapshot, so the tables of the store keep many dead rows.
+    public static final Kind OLD_SNAPSHOT =
+        new Kind(
+            "old_snapshot",
+            Severity.DEGRADED,
+            "An old snapshot lets the tables grow",
+            "Let the dump or report end, or end its session. Watch the free space of the disk.");
+
     /// Refuses a name that cannot be the value of a tag.
     public Kind {
       if (!name.matches("[a-z][a-z0-9_]*")) {
@@ -144,7 +152,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           STUCK_WORKFLOWS,
           LAGGING_PROJECTION,
           INCOMPLETE_PROJECTION,
-          BLOCKED_RETENTION);
+          BLOCKED_RETENTION,
+          OLD_SNAPSHOT);
     }
   }
 }

@@ -54,12 +54,12 @@ final class ActorRows {
       """
       select s.type, s.name, s.epoch, s.revision,
         case when s.expires <= r.now then null else s.body end
-      from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
+      from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
       """;
   private static final String TIMERS =
       """
       select t.type, t.name, t.key, t.due, t.period, t.message
-      from $rows as r join talma_timer as t on t.type = r.type and t.name = r.name\
+      from $rows as r join talma_timer as t on t.type = $type and t.name = r.name\
       """;
   private static final String LAST =
       "select number from talma_message where type = ? and name = ? order by number desc limit 1";
@@ -70,11 +70,11 @@ final class ActorRows {
       on s.type = $type and s.name = r.name and s.epoch = r.epoch\
       """;
   private static final String DUE =
-      "select type, name from talma_state where type = ? and wake <= ? order by wake limit ?";
+      "select type, name, wake from talma_state where type = ? and wake between ? and ? order by wake limit ?";
   private static final String KNOWN =
       """
       select s.type, s.name
-      from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
+      from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
       """;
 
   private static final Comparator<StoredTimer> BY_TIME =
@@ -228,10 +228,20 @@ final class ActorRows {
   }
 
   /// See [Store#due].
-  static List<ActorId> due(Session session, String type, Instant until, int limit)
+  static List<ActorId> due(Session session, OldSnapshots snapshots, String type, Instant until, int limit)
       throws SQLException {
     List<ActorId> due = new ArrayList<>();
-    session.read(DUE, row -> due.add(actor(row)), type, until, limit);
+    Instant from = snapshots.earliestWake(type);
+    Instant[] first = {until};
+    Session.RowReader reader =
+        row -> {
+          if (due.isEmpty() && snapshots.hurts()) {
+            first[0] = session.database.instant(row, 3);
+          }
+          due.add(actor(row));
+        };
+    session.read(DUE, reader, type, from, until, limit);
+    snapshots.searched(type, from, first[0]);
     return due;
   }
 

@@ -26,7 +26,7 @@ final class AdminRows {
 
   private static final String NEXT_TYPE = "select min(type) from talma_state where type > ?";
   private static final String NEXT_LABEL =
-      "select min(label) from talma_state where type = ? and label > ?";
+      "select label from talma_state where type = ? and label > ? order by label limit 1";
   private static final String COUNT =
       "select count(*) from (select 1 from talma_state where type = ? and %s limit ?) as counted";
   private static final String REMINDERS =
@@ -46,9 +46,10 @@ final class AdminRows {
   private static final String LATE =
       """
       select r.type,
-        (select count(*) from (select 1 from talma_state as s
-          cross join talma_timer as t where s.type = r.type and s.wake <= r.overdue
-            and t.type = s.type and t.name = s.name and t.due <= r.overdue limit 10000) as late),
+        (select sum((select count(*) from talma_timer as t
+            where t.type = late.type and t.name = late.name and t.due <= late.overdue))
+          from (select s.type, s.name, r.overdue from talma_state as s
+            where s.type = r.type and s.wake between r.since and r.overdue order by s.wake limit 10000) as late),
         (select count(*) from (select 1 from talma_state as s
           where s.type = r.type and s.label = r.label limit 10000) as stuck)
       from $rows as r\
@@ -137,19 +138,19 @@ final class AdminRows {
   }
 
   /// See [StoreAdmin#backlog].
-  static Backlog backlog(Session session, Set<String> types, Instant overdue) throws SQLException {
+  static Backlog backlog(Session session, OldSnapshots snapshots, Set<String> types, Instant overdue) throws SQLException {
     var backlog = new Backlog(new HashMap<>(), new HashMap<>(), new HashMap<>());
     session.read(
         PARKED,
         row -> put(backlog.parked(), row.getString(1), row.getLong(2)),
         "," + String.join(",", types) + ",");
-    Rows rows = new Rows("type text", "overdue timestamptz", "label text");
-    types.forEach(type -> rows.add(type, overdue, StoreAdmin.STUCK));
+    Rows rows = new Rows("type text", "since timestamptz", "overdue timestamptz", "label text");
+    types.forEach(type -> rows.add(type, Texts.kept(snapshots.earliestWake(type)), overdue, StoreAdmin.STUCK));
     session.read(
         LATE,
         rows,
         row -> {
-          put(backlog.overdue(), row.getString(1), row.getLong(2));
+          put(backlog.overdue(), row.getString(1), Math.min(row.getLong(2), 10_000));
           put(backlog.stuck(), row.getString(1), row.getLong(3));
         });
     return backlog;

@@ -89,7 +89,7 @@ final class ChangeRows {
   private static final String REPEATED =
       """
       select s.type, s.name from $rows as r join talma_state as s
-      on s.type = r.type and s.name = r.name and s.epoch = r.epoch and s.revision = r.revision\
+      on s.type = $type and s.name = r.name and s.epoch = r.epoch and s.revision = r.revision\
       """;
   private static final String ADD_TIMERS =
       """
@@ -110,7 +110,7 @@ final class ChangeRows {
   private static final String REPLACE_REPLIES =
       """
       update talma_reply set at = r.at, reply = r.reply, failure = r.failure from $rows as r
-      where talma_reply.type = r.type and talma_reply.name = r.name
+      where talma_reply.type = $type and talma_reply.name = r.name
         and talma_reply.request = r.request\
       """;
 

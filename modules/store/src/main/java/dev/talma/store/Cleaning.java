@@ -21,8 +21,11 @@ final class Cleaning {
   /// The greatest number of rows that one statement deletes.
   private static final int CLEANED = 10_000;
 
-  /// The number of rows that one step of the sweep reads.
+  /// The number of rows that one step of the sweep reads, after a step that has found rows.
   private static final int SWEPT = 50_000;
+
+  /// The same after other steps.
+  private static final int SAMPLED = 1_000;
 
   private static final Duration BETWEEN_SWEEPS = Duration.ofDays(1);
 
@@ -78,7 +81,7 @@ final class Cleaning {
       """
       update talma_state set body = null,
         expires = case when wake is not null then null when body is null then r.kept else r.lease end
-      from $rows as r where talma_state.type = r.type and talma_state.name = r.name\
+      from $rows as r where talma_state.type = $type and talma_state.name = r.name\
       """;
 
   /// Format 1 numbers messages by the revision of their sender, far below the present numbers. The
@@ -93,10 +96,10 @@ final class Cleaning {
       """
       with running as materialized
         (select s.type, s.name, r.lease from $rows as r
-        join talma_state as s on s.type = r.type and s.name = r.name
+        join talma_state as s on s.type = $type and s.name = r.name
         where s.body is null or s.expires <= r.now $skip)
-      update talma_state set body = null, expires = running.lease from running
-      where talma_state.type = running.type and talma_state.name = running.name\
+      update talma_state set body = null, expires = r.lease from running as r
+      where talma_state.type = $type and talma_state.name = r.name\
       """;
   private static final String END_OF_STEP =
       "select name from talma_state where type = ? and name > ? order by name limit 1 offset ?";
@@ -112,7 +115,8 @@ final class Cleaning {
   ///
   /// @param after the last name that was read
   /// @param next the earliest time of the next step
-  private record Sweep(String after, Instant next) {}
+  /// @param rows how many rows that step reads
+  private record Sweep(String after, Instant next, int rows) {}
 
   private final Sessions sessions;
   private final Map<String, Sweep> sweeps = new ConcurrentHashMap<>();
@@ -185,12 +189,12 @@ final class Cleaning {
 
   /// Takes one step of a sweep. {@return whether it has found rows, and has not reached the end}
   private boolean sweep(String type, Instant now) {
-    Sweep sweep = sweeps.getOrDefault(type, new Sweep("", now));
+    Sweep sweep = sweeps.getOrDefault(type, new Sweep("", now, SAMPLED));
     if (now.isBefore(sweep.next)) {
       return false;
     }
     Optional<String> end =
-        sessions.read("look for empty rows", session -> endOfStep(session, type, sweep.after));
+        sessions.read("look for empty rows", session -> endOfStep(session, type, sweep));
     Instant lease = now.plus(Store.LEASE);
     int found =
         sessions.write(
@@ -203,15 +207,15 @@ final class Cleaning {
     boolean goesOn = end.isPresent() && found > 0;
     sweeps.put(
         type,
-        end.map(name -> new Sweep(name, goesOn ? now : now.plusSeconds(30)))
-            .orElseGet(() -> new Sweep("", now.plus(BETWEEN_SWEEPS))));
+        end.map(name -> goesOn ? new Sweep(name, now, SWEPT) : new Sweep(name, now.plusSeconds(30), SAMPLED))
+            .orElseGet(() -> new Sweep("", now.plus(BETWEEN_SWEEPS), SAMPLED)));
     return goesOn;
   }
 
-  private static Optional<String> endOfStep(Session session, String type, String after)
+  private static Optional<String> endOfStep(Session session, String type, Sweep sweep)
       throws SQLException {
     StringBuilder end = new StringBuilder();
-    session.read(END_OF_STEP, row -> end.append(row.getString(1)), type, after, SWEPT);
+    session.read(END_OF_STEP, row -> end.append(row.getString(1)), type, sweep.after, sweep.rows);
     return end.isEmpty() ? Optional.empty() : Optional.of(end.toString());
   }
 }

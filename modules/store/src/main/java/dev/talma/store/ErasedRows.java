@@ -59,7 +59,7 @@ final class ErasedRows {
   private static final String DROP_FAILURES =
       """
       delete from talma_failure where id in (select r.id from $rows as r join talma_reply as a
-        on a.type = r.type and a.name = r.name and a.request = r.request where a.kind = ?)""";
+        on a.type = $type and a.name = r.name and a.request = r.request where a.kind = ?)""";
 
   private ErasedRows() {}
 

@@ -59,8 +59,9 @@ final class EventRows implements EventStore {
       select name, number, at, body from talma_event
       where type = ? and name = ? and number > ? and body is not null order by number limit ?""";
 
+  /// With `order by id` alone, PostgreSQL walks the primary key through the batches of all types.
   private static final String UNNUMBERED =
-      "select id, size from talma_batch where type = ? and last is null order by id limit ?";
+      "select id, size from talma_batch where type = ? and last is null and id > ? order by last, id limit ?";
 
   private static final String NUMBER =
       "update talma_batch set last = r.last from $rows as r where talma_batch.id = r.id";
@@ -71,10 +72,10 @@ final class EventRows implements EventStore {
   private static final String OF_BATCHES =
       """
       select e.name, e.number, e.at, e.body, r.before + e.place from $rows as r
-      join talma_event as e on e.batch = r.id where r.before + e.place between r.low and r.high""";
+      join talma_event as e on e.batch = $batch where r.before + e.place between r.low and r.high""";
 
   private static final String LAST_IN_BATCHES =
-      "select e.name, max(e.number) from $rows as r join talma_event as e on e.batch = r.id group by e.name";
+      "select e.name, max(e.number) from $rows as r join talma_event as e on e.batch = $batch group by e.name";
 
   private static final String DELETE_BATCHES = "delete from talma_batch where $keys";
 
@@ -89,6 +90,7 @@ final class EventRows implements EventStore {
 
   private final Sessions sessions;
   private final OwnTables tables;
+  private final IdFloor floor = new IdFloor("talma_batch");
 
   EventRows(Sessions sessions, OwnTables tables) {
     this.sessions = sessions;
@@ -207,7 +209,7 @@ final class EventRows implements EventStore {
   @Override
   public long head(String type) {
     tables.require(type);
-    boolean hasMore = sessions.read("order events", session -> session.finds(UNNUMBERED, type, 1));
+    boolean hasMore = sessions.read("order events", session -> !unnumbered(session, type, false).isEmpty());
     while (hasMore) {
       hasMore = sessions.write("order events", session -> number(session, type)) == BATCHES;
     }
@@ -218,18 +220,31 @@ final class EventRows implements EventStore {
   /// has done. An actor's next commit begins after its last one, so its batch has a higher id.
   ///
   /// @return how many batches have got positions
-  private static int number(Session session, String type) throws SQLException {
+  private int number(Session session, String type) throws SQLException {
     long[] head = {Marks.HEAD.lock(session, type)};
     Rows batches = new Rows("id bigint", "last bigint");
-    Session.RowReader next =
-        row -> {
-          head[0] += row.getLong(2);
-          batches.add(row.getLong(1), head[0]);
-        };
-    session.read(UNNUMBERED, next, type, BATCHES);
+    unnumbered(session, type, true).forEach((id, size) -> batches.add(id, head[0] += size));
     session.write(NUMBER, batches);
     int _ = Marks.HEAD.write(session, type, "", head[0]);
     return batches.values.size();
+  }
+
+  /// {@return the sizes of the next batches without positions, by their ids}
+  ///
+  /// @param areAll false if one batch is enough
+  private NavigableMap<Long, Long> unnumbered(Session session, String type, boolean areAll)
+      throws SQLException {
+    NavigableMap<Long, Long> sizes = new TreeMap<>();
+    Session.RowReader reader = row -> sizes.put(row.getLong(1), row.getLong(2));
+    floor.poll(
+        session,
+        type,
+        areAll,
+        after -> {
+          session.read(UNNUMBERED, reader, type, after, areAll ? BATCHES : 1);
+          return sizes.isEmpty() ? Long.MAX_VALUE : sizes.firstKey();
+        });
+    return sizes;
   }
 
   @Override

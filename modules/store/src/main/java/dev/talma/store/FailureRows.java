@@ -22,7 +22,7 @@ final class FailureRows {
       """;
   private static final String OF_OWNERS =
       SELECT
-          + "from $rows as r join talma_failure as f on f.type = r.type and f.name = r.name where not "
+          + "from $rows as r join talma_failure as f on f.type = $type and f.name = r.name where not "
           + PARKED;
   private static final String PAGE =
       SELECT

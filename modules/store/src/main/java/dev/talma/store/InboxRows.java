@@ -20,8 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The table `talma_inbox`: messages that transactions of the program have sent.
 final class InboxRows implements InboxStore {
+  /// The inner limit keeps the server from reading the whole index of the names.
   private static final String WAITING =
-      "select type, name, min(id) from talma_inbox where $own group by type, name order by 3 limit ?";
+      """
+      select type, name, min(id) from (select type, name, id from talma_inbox where id > ?
+        order by id limit 9223372036854775807) as m
+      where $own group by type, name order by 3 limit ?""";
 
   private static final String MESSAGES =
       "select id, sent, message from talma_inbox where type = ? and name = ? order by id limit ?";
@@ -38,6 +42,7 @@ final class InboxRows implements InboxStore {
   private final Sessions sessions;
   private final OwnTables tables;
   private final Database database;
+  private final IdFloor floor = new IdFloor("talma_inbox");
   private volatile @Nullable Place place;
 
   InboxRows(Sessions sessions, OwnTables tables, Database database) {
@@ -116,11 +121,16 @@ final class InboxRows implements InboxStore {
         "read its inbox",
         session -> {
           List<Waiting> waiting = new ArrayList<>();
-          session.read(
-              WAITING,
-              row -> waiting.add(new Waiting(ActorRows.actor(row), row.getLong(3))),
+          Session.RowReader reader =
+              row -> waiting.add(new Waiting(ActorRows.actor(row), row.getLong(3)));
+          floor.poll(
+              session,
               own,
-              limit);
+              false,
+              after -> {
+                session.read(WAITING, reader, after, own, limit);
+                return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().first();
+              });
           return waiting;
         });
   }

@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.IndexStore;
@@ -25,6 +26,10 @@ final class IndexRows implements IndexStore {
   private static final int SCANNED = 2_000;
 
   private static final int REPAIRED = 200;
+
+  // The values of Marks.INDEX.
+  private static final long FILLED = 1;
+  private static final long BYPASSED = 2;
 
   private static final String HAS_STATE =
       "s.body is not null and (s.expires is null or s.expires > ?)";
@@ -61,7 +66,7 @@ final class IndexRows implements IndexStore {
   private static final String ROWS =
       """
       select s.type, s.name, s.epoch, s.revision, s.body from $rows as r join talma_state as s
-      on s.type = r.type and s.name = r.name""";
+      on s.type = $type and s.name = r.name""";
 
   /// Waits for the lock of a row, in the SQL of both databases.
   private static final String LOCK = "update talma_state set epoch = epoch where $keys";
@@ -69,7 +74,9 @@ final class IndexRows implements IndexStore {
   private static final String HAD_KEYS =
       "select 1 from talma_indexed where type = ? and name = ? and index_name = ?";
 
-  private static final String DELETE_KEYS = "delete from talma_index where $keys";
+  /// In a small table, the index of the keys looks as good as the primary key.
+  private static final String DELETE_KEYS =
+      PostgresSession.PLANNED + "delete from talma_index where $oldKeys";
 
   private static final String ADD_KEYS =
       "insert into talma_index (type, name, index_name, key) $values";
@@ -244,9 +251,26 @@ final class IndexRows implements IndexStore {
 
   @Override
   public void markFilled(String type, String index) {
-    if (!isFilled(type, index)) {
+    if (needsScan(type, index)) {
       int _ =
-          sessions.write("fill an index", session -> Marks.INDEX.write(session, type, index, 1));
+          sessions.write("fill an index", session -> Marks.INDEX.write(session, type, index, FILLED));
+    }
+  }
+
+  @Override
+  public boolean needsScan(String type, String index) {
+    tables.require(type);
+    return sessions.read("read an index", session -> Marks.INDEX.read(session, type, index)).orElse(BYPASSED) != FILLED;
+  }
+
+  /// Marks the filled indexes that a process does not know, as after a rollback.
+  static void noteUnknown(Session session, ActorType<?> type) throws SQLException {
+    Map<String, Long> unknown = Marks.INDEX.all(session, type.name());
+    type.indexes().forEach(index -> unknown.remove(index.name()));
+    for (var each : unknown.entrySet()) {
+      if (each.getValue() == FILLED) {
+        int _ = Marks.INDEX.write(session, type.name(), each.getKey(), BYPASSED);
+      }
     }
   }
 

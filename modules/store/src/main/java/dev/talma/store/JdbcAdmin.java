@@ -19,18 +19,20 @@ final class JdbcAdmin implements StoreAdmin {
   private final Sessions reads;
   private final Sessions writes;
   private final BooleanSupplier hasTables;
+  private final OldSnapshots snapshots;
   private final Runnable closing;
 
-  private JdbcAdmin(Sessions reads, Sessions writes, BooleanSupplier hasTables, Runnable closing) {
+  private JdbcAdmin(Sessions reads, Sessions writes, BooleanSupplier hasTables, OldSnapshots snapshots, Runnable closing) {
     this.reads = reads;
     this.writes = writes;
     this.hasTables = hasTables;
+    this.snapshots = snapshots;
     this.closing = closing;
   }
 
   /// {@return the admin of a system's store, which uses the connections of that store}
-  static StoreAdmin ofStore(Sessions sessions, BooleanSupplier hasTables) {
-    return new JdbcAdmin(sessions, sessions, hasTables, () -> {});
+  static StoreAdmin ofStore(Sessions sessions, BooleanSupplier hasTables, OldSnapshots snapshots) {
+    return new JdbcAdmin(sessions, sessions, hasTables, snapshots, () -> {});
   }
 
   /// {@return the admin for a tool} It never creates or migrates tables.
@@ -48,7 +50,7 @@ final class JdbcAdmin implements StoreAdmin {
       closing.run();
       throw refused;
     }
-    return new JdbcAdmin(reads, writes, () -> true, closing);
+    return new JdbcAdmin(reads, writes, () -> true, new OldSnapshots(), closing);
   }
 
   private static void requireTables(Sessions sessions, Database database) {
@@ -126,7 +128,7 @@ final class JdbcAdmin implements StoreAdmin {
     return read(
         "count parked and late work",
         new Backlog(Map.of(), Map.of(), Map.of()),
-        session -> AdminRows.backlog(session, types, overdue));
+        session -> AdminRows.backlog(session, snapshots, types, overdue));
   }
 
   @Override

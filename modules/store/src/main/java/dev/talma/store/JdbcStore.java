@@ -1,5 +1,6 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.Vacuumed;
 import java.util.concurrent.CompletionStage;
 import dev.talma.jdbc.Migrating;
 import dev.talma.ActorType;
@@ -44,7 +45,7 @@ import java.util.stream.Stream;
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
 /// a failure concerns.
-final class JdbcStore implements Store, Replicated, Migrating {
+final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
   private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
 
@@ -55,6 +56,7 @@ final class JdbcStore implements Store, Replicated, Migrating {
   private final IndexRows indexes;
   private final EventRows events;
   private final InboxRows inbox;
+  private final OldSnapshots snapshots = new OldSnapshots();
 
   /// The types with a journal. Most of their actors are new, and load in one round trip.
   private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
@@ -111,7 +113,13 @@ final class JdbcStore implements Store, Replicated, Migrating {
     Schemas.Comparison comparison =
         sessions.write(
             "read the schemas of " + key,
-            session -> Schemas.compare(session, database, type.name(), key, translator));
+            session -> {
+              var result = Schemas.compare(session, database, type.name(), key, translator);
+              if (key.equals(type.name())) {
+                IndexRows.noteUnknown(session, type);
+              }
+              return result;
+            });
     return comparison.accepted();
   }
 
@@ -155,6 +163,13 @@ final class JdbcStore implements Store, Replicated, Migrating {
     if (database instanceof Postgres postgres) {
       postgres.wal.listen(listener);
     }
+  }
+
+  @Override
+  public Optional<String> oldSnapshot(Instant now) {
+    return database instanceof Postgres && hasTables()
+        ? sessions.read("look for old snapshots", session -> snapshots.look(session, now))
+        : Optional.empty();
   }
 
   @Override
@@ -260,7 +275,7 @@ final class JdbcStore implements Store, Replicated, Migrating {
     }
     tables.require(type);
     return sessions.read(
-        "read which actors have to run", session -> ActorRows.due(session, type, until, limit));
+        "read which actors have to run", session -> ActorRows.due(session, snapshots, type, until, limit));
   }
 
   private boolean hasTables() {
@@ -349,7 +364,7 @@ final class JdbcStore implements Store, Replicated, Migrating {
 
   @Override
   public Optional<StoreAdmin> admin() {
-    return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables));
+    return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables, snapshots));
   }
 
   // --- properties

@@ -19,7 +19,7 @@ final class JournalRows {
       """
       select s.type, s.name, s.label, s.has_work,
         (select max(e.number) from talma_entry as e where e.type = s.type and e.name = s.name)
-      from $rows as r join talma_state as s on s.type = r.type and s.name = r.name\
+      from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
       """;
   private static final String PAGE =
       """
@@ -31,7 +31,7 @@ final class JournalRows {
   private static final String MARK =
       """
       update talma_state set label = r.label, has_work = r.has_work from $rows as r
-      where talma_state.type = r.type and talma_state.name = r.name
+      where talma_state.type = $type and talma_state.name = r.name
         and (talma_state.label is distinct from r.label
           or talma_state.has_work is distinct from r.has_work)\
       """;

@@ -155,6 +155,9 @@ final class Postgres implements Database {
       case "order" -> "order by r.type collate \"C\", r.name collate \"C\"";
       // With a plain comparison, the server could also plan to read a whole index in its order.
       case "type" -> "any(array[r.type])";
+      case "batch" -> "any(array[r.id])";
+      // With a plain index_name, the server could plan to read all keys of that index.
+      case "oldKeys" -> "(type, name, index_name || '') in $rows";
       case "epoch" -> "nextval('talma_epoch')";
       case "epochs" -> "create sequence if not exists talma_epoch";
       case "id" -> "bigint generated always as identity primary key";

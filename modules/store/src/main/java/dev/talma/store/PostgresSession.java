@@ -39,13 +39,15 @@ final class PostgresSession extends Session {
   /// such scans, one plan fits tables and groups of all sizes, and the server can keep it.
   static final String BY_KEY = "/* by key */ ";
 
-  /// A disabled scan in a trigger of the user would look expensive enough for the JIT compiler.
   private static final String KEEP_PLAN =
-      ", set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+      ", set_config('plan_cache_mode', 'force_generic_plan', true)";
+
+  /// Marks a statement that needs a new plan each time, also for few rows.
+  static final String PLANNED = "/* planned */ ";
 
   /// Ends [#KEEP_PLAN] for the further statements of a transaction.
   private static final String PLAN_AS_USUAL =
-      "set_config('plan_cache_mode', null, true), set_config('enable_seqscan', null, true)";
+      "set_config('plan_cache_mode', null, true)";
 
   private final Postgres postgres;
   private final PostgresSettings settings;
@@ -119,6 +121,7 @@ final class PostgresSession extends Session {
   @Override
   int run(String sql, @Nullable Object[] parameters, @Nullable RowReader reader)
       throws SQLException {
+    hasFewRows &= !sql.startsWith(PLANNED);
     boolean isFirst = !isInTransaction;
     boolean isLast = mode != Mode.WRITE;
     String before;

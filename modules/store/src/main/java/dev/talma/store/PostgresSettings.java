@@ -1,5 +1,7 @@
 package dev.talma.store;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.talma.jdbc.CommitWarnings;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -42,6 +44,14 @@ record PostgresSettings(
       ", case when current_setting('synchronous_commit') = 'off'"
           + " then set_config('synchronous_commit', 'on', true) end";
 
+  /// Each statement of the store is written to follow an index. With statistics or a kept plan from
+  /// the time when a table was small, the server would read the whole table instead. A disabled step
+  /// looks expensive enough for the JIT compiler, which takes longer than the statement.
+  private static final String FOLLOW_INDEXES =
+      Stream.of("enable_seqscan", "enable_bitmapscan", "enable_hashjoin", "enable_mergejoin", "jit")
+          .map("set_config('%s', 'off', true), "::formatted)
+          .collect(Collectors.joining());
+
   private static String millis(String setting) {
     return "(extract(epoch from current_setting('" + setting + "')::interval) * 1000)::bigint";
   }
@@ -77,6 +87,7 @@ record PostgresSettings(
   String opening(boolean writes, Duration limit, Optional<String> schema) {
     StringBuilder sql = new StringBuilder("begin isolation level read committed; select ");
     sql.append(Standby.IS_AWAITED).append(", ");
+    sql.append(FOLLOW_INDEXES);
     sql.append(set("statement_timeout", statementLimit(limit)));
     if (writes) {
       sql.append(", ").append(set("lock_timeout", shorter(lock, LOCK)));

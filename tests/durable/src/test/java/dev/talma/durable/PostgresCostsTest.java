@@ -1,5 +1,9 @@
 package dev.talma.durable;
 
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -109,6 +113,59 @@ class PostgresCostsTest {
         () -> number("select n_tup_ins" + table) == (long) rows + requests);
     long read = number("select seq_tup_read + idx_tup_fetch" + table);
     assertTrue(read < 10L * rows, read + " rows were read");
+  }
+
+  @Test
+  @Tag("DU-42")
+  @Tag("long")
+  void startReadsFewStatesOfFilledIndexUnlessCodeWithoutItHasRun() throws SQLException {
+    int rows = 20_000;
+    Index<String> text = Index.of("text", String.class, Set::of);
+    ActorType<Put> indexed = NOTE.withIndex(text);
+    try (var system = open()) {
+      assertEquals("", system.actor(indexed, "z").ask(new Put("old")));
+      assertEquals(List.of("z"), system.find(indexed, text, "old", "", 9));
+    }
+    execute(
+        """
+        insert into talma_state (type, name, epoch, revision, changed, body)
+          select 'note', n, 1, 1, now(), '"same"' from generate_series(1, %1$d) as n;
+        insert into talma_index select 'note', n, 'text', 'same' from generate_series(1, %1$d) as n;
+        insert into talma_indexed select 'note', n, 'text', 1 from generate_series(1, %1$d) as n"""
+            .formatted(rows));
+    AtomicInteger scans = new AtomicInteger();
+    AtomicInteger pages = new AtomicInteger();
+    try (var system = ActorSystem.create("costs", s -> s.withStore(counting(scans, pages)).withTypes(indexed))) {
+      Await.until("the comparison has begun", () -> pages.get() > 0);
+      assertEquals(0, scans.get());
+      assertEquals(List.of("z"), system.find(indexed, text, "old", "", 9));
+    }
+    try (var system = open()) {
+      assertEquals("old", system.actor(NOTE, "z").ask(new Put("new")));
+    }
+    try (var system = ActorSystem.create("costs", s -> s.withStore(counting(scans, pages)).withTypes(indexed))) {
+      Await.until("the last state has its key", () -> !system.find(indexed, text, "new", "", 9).isEmpty());
+      assertTrue(scans.get() > 0);
+    }
+  }
+
+  /// {@return a store that counts the steps of scans and of comparisons}
+  private Store counting(AtomicInteger scans, AtomicInteger pages) {
+    Store real = Stores.postgres(source);
+    InvocationHandler counter =
+        (_, method, arguments) -> {
+          scans.addAndGet(method.getName().equals("scan") ? 1 : 0);
+          pages.addAndGet(method.getName().equals("indexed") ? 1 : 0);
+          return method.invoke(real.indexes(), arguments);
+        };
+    return proxy(
+        Store.class,
+        (_, method, arguments) ->
+            method.getName().equals("indexes") ? proxy(IndexStore.class, counter) : method.invoke(real, arguments));
+  }
+
+  private static <T> T proxy(Class<T> api, InvocationHandler handler) {
+    return api.cast(Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler));
   }
 
   @ParameterizedTest

@@ -27,7 +27,7 @@ public final class StoreAdapter {
   }
 
   /// {@return a store that can load and commit with failures, whatever its format}
-  Store store() {
+  public Store store() {
     return store;
   }
 

@@ -18,12 +18,18 @@ import java.util.function.Function;
 
 /// Gives their keys to the states of a type that were stored without an index: before the index
 /// existed, or by a node that runs older code. An edit by hand leaves no trace in a row, so this
-/// class also compares all states with their stored keys.
+/// class also compares all states with their stored keys, a few pages at a time.
 ///
 /// *Threading*: one background thread at a time, because the keys come from code of the program.
 final class IndexFiller {
   /// Another process may share the store, and be no member of this system's cluster.
   private static final Duration BETWEEN_PASSES = Duration.ofHours(1);
+
+  /// How long nodes without a new index may run beside the nodes that have it.
+  private static final Duration DEPLOY = Duration.ofDays(1);
+
+  /// How many pages one step of the comparison reads, while all keys are right.
+  private static final int PAGES = 5;
 
   /// How often a step is repeated while its rows change.
   private static final int TRIES = 5;
@@ -37,7 +43,12 @@ final class IndexFiller {
   private final DurableLog log;
 
   private Instant next = Instant.MIN;
+  private Instant scansUntil = Instant.MIN;
   private int knownChanges;
+
+  /// The name after which the comparison goes on.
+  private String compared = "";
+
   private long nextComparison = System.nanoTime();
 
   IndexFiller(ActorType<?> type, StoreWriter writer, SystemHost host, DurableLog log) {
@@ -47,14 +58,20 @@ final class IndexFiller {
     this.log = log;
   }
 
-  /// Goes through all states, unless that was done a short time ago.
+  /// Scans all states if an index needs that, and goes on with the comparison.
   ///
   /// @param changes grows whenever a node may have left
   /// @throws CompletionException if the store fails
   void run(int changes) {
-    boolean isDue = changes != knownChanges || !host.time().now().isBefore(next);
+    Instant now = host.time().now();
+    boolean isDue = changes != knownChanges || !now.isBefore(next);
     if (isDue) {
-      fillAll(changes);
+      if (type.indexes().stream().anyMatch(it -> call(store -> store.needsScan(type.name(), it.name())))) {
+        scansUntil = now.plus(DEPLOY);
+      }
+      boolean areFilled = !now.isBefore(scansUntil) || fillAll();
+      knownChanges = changes;
+      next = areFilled ? host.time().now().plus(BETWEEN_PASSES) : Instant.MIN;
     }
     long begin = System.nanoTime();
     if (begin - nextComparison >= 0 || (isDue && next.isAfter(Instant.MIN))) {
@@ -64,15 +81,22 @@ final class IndexFiller {
     }
   }
 
+  /// Compares the next pages. A wrong key is seldom alone, so all further states follow it at once.
   private void compare() {
     Translator reads = writer.translator(type).join();
-    List<IndexStore.Indexed> page = call(store -> store.indexed(type.name(), ""));
-    while (!page.isEmpty() && !host.isClosing()) {
+    boolean hasWrong = false;
+    for (int pages = 0; (pages < PAGES || hasWrong) && !host.isClosing(); pages++) {
+      String after = compared;
+      List<IndexStore.Indexed> page = call(store -> store.indexed(type.name(), after));
+      if (page.isEmpty()) {
+        compared = "";
+        return;
+      }
       Map<String, Map<IndexStore.Stale, Set<String>>> wrong = new HashMap<>();
       page.forEach(each -> addWrongKeys(each, reads, wrong));
       wrong.forEach((index, keys) -> call(store -> store.repair(index, keys)));
-      String after = page.getLast().state().actor().name();
-      page = call(store -> store.indexed(type.name(), after));
+      hasWrong |= !wrong.isEmpty();
+      compared = page.getLast().state().actor().name();
     }
   }
 
@@ -95,13 +119,12 @@ final class IndexFiller {
     }
   }
 
-  private void fillAll(int changes) {
+  private boolean fillAll() {
     boolean areFilled = true;
     for (Index<?> index : type.indexes()) {
       areFilled &= fill(index);
     }
-    knownChanges = changes;
-    next = areFilled ? host.time().now().plus(BETWEEN_PASSES) : Instant.MIN;
+    return areFilled;
   }
 
   /// {@return whether the index was complete at some time}

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.jobs;
 
+import dev.talma.jdbc.Vacuumed;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
@@ -111,6 +112,14 @@ final class StoreMonitor {
         found.get().requested.stream()
             .filter(it -> own.contains(it.type()) || isForProjection(it))
             .forEach(this::take);
+      }
+      if (writer.adapter.store() instanceof Vacuumed store) {
+        writer
+            .attempt(_ -> store.oldSnapshot(now))
+            .join()
+            .ifPresentOrElse(
+                detail -> host.problems().report(Kind.OLD_SNAPSHOT, "", detail),
+                () -> host.problems().clear(Kind.OLD_SNAPSHOT, ""));
       }
     } catch (CompletionException failure) {
       // The search for due actors reports an outage. The numbers stay until the store is back.

@@ -1,0 +1,38 @@
+package dev.talma.store;
+
+import java.sql.SQLException;
+import javax.sql.DataSource;
+
+/// Fills the tables with the ended work of a year.
+final class AgedData {
+  /// Each name has a state with a key, an ended workflow, a far reminder, a request, a handled
+  /// message and two events. No projection reads the events of the type `audit`.
+  private static final String SQL =
+      """
+      create temporary view names as select n, 'n' || lpad(n::text, 7, '0') as name,
+        timestamptz '2026-01-31 11:30Z' as past, timestamptz '2027-01-01Z' + n * interval '1 s' as far
+        from generate_series(1, %d) as n;
+      insert into talma_state (type, name, epoch, revision, changed, wake, expires, label, body)
+        select 'account', name, 1, 1, past, far, null, null, '1'::json from names union all
+        select 'flow', name, 1, 1, past, null, far, 'DONE', '1' from names;
+      insert into talma_timer select 'account', name, 'yearly', far, null, '1' from names;
+      insert into talma_entry select 'flow', name, 1, 'step', '1' from names;
+      insert into talma_reply (type, name, request, at, sender_type, sender_name, message)
+        select 'account', name, 'id', past, null, null, null from names union all
+        select 'account', name, 'message', past, 'flow', name, 1e17 from names;
+      insert into talma_index select 'account', name, 'status', 'closed' from names;
+      insert into talma_indexed select 'account', name, 'status', 1 from names;
+      with head as (select value from talma_mark where kind = 'head' and type = 'account'),
+        made as (insert into talma_batch (type, size, at, last)
+          select 'account', 1, past, value + n from names, head union all
+          select 'audit', 1, past, null from names returning *)
+      insert into talma_event select type, 'n' || id, 1, id, 1, at, '1' from made;
+      update talma_mark set value = (select max(last) from talma_batch) where kind = 'head'\
+      """;
+
+  private AgedData() {}
+
+  static void add(DataSource source, int names) throws SQLException {
+    Sql.run(source, SQL.formatted(names));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.talma.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.durable.Store;
+import dev.talma.postgres.PostgresServer;
+import dev.talma.support.TestPostgres;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// The cost of each statement follows what it returns, not what the tables hold.
+@Tag("long")
+@Tag("DU-42")
+@Timeout(240)
+class AgedStoreTest {
+  private static final int SMALL = 2_000;
+  private static final int LARGE = 20_000;
+
+  /// The driver and the server keep a plan after five runs each.
+  private static final int ROUNDS_UNTIL_PLANS_STAY = 12;
+
+  private static final Set<String> WITHOUT_SQL =
+      Set.of(
+          "InboxStore.uncheckedCodec",
+          "InboxStore.uncheckedTranslator",
+          "Store.close",
+          "Store.format",
+          "Store.isForRehearsal",
+          "Store.isShared",
+          "Store.lanes",
+          "StoreAdmin.close");
+
+  /// This statement reads a sample of 10,000 rows, which is more than the small tables have.
+  private static final String SAMPLE = "as ids where message <";
+
+  private int round;
+
+  @Test
+  void buffersOfEachStatementDoNotGrowWithTheTables() throws Exception {
+    try (PostgresServer server = TestPostgres.start()) {
+      var source = new PGSimpleDataSource();
+      source.setUrl(server.url());
+      Sql.run(source, "alter system set shared_preload_libraries = pg_stat_statements");
+      Sql.run(source, "alter system set autovacuum = off");
+      server.restartAfterKill();
+      Sql.run(source, "create extension pg_stat_statements");
+
+      Map<String, Double> small = costs(source, SMALL);
+      assertEquals(
+          List.of(),
+          costs(source, LARGE).entrySet().stream()
+              .filter(it -> !it.getKey().contains(SAMPLE))
+              // an index gets one more level, and the rows of a result lie on more pages
+              .filter(it -> it.getValue() > 2 * small.getOrDefault(it.getKey(), 0.0) + 20)
+              .map(it -> "%n%.0f buffers, not %.0f, %s".formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
+              .sorted()
+              .toList());
+    }
+  }
+
+  /// {@return the buffers per call, by the situation and the statement}
+  private Map<String, Double> costs(PGSimpleDataSource source, int names) throws SQLException {
+    Sql.run(source, "create schema s" + names);
+    source.setCurrentSchema("s" + names + ",public");
+    Map<String, Double> costs = new HashMap<>();
+    try (Store store = Stores.postgres(source)) {
+      EachCall calls = new EachCall(store, source);
+      calls.run(++round, 1);
+      Sql.run(source, "vacuum analyze");
+      for (int i = 0; i < ROUNDS_UNTIL_PLANS_STAY; i++) {
+        calls.run(++round, 1);
+      }
+      assertEquals(WITHOUT_SQL, calls.uncalled(), "each method of a store needs a call");
+      AgedData.add(source, names);
+      measure("with plans from empty tables", calls, source, costs);
+    }
+    Sql.run(source, "analyze");
+    source.setOptions("-c jit_above_cost=0");
+    try (Store store = Stores.postgres(source)) {
+      measure("after a start", new EachCall(store, source), source, costs);
+    }
+    source.setOptions("");
+    return costs;
+  }
+
+  /// The server shows the constants of a statement in two forms.
+  private static String shortened(String sql) {
+    return sql.replaceAll("\\s+", " ")
+        .replaceAll("\\(select \\* from unnest.*? as a\\(.*?\\)\\)", "rows")
+        .replaceAll("\\$?\\b\\d+\\b|'[^']*'|\\b(null|true|false)\\b", "?");
+  }
+
+  private void measure(String situation, EachCall calls, PGSimpleDataSource source, Map<String, Double> costs)
+      throws SQLException {
+    for (int group : List.of(1, 20)) {
+      Sql.run(source, "select pg_stat_statements_reset()");
+      calls.run(++round, group);
+      String own = " from pg_stat_statements as s where query like '%talma\\_%' and query not like '%pg\\_%'";
+      String buffers = "(shared_blks_hit + shared_blks_read)::float / calls";
+      for (String row : Sql.run(source, "select " + buffers + " || ' ' || query" + own)) {
+        String[] parts = row.replace(source.getCurrentSchema().split(",", 2)[0] + ".", "").split(" ", 2);
+        String key = "%s, in groups of %d: %s".formatted(situation, group, shortened(parts[1]));
+        costs.merge(key, Double.valueOf(parts[0]), Math::max);
+      }
+      // PostgreSQL has this column from version 15 on
+      assertEquals(List.of(), Sql.run(source, "select query" + own + " and to_jsonb(s) ->> 'jit_functions' <> '0' and query not like 'insert%inbox%'"));
+    }
+  }
+}

@@ -1,0 +1,265 @@
+package dev.talma.store;
+
+import static dev.talma.store.StoreFixture.NOW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
+import dev.talma.durable.Event;
+import dev.talma.durable.EventChange;
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.JournalChange;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.References;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.ValueType;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/// Calls each method of a store, with results of a fixed size.
+final class EachCall implements References {
+  private static final Instant OLD = NOW.minus(Duration.ofDays(40));
+  private static final int PAGE = 10;
+  private static final ActorType<String> TYPE =
+      ActorType.of("account", String.class, () -> Actor.<String, Integer>stateful(() -> 0, (n, _, _) -> n))
+          .withState(Integer.class)
+          .durable();
+
+  private final Set<String> uncalled = new TreeSet<>();
+  private final DataSource source;
+  private final Store store;
+  private final IndexStore indexes;
+  private final EventStore events;
+  private final InboxStore inbox;
+  private final StoreAdmin admin;
+
+  EachCall(Store real, DataSource source) {
+    this.source = source;
+    this.store = noting(Store.class, real);
+    this.indexes = noting(IndexStore.class, store.indexes());
+    this.events = noting(EventStore.class, store.events());
+    this.inbox = noting(InboxStore.class, store.inbox());
+    this.admin = noting(StoreAdmin.class, store.admin().orElseThrow());
+  }
+
+  private <T> T noting(Class<T> api, T real) {
+    Stream.of(api.getMethods()).map(Method::getName).forEach(it -> uncalled.add(api.getSimpleName() + "." + it));
+    return api.cast(
+        Proxy.newProxyInstance(
+            api.getClassLoader(),
+            new Class<?>[] {api},
+            (_, method, arguments) -> {
+              uncalled.remove(api.getSimpleName() + "." + method.getName());
+              try {
+                return method.invoke(real, arguments);
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            }));
+  }
+
+  Set<String> uncalled() {
+    return uncalled;
+  }
+
+  /// @param round makes the names of the actors, which come after those of [AgedData]
+  /// @param size the number of actors in a group
+  void run(int round, int size) throws SQLException {
+    List<ActorId> actors = named("account", round, size);
+    List<ActorId> flows = named("flow", round, size);
+    start();
+    change(actors, flows);
+    read(actors, flows);
+    index(actors.getFirst());
+    events(actors);
+    operate(actors.getFirst(), flows.getFirst());
+    boolean _ = store.erase(actors.getFirst(), NOW);
+    store.keep(actors, NOW);
+    boolean _ = store.deleteEmpty(NOW);
+    boolean _ = store.clean(OLD.plusSeconds(1), OLD.plusSeconds(1), NOW);
+  }
+
+  private static List<ActorId> named(String type, int round, int size) {
+    return IntStream.range(0, size).mapToObj(i -> new ActorId(type, "z" + round + "-" + i)).toList();
+  }
+
+  private void start() {
+    List.of("account", "flow", "audit").forEach(store::serves);
+    var _ = store.translator(TYPE, this);
+    var _ = store.codec(TYPE, "events", ValueType.of(Integer.class), this);
+  }
+
+  private void change(List<ActorId> actors, List<ActorId> flows) throws SQLException {
+    try (Connection connection = source.getConnection()) {
+      for (ActorId actor : actors) {
+        inbox.add(connection, actor, "1");
+      }
+    }
+    assertEquals(actors.size(), inbox.waiting(100).size());
+    List<Loaded> loaded = store.load(actors, NOW, PAGE);
+    List<Loaded> running = store.load(flows, NOW, PAGE);
+    for (int step = 1; step <= 3; step++) {
+      List<Change> changes = new ArrayList<>();
+      List<Remarks> remarks = new ArrayList<>();
+      List<Change> steps = new ArrayList<>();
+      for (int i = 0; i < actors.size(); i++) {
+        ActorId actor = actors.get(i);
+        changes.add(draft(Draft.after(actor, loaded.get(i), step), step, actor).change());
+        remarks.add(remarks(step, actor));
+        Draft flow = Draft.after(flows.get(i), running.get(i), step);
+        steps.add((step < 3 ? flow.state("1") : flow.deleted().expires(OLD)).change());
+      }
+      var journal =
+          step < 3
+              ? new JournalChange(false, List.of(new JournalEntry(step, "step", "1")), Optional.of("RUNNING"), true)
+              : new JournalChange(true, List.of(), Optional.empty(), false);
+      var entries = new Remarks(List.of(), List.of(), Map.of(), Optional.of(journal));
+      var stored = Collections.nCopies(actors.size(), StoreFixture.STORED);
+      assertEquals(stored, store.commit(changes, remarks));
+      assertEquals(stored, store.commit(changes, remarks));
+      assertEquals(stored, store.commit(steps, Collections.nCopies(steps.size(), entries)));
+      var _ = store.due("account", NOW, PAGE);
+      var _ = store.messages(actors.getFirst(), Optional.of(actors.getFirst()), 1, 9, PAGE);
+      var _ = admin.backlog(Set.of("account", "flow"), NOW);
+      var _ = store.parkedAfter(Instant.MIN, "", PAGE);
+    }
+  }
+
+  private static Draft draft(Draft draft, int step, ActorId actor) {
+    var handled = Optional.of(new StoredReply.MessageId(actor, Long.MAX_VALUE));
+    return switch (step) {
+      case 1 ->
+          draft
+              .state("1")
+              .wake(OLD)
+              .timer(StoreFixture.timer("soon", OLD))
+              .sent(StoreFixture.message(1, actor))
+              .reply(new StoredReply("id", "", OLD))
+              .reply(new StoredReply("message", "", OLD, handled));
+      case 2 -> draft.endedTimer("soon").confirmed(1).lateReply(new StoredReply("id", "1", OLD));
+      default -> draft.state("3");
+    };
+  }
+
+  private Remarks remarks(int step, ActorId actor) {
+    String id = actor.name();
+    var parked =
+        new StoredFailure(id, actor, actor, Optional.empty(), 1, NOW, "1", StoredFailure.Status.PARKED, 1, 0, NOW, "error");
+    return step == 3
+        ? Remarks.none()
+        : new Remarks(
+            step == 1 ? List.of(parked) : List.of(),
+            step == 2 ? List.of(id) : List.of(),
+            Map.of(),
+            Optional.empty(),
+            Map.of("status", Set.of("step " + step)),
+            Optional.of(new EventChange(step - 1, List.of(new Event<>(id, step, NOW, "1")))),
+            inbox.messages(actor, PAGE).stream().map(StoredMessage::number).toList());
+  }
+
+  private void read(List<ActorId> actors, List<ActorId> flows) {
+    ActorId actor = actors.getFirst();
+    List<Store.Owned> owned = actors.stream().map(it -> new Store.Owned(it, 1)).toList();
+    List<Store.RequestId> ids = actors.stream().map(it -> new Store.RequestId(it, "id")).toList();
+    var _ = store.load(actors, NOW, PAGE);
+    var _ = store.read(actor);
+    var _ = store.isOwner(owned);
+    var _ = store.isCurrent(owned, Collections.nCopies(owned.size(), 1L));
+    var _ = store.replies(ids);
+    var _ = store.notes(ids);
+    var _ = store.failures(actors);
+    var _ = store.lastMessage(actor);
+    var _ = store.journals(flows);
+    var _ = store.entries(flows.getFirst(), 0, PAGE);
+    var _ = store.labelled("flow", "DONE", "", PAGE);
+    var _ = store.labelled("flow", "STUCK", "", PAGE);
+    var _ = store.parked("none");
+    var _ = store.countParked();
+    var _ = store.discard("none");
+  }
+
+  private void index(ActorId actor) {
+    var _ = indexes.names("account", "", PAGE, NOW);
+    var _ = indexes.find("account", "status", "closed", "", PAGE, NOW);
+    var _ = indexes.find("account", "status", "rare", "", PAGE, NOW);
+    var _ = indexes.scan("account", "other", "");
+    var _ = indexes.indexed("account", "");
+    Loaded now = store.read(actor).orElseThrow();
+    var stale = new IndexStore.Stale(actor, now.epoch(), now.revision(), "3");
+    var _ = indexes.repair("status", Map.of(stale, Set.of("open")));
+    indexes.markFilled("account", "status");
+    var _ = indexes.isFilled("account", "status");
+    var _ = indexes.needsScan("account", "status");
+  }
+
+  private void events(List<ActorId> actors) {
+    long head = events.head("account");
+    assertEquals(head, events.head("account"));
+    var _ = events.lastNumbers(actors);
+    var _ = events.of(actors.getFirst(), 0, PAGE);
+    var _ = events.read("account", head - 2, PAGE);
+    var _ = events.read("account", head / 2, PAGE);
+    var _ = events.history("account", head / 2, head / 2 + PAGE);
+    events.register("account", "sales", OptionalLong.of(PAGE));
+    events.note("account", "sales", "gap", OptionalLong.of(1));
+    var _ = events.readers("account");
+    var _ = events.notes("account", "sales");
+    var _ = events.deleteBefore("account", NOW.plusSeconds(1));
+  }
+
+  private void operate(ActorId actor, ActorId flow) {
+    var wanted = Intervention.erase(actor, "operator");
+    var _ = admin.groups(100);
+    var _ = admin.actors("account", Optional.empty(), "", PAGE);
+    var _ = admin.actors("flow", Optional.of("DONE"), "", PAGE);
+    var _ = admin.read(actor);
+    var _ = admin.hasData(flow);
+    var _ = admin.entries(flow, 0, PAGE);
+    var _ = admin.reminders(PAGE);
+    var _ = admin.parkedAfter("", PAGE);
+    var _ = admin.parked("none");
+    admin.request(wanted);
+    var _ = admin.requested();
+    var _ = admin.remove(wanted);
+    admin.answer(wanted, "");
+    var _ = admin.takeAnswer(wanted);
+  }
+
+  @Override
+  public ActorId identify(ActorRef<?> reference) {
+    throw new AssertionError("no value has a reference");
+  }
+
+  @Override
+  public ActorRef<?> refer(ActorId actor) {
+    throw new AssertionError("no value has a reference");
+  }
+}
