@@ -22,7 +22,7 @@ final class FailureRows {
       """;
   private static final String OF_OWNERS =
       SELECT
-          + "from $rows as r join talma_failure as f on f.type = r.type and f.name = r.name where not "
+          + "from $rows as r join talma_failure as f on f.type = $type and f.name = r.name where not "
           + PARKED;
   private static final String PAGE =
       SELECT
@@ -119,6 +119,7 @@ final class FailureRows {
 
   /// See [Store#discard].
   static boolean discard(Session session, String id) throws SQLException {
+    session.awaitSafety(); // an attempt that was never confirmed may have deleted the row
     return session.write(DISCARD, Texts.write(id)) > 0;
   }
 

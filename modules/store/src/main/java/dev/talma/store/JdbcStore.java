@@ -1,5 +1,8 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.Vacuumed;
+import java.util.concurrent.CompletionStage;
+import dev.talma.jdbc.Migrating;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
@@ -42,7 +45,7 @@ import java.util.stream.Stream;
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
 /// a failure concerns.
-final class JdbcStore implements Store, Replicated {
+final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
   private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
 
@@ -53,6 +56,7 @@ final class JdbcStore implements Store, Replicated {
   private final IndexRows indexes;
   private final EventRows events;
   private final InboxRows inbox;
+  private final OldSnapshots snapshots = new OldSnapshots();
 
   /// The types with a journal. Most of their actors are new, and load in one round trip.
   private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
@@ -72,6 +76,11 @@ final class JdbcStore implements Store, Replicated {
     sessions.read("be opened", _ -> true);
     tables.require();
     inbox.locate();
+  }
+
+  @Override
+  public CompletionStage<?> migration() {
+    return tables.migration();
   }
 
   @Override
@@ -104,7 +113,13 @@ final class JdbcStore implements Store, Replicated {
     Schemas.Comparison comparison =
         sessions.write(
             "read the schemas of " + key,
-            session -> Schemas.compare(session, database, type.name(), key, translator));
+            session -> {
+              var result = Schemas.compare(session, database, type.name(), key, translator);
+              if (key.equals(type.name())) {
+                IndexRows.noteUnknown(session, type);
+              }
+              return result;
+            });
     return comparison.accepted();
   }
 
@@ -148,6 +163,13 @@ final class JdbcStore implements Store, Replicated {
     if (database instanceof Postgres postgres) {
       postgres.wal.listen(listener);
     }
+  }
+
+  @Override
+  public Optional<String> oldSnapshot(Instant now) {
+    return database instanceof Postgres && hasTables()
+        ? sessions.read("look for old snapshots", session -> snapshots.look(session, now))
+        : Optional.empty();
   }
 
   @Override
@@ -227,7 +249,7 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public Optional<Loaded> read(ActorId actor) {
     return tables.exist(Set.of(actor.type()))
-        ? sessions.read("read an actor", session -> ActorRows.read(session, actor))
+        ? sessions.show("read an actor", session -> ActorRows.read(session, actor))
         : Optional.empty();
   }
 
@@ -253,7 +275,7 @@ final class JdbcStore implements Store, Replicated {
     }
     tables.require(type);
     return sessions.read(
-        "read which actors have to run", session -> ActorRows.due(session, type, until, limit));
+        "read which actors have to run", session -> ActorRows.due(session, snapshots, type, until, limit));
   }
 
   private boolean hasTables() {
@@ -276,7 +298,7 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public List<String> labelled(String type, String label, String after, int limit) {
     return tables.exist(Set.of(type))
-        ? sessions.read(
+        ? sessions.show(
             "list actors", session -> JournalRows.labelled(session, type, label, after, limit))
         : List.of();
   }
@@ -317,7 +339,7 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public List<StoredFailure> parkedAfter(Instant time, String id, int limit) {
     return hasTables()
-        ? sessions.read(
+        ? sessions.show(
             "list parked work", session -> FailureRows.parkedAfter(session, time, id, limit))
         : List.of();
   }
@@ -325,13 +347,13 @@ final class JdbcStore implements Store, Replicated {
   @Override
   public Optional<StoredFailure> parked(String id) {
     return hasTables()
-        ? sessions.read("read parked work", session -> FailureRows.parked(session, id))
+        ? sessions.show("read parked work", session -> FailureRows.parked(session, id))
         : Optional.empty();
   }
 
   @Override
   public long countParked() {
-    return hasTables() ? sessions.read("count parked work", FailureRows::countParked) : 0;
+    return hasTables() ? sessions.show("count parked work", FailureRows::countParked) : 0;
   }
 
   @Override
@@ -342,7 +364,7 @@ final class JdbcStore implements Store, Replicated {
 
   @Override
   public Optional<StoreAdmin> admin() {
-    return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables));
+    return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables, snapshots));
   }
 
   // --- properties

@@ -1,5 +1,8 @@
 package dev.talma.store;
 
+import dev.talma.jdbc.WriteLimit;
+import java.sql.SQLWarning;
+import dev.talma.jdbc.CommitWarnings;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -17,6 +20,9 @@ final class PostgresSession extends Session {
   /// How much longer than for a statement the connection may be silent.
   private static final Duration LATE_ANSWER = Duration.ofSeconds(5);
 
+  /// More characters than the names of a group have.
+  private static final int LARGE = 512 * 1024;
+
   private static final int ALIVE_WITHIN_SECONDS = 2;
 
   /// A kept plan from the time when a table was small reads the whole table, until the server
@@ -33,13 +39,15 @@ final class PostgresSession extends Session {
   /// such scans, one plan fits tables and groups of all sizes, and the server can keep it.
   static final String BY_KEY = "/* by key */ ";
 
-  /// A disabled scan in a trigger of the user would look expensive enough for the JIT compiler.
   private static final String KEEP_PLAN =
-      ", set_config('plan_cache_mode', 'force_generic_plan', true), set_config('enable_seqscan', 'off', true), set_config('jit', 'off', true)";
+      ", set_config('plan_cache_mode', 'force_generic_plan', true)";
+
+  /// Marks a statement that needs a new plan each time, also for few rows.
+  static final String PLANNED = "/* planned */ ";
 
   /// Ends [#KEEP_PLAN] for the further statements of a transaction.
   private static final String PLAN_AS_USUAL =
-      "set_config('plan_cache_mode', null, true), set_config('enable_seqscan', null, true)";
+      "set_config('plan_cache_mode', null, true)";
 
   private final Postgres postgres;
   private final PostgresSettings settings;
@@ -49,13 +57,24 @@ final class PostgresSession extends Session {
   private final boolean hadAutoCommit;
   private final int networkTimeout;
   private final int prepareThreshold;
+  private final boolean forcedBinary;
 
   private Mode mode = Mode.READ;
   private String opening = "";
+  private Duration limit = Duration.ZERO;
   private boolean isInTransaction;
+
+  /// Whether commits wait for a standby, as the last transaction has seen it.
+  private boolean hasStandby;
+
+  /// Whether the call has to end with [#awaitStandby()].
+  private boolean mayBeUnsafe;
 
   /// Whether the next statement is for a group with few rows.
   private boolean hasFewRows;
+
+  /// About how many characters the arrays of the next statement have.
+  private long sizeOfRows;
 
   /// Whether the last statement has set [#KEEP_PLAN].
   private boolean keepsPlan;
@@ -73,6 +92,13 @@ final class PostgresSession extends Session {
     this.hadAutoCommit = connection.getAutoCommit();
     this.networkTimeout = connection.getNetworkTimeout();
     this.prepareThreshold = driver.map(PostgresDriver::prepareThreshold).orElse(0);
+    this.forcedBinary = driver.filter(PostgresDriver::forcesBinary).isPresent();
+    if (forcedBinary) {
+      driver.orElseThrow().forceBinary(false);
+    }
+    if (prepareThreshold < 0) { // which also forces the binary format
+      driver.orElseThrow().setPrepareThreshold(1);
+    }
     connection.setAutoCommit(true);
     if (settings.isBehindPooler()) { // another session would not know a prepared statement
       driver.ifPresent(known -> known.setPrepareThreshold(0));
@@ -81,18 +107,21 @@ final class PostgresSession extends Session {
 
   @Override
   void begin(Mode next, Duration limit) throws SQLException {
+    this.limit = limit;
     mode = next;
+    hasStandby = false;
+    mayBeUnsafe = false;
     opening = settings.opening(next != Mode.READ, limit, postgres.searchPath.chosen());
     if (networkTimeout == 0) {
-      Duration silence = settings.statementLimit(limit).plus(LATE_ANSWER);
       connection.setNetworkTimeout(
-          Runnable::run, Math.clamp(silence.toMillis(), 1, Integer.MAX_VALUE));
+          Runnable::run, Math.clamp(silence().toMillis(), 1, Integer.MAX_VALUE));
     }
   }
 
   @Override
   int run(String sql, @Nullable Object[] parameters, @Nullable RowReader reader)
       throws SQLException {
+    hasFewRows &= !sql.startsWith(PLANNED);
     boolean isFirst = !isInTransaction;
     boolean isLast = mode != Mode.WRITE;
     String before;
@@ -113,9 +142,14 @@ final class PostgresSession extends Session {
     PreparedStatement statement = prepared(before + sql + (isLast ? "; " + closing() : ""));
     bind(statement, parameters);
     isInTransaction = true;
-    boolean hasRows = statement.execute();
+    long size = sizeOfRows + sizeOf(parameters);
+    sizeOfRows = 0;
+    boolean hasRows = WriteLimit.execute(connection, size, longestCall(size), statement::execute);
     isInTransaction = !isLast;
     for (int i = 0; i < skipped; i++) {
+      if (isFirst && hasRows) {
+        readAll(statement.getResultSet(), row -> hasStandby = row.getBoolean(1));
+      }
       hasRows = statement.getMoreResults();
     }
     int changed = hasRows ? 0 : statement.getUpdateCount();
@@ -129,6 +163,25 @@ final class PostgresSession extends Session {
     return changed;
   }
 
+  private static long sizeOf(@Nullable Object[] values) {
+    long size = 0;
+    for (Object value : values) {
+      size += Long.BYTES + (value instanceof String text ? text.length() : 0);
+    }
+    return size;
+  }
+
+  private Duration silence() {
+    return settings.statementLimit(limit).plus(LATE_ANSWER);
+  }
+
+  /// The user's `socketTimeout` does not limit an answer that keeps arriving. Only a large statement
+  /// is known to have a short answer.
+  private Duration longestCall(long size) {
+    Duration users = Duration.ofMillis(networkTimeout);
+    return users.compareTo(silence()) > 0 || (networkTimeout > 0 && size > LARGE) ? users : silence();
+  }
+
   @Override
   void commit() throws SQLException {
     if (isInTransaction) {
@@ -136,6 +189,41 @@ final class PostgresSession extends Session {
       boolean hasRows = statement.execute();
       isInTransaction = false;
       watch(statement, hasRows);
+    }
+    if (mayBeUnsafe && hasStandby) {
+      awaitStandby();
+    }
+  }
+
+  @Override
+  void awaitSafety() {
+    mayBeUnsafe = true;
+  }
+
+  private void awaitStandby() throws SQLException {
+    PreparedStatement statement =
+        prepared(
+            settings.opening(true, limit, postgres.searchPath.chosen())
+                + "; "
+                + Standby.WRITE
+                + "; commit");
+    statement.setLong(1, postgres.standby.nextSlot());
+    isInTransaction = true;
+    try {
+      statement.execute();
+    } catch (SQLException failure) {
+      if (postgres.mayOnlyLook(failure)) {
+        rollBack();
+        return;
+      }
+      throw postgres.trouble(failure) == Database.Trouble.SILENT
+          ? failure
+          : Standby.unconfirmed(failure);
+    }
+    isInTransaction = false;
+    Optional<SQLWarning> cancelled = CommitWarnings.of(statement);
+    if (cancelled.isPresent()) {
+      throw Standby.unconfirmed(cancelled.get());
     }
   }
 
@@ -147,13 +235,17 @@ final class PostgresSession extends Session {
     return isWatched() ? WalWatch.QUERY + "; commit" : "commit";
   }
 
-  /// Passes on the result of [WalWatch#QUERY], if it is the present result of a statement.
+  /// Called after a commit. Passes on the result of [WalWatch#QUERY], if it is the present result of a statement.
   private void watch(PreparedStatement statement, boolean hasRows) throws SQLException {
+    boolean isCancelled = hasStandby && CommitWarnings.of(statement).isPresent();
+    mayBeUnsafe |= isCancelled;
     if (isWatched() && hasRows) {
       long lineage = settings.lineage().orElseThrow();
       readAll(
           statement.getResultSet(),
-          row -> postgres.wal.committed(new WalWatch.Run(lineage, row.getLong(1)), row.getLong(2)));
+          row ->
+              postgres.wal.committed(
+                  new WalWatch.Run(lineage, row.getLong(1)), isCancelled ? 0 : row.getLong(2)));
     }
   }
 
@@ -176,6 +268,7 @@ final class PostgresSession extends Session {
           rows.values.stream()
               .map(row -> row[column])
               .toArray(size -> text ? new String[size] : new Object[size]);
+      sizeOfRows += sizeOf(values);
       arrays[i] = connection.createArrayOf(text ? "text" : rows.columns.get(i).type(), values);
     }
     return List.<@Nullable Object[]>of(arrays);
@@ -208,6 +301,9 @@ final class PostgresSession extends Session {
       }
       closeStatements();
       driver.ifPresent(known -> known.setPrepareThreshold(prepareThreshold));
+      if (forcedBinary) {
+        driver.orElseThrow().forceBinary(true);
+      }
       connection.setNetworkTimeout(Runnable::run, networkTimeout);
       connection.setAutoCommit(hadAutoCommit);
     }

@@ -50,7 +50,7 @@ final class Sessions implements AutoCloseable {
 
     final Trouble trouble;
 
-    FailedException(String message, SQLException cause, Trouble trouble) {
+    FailedException(String message, Exception cause, Trouble trouble) {
       super(message, cause);
       this.trouble = trouble;
     }
@@ -72,6 +72,17 @@ final class Sessions implements AutoCloseable {
   /// Runs code that reads data.
   <T> T read(String what, Work<T> work) {
     return run(what, Mode.READ, Patience.SHORT, work);
+  }
+
+  /// As [#read], for data that the program or an operator gets to see: see
+  /// [Session#awaitSafety()].
+  <T> T show(String what, Work<T> work) {
+    return read(
+        what,
+        session -> {
+          session.awaitSafety();
+          return work.run(session);
+        });
   }
 
   /// Runs code that writes data, in one transaction.

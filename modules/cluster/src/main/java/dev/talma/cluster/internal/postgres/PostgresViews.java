@@ -1,5 +1,10 @@
 package dev.talma.cluster.internal.postgres;
 
+import dev.talma.jdbc.WriteLimit;
+import java.util.Optional;
+import java.sql.Connection;
+import java.sql.SQLWarning;
+import dev.talma.jdbc.CommitWarnings;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Command;
 import dev.talma.cluster.internal.agreement.Report;
@@ -57,8 +62,8 @@ public final class PostgresViews implements ViewStore {
   private static final String SETTINGS =
       """
       (select set_config('lock_timeout', '1s', true) || case current_setting('synchronous_commit') \
-      when 'off' then set_config('synchronous_commit', 'on', true) else '' end) is not null\
-      """;
+      when 'off' then set_config('synchronous_commit', 'on', true) else '' end || %s) is not null\
+      """.formatted(CommitWarnings.SHOW);
 
   /// Returns whether the node has to create the tables. It uses tables in a later schema of the
   /// search path only if it may not create its own.
@@ -70,6 +75,7 @@ public final class PostgresViews implements ViewStore {
       """;
 
   private final ReservedConnection connection;
+  private final Duration timeout;
   private final String cluster;
   private final View empty;
   private final LostCommits losses;
@@ -83,6 +89,7 @@ public final class PostgresViews implements ViewStore {
   public PostgresViews(
       DataSource source, String cluster, View empty, Duration timeout, LostCommits losses) {
     this.losses = losses;
+    this.timeout = timeout;
     this.connection = new ReservedConnection(source, timeout);
     this.cluster = text(cluster);
     this.empty = empty;
@@ -99,7 +106,7 @@ public final class PostgresViews implements ViewStore {
         if (command instanceof Command.Renew renewal) {
           renew(statement, renewal);
         } else {
-          statement.executeUpdate(sql(command));
+          write(statement, sql(command));
         }
       }
       return read(statement);
@@ -114,10 +121,28 @@ public final class PostgresViews implements ViewStore {
     String before =
         " returning (select o.beat from talma_node o where (o.cluster, o.name, o.incarnation)"
             + " = (n.cluster, n.name, n.incarnation))";
-    try (ResultSet row = statement.executeQuery(sql(renewal) + before)) {
+    write(statement, sql(renewal) + before);
+    try (ResultSet row = statement.getResultSet()) {
       if (row.next() && losses.renewed(renewal.node(), row.getLong(1), renewal.beat())) {
         last = empty; // another view may have the number of the last one now
       }
+    }
+  }
+
+  /// Fails if no standby has the write. A failover could undo it, and give away a lease that runs.
+  private void write(Statement statement, String sql) throws SQLException {
+    boolean _ =
+        WriteLimit.execute(statement.getConnection(), sql.length(), timeout, () -> statement.execute(sql));
+    Optional<SQLWarning> warning = CommitWarnings.of(statement);
+    if (warning.isPresent() && hasStandby(statement.getConnection())) {
+      throw warning.get();
+    }
+  }
+
+  private static boolean hasStandby(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("show synchronous_standby_names")) {
+      return row.next() && !row.getString(1).isEmpty();
     }
   }
 
