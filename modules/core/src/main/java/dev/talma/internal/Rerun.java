@@ -22,6 +22,8 @@ public record Rerun(
     Set<String> standing,
     boolean isPreview) {
 
+  /// {@return the parts of a change}
+  ///
   /// @throws IllegalStateException if the change is no restart and no fork
   public static Rerun of(Intervention wanted) {
     return Operation.of(wanted)
