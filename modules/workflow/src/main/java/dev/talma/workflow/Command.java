@@ -86,10 +86,14 @@ sealed interface Command {
 
   // --- from other workflows
 
+  /// Asks whether the workflow could refuse a cancellation.
+  ///
   /// @param parent hears when the workflow ends or passes a pivot, if neither has happened yet
   record ShowPivot(Optional<Recipient.Parent> parent)
       implements Command, Request<Command, Standing> {}
 
+  /// The reply to [ShowPivot].
+  ///
   /// @param children its open children
   record Standing(boolean isOpen, boolean isPastPivot, List<String> children) {}
 
@@ -104,6 +108,8 @@ sealed interface Command {
     }
   }
 
+  /// Brings the result of a search for [Deadlocks].
+  ///
   /// @param advice empty if the workflow is in no deadlock
   record Deadlock(Optional<String> advice) implements Command {}
 

@@ -321,7 +321,9 @@ final class Keeper {
   private Optional<String> abandon() {
     WorkflowStatus before = driver.status();
     driver.interrupt();
-    driver.finish(End.without(Phase.ABANDONED, "it was " + before));
+    List<String> standing = mending.standing();
+    String left = standing.isEmpty() ? "" : "; not undone: " + String.join(", ", standing);
+    driver.finish(End.without(Phase.ABANDONED, "it was " + before + left));
     return ACCEPTED;
   }
 

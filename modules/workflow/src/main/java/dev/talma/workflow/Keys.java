@@ -135,8 +135,8 @@ final class Keys {
               false,
               "may have had an effect, which a flow.undo may have taken back. So neither its key nor a new one is safe");
     } else if (hasSucceeded && base.isPresent()) {
-      String why = "has succeeded after %s, whose undo may have taken it back, too";
-      return new Choice(effect, Key.OPEN, false, why.formatted(base.get().words()));
+      String why = "has succeeded after " + base.get().words() + ", whose undo may have taken it back, too";
+      return new Choice(effect, Key.OPEN, false, why);
     }
     return new Choice(
         effect, Key.SAME, false, hasSucceeded ? "has succeeded" : "may have had an effect");
@@ -210,6 +210,20 @@ final class Keys {
       lines.add("and " + (shown.size() - MOST_SHOWN) + " more steps");
     }
     return lines;
+  }
+
+  /// {@return the steps that no tied undo has taken back, in words}
+  List<String> standing() {
+    List<String> all =
+        choices.stream()
+            .map(Choice::effect)
+            .filter(it -> it.mayStand() && undone(it) != Undone.YES)
+            .map(Effect::words)
+            .distinct()
+            .toList();
+    return all.size() <= 10
+        ? all
+        : Stream.concat(all.stream().limit(10), Stream.of((all.size() - 10) + " more")).toList();
   }
 
   /// {@return the lineage of the new run}

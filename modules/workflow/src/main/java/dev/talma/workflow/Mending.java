@@ -102,6 +102,12 @@ final class Mending {
     return new Keys(plan, effects, lineage(), request, plan.hasEnding() && hasFinishedUndos());
   }
 
+  /// {@return the first steps since the last pivot whose effects may stand, in words}
+  List<String> standing() {
+    var plan = new Fork(List.copyOf(state.notebook.entries()));
+    return keys(plan, Command.Rerun.of("", Optional.empty())).standing();
+  }
+
   private boolean hasFinishedUndos() {
     return state.phase() == Phase.FAILED || state.phase() == Phase.CANCELLED;
   }

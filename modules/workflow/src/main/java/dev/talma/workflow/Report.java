@@ -36,6 +36,8 @@ sealed interface Report {
   /// The whole workflow has got its permit, and goes on when that is stored.
   record Admitted(Permit permit) implements Report {}
 
+  /// The function and its undos have ended.
+  ///
   /// @param undone see [Lineage#undone()]
   record Finished(End end, Map<String, Lineage.Undone> undone) implements Report {}
 }

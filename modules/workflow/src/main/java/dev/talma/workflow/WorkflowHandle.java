@@ -253,7 +253,7 @@ public final class WorkflowHandle<I, R> {
   }
 
   /// Ends the workflow at once, even if it is stuck. A running step is interrupted, and no further
-  /// undo runs. Does nothing if the workflow has ended.
+  /// undo runs. The status names the steps that stand. Does nothing if the workflow has ended.
   ///
   /// @throws IllegalStateException if the workflow was not started
   public void abandon() {

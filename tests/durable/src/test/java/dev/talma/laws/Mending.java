@@ -6,6 +6,7 @@ import dev.talma.durable.Intervention;
 import dev.talma.laws.Ledger.Place;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowHandle;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -33,6 +34,8 @@ record Mending(
   }
 
   private void carryOut(Intervention change) {
+    shop.trial.sleep(
+        Duration.ZERO); // until the actors wait, so that the ledger stays as it is read
     // A step that has failed keeps its key, and a flow.undo counts for each step.
     boolean hasDefault =
         own.hasRunFreeUndo
@@ -56,7 +59,7 @@ record Mending(
     Set<String> standing = new HashSet<>();
     for (Op op : Op.all(shop.history.body()).toList()) {
       if (op instanceof Op.Step step && question.contains("\"" + step.name() + "\"")) {
-        boolean stands = shop.ledger.standingAt(new Place(own.name, step.name())) > 0;
+        boolean stands = !shop.service.isTakenBack(new Place(own.name, step.name()));
         (stands ? standing : undone).add(step.name());
       } else if (op instanceof Op.Child child && question.contains("." + child.name() + "\"")) {
         standing.add("part:" + own.name + "." + child.name());

@@ -1,5 +1,6 @@
 package dev.talma.laws;
 
+import java.util.Map;
 import static dev.talma.laws.Trait.*;
 
 import dev.talma.laws.Ledger.Place;
@@ -26,6 +27,7 @@ final class Service {
   private final Shop shop;
   private final Trial trial;
   private final Network network;
+  private final Map<Place, String> lastKeys = new ConcurrentHashMap<>();
   private final Set<Place> hung = ConcurrentHashMap.newKeySet();
   private final Set<Place> failed = ConcurrentHashMap.newKeySet();
   private final Set<Place> undeclared = ConcurrentHashMap.newKeySet();
@@ -72,6 +74,13 @@ final class Service {
     return undeclared.contains(place) && (failed.contains(place) || !trial.faults().isEmpty());
   }
 
+  /// Whether the key of a step has had its effect, and that effect is gone. An attempt that is
+  /// still on its way has had none yet.
+  boolean isTakenBack(Place place) {
+    return shop.ledger.standingAt(place) == 0
+        && Optional.ofNullable(lastKeys.get(place)).map(shop.ledger::knows).orElse(true);
+  }
+
   void mayAsk(Visit visit) {
     if (visit.step.is(UNDO)) {
       visit.own.owed.add(visit.step.name());
@@ -81,6 +90,7 @@ final class Service {
   Workflow.Step<Integer> code(Visit visit) {
     return key -> {
       mayAsk(visit);
+      lastKeys.put(visit.place(), key);
       visit.own.owed.addAll(visit.freeUndos);
       visit.beforePivot.ifPresent(before -> shop.judge.pivotIsStored(visit.own, before));
       if (visit.base.isPresent() && !visit.step.is(DECLARED)) {

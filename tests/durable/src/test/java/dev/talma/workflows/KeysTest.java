@@ -2,6 +2,7 @@ package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -128,6 +129,21 @@ class KeysTest extends Office {
     assertRefused("\"capture\"", job()::restart);
     assertEquals("shipped", job().fork("2", "authorize", Set.of(), Set.of("capture")).result(LONG));
     assertKeys(List.of(2, 1), "authorize", "capture");
+  }
+
+  @Test
+  void abandonNamesWhatItLeavesStanding() {
+    start(
+        (_, flow) -> {
+          flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> ship()));
+          flow.run("reserve", _ -> {}, StepOptions.undo((_, _) -> {}));
+          return ship();
+        });
+    await(Phase.STUCK, "the undo \"charge\"");
+    job().abandon();
+    assertTrue(
+        job().status().detail().endsWith("; not undone: the step \"charge\""),
+        job().status()::toString);
   }
 
   @Test
