@@ -1,12 +1,10 @@
 package com.example;
 
-import dev.talma.testkit.TestSystem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
-import dev.talma.testkit.VirtualTime;
+import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -15,7 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class CounterTest {
   @RegisterExtension
   final TalmaExtension talma =
-      TalmaExtension.with(test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
+      TalmaExtension.with(
+          test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
 
   @Test
   void countBeginsAgainAfterADay(TestSystem system) {

@@ -10,7 +10,6 @@ import dev.talma.spring.test.TalmaTest;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
 import org.junit.jupiter.api.RepeatedTest;
-import org.junit.jupiter.api.TestInstance;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.mockito.Mockito.verify;
 
-import dev.talma.ActorRef;
 import dev.talma.spring.ActorRefs;
 import dev.talma.spring.test.TalmaTest;
 import dev.talma.testkit.TestSystem;

@@ -1,14 +1,14 @@
 package dev.talma.cli;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.nio.charset.StandardCharsets;
-import java.net.URLDecoder;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.store.Stores;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -68,7 +68,12 @@ final class Database {
         source.setUrl(url);
       }
     } catch (IllegalArgumentException _) { // its text would show the password
-      throw CommandFailure.wrongUse("--postgres needs a URL like " + EXAMPLE + " or " + URI_EXAMPLE + ". In a password, write / as %2F, ? as %3F and % as %25");
+      throw CommandFailure.wrongUse(
+          "--postgres needs a URL like "
+              + EXAMPLE
+              + " or "
+              + URI_EXAMPLE
+              + ". In a password, write / as %2F, ? as %3F and % as %25");
     }
     if (source.getPassword() == null) {
       source.setPassword(System.getenv("PGPASSWORD"));

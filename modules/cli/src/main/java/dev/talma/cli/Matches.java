@@ -1,14 +1,10 @@
 package dev.talma.cli;
 
-import java.time.ZonedDateTime;
-import java.time.ZoneId;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.StoredLimit;
 import dev.talma.observer.stored.WorkflowFilter;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.OffsetDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,7 +35,8 @@ final class Matches {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Last changed since an age (30m, 2h, 1 day), a date (2027-01-31), or a time (08:00, 2027-01-31T08:00Z). Without a zone, that of this machine counts.")
+      description =
+          "Last changed since an age (30m, 2h, 1 day), a date (2027-01-31), or a time (08:00, 2027-01-31T08:00Z). Without a zone, that of this machine counts.")
   private Optional<String> since = Optional.empty();
 
   @Option(

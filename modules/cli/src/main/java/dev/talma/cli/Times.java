@@ -19,7 +19,8 @@ final class Times {
 
   /// @param now the present time, in the zone of a text without one
   static Instant parse(String text, ZonedDateTime now) {
-    String iso = text.strip().replaceFirst("(?<=\\d) +(?=\\d)", "T").replaceFirst("(?<!\\d|:)(\\d:)", "0$1");
+    String iso =
+        text.strip().replaceFirst("(?<=\\d) +(?=\\d)", "T").replaceFirst("(?<!\\d|:)(\\d:)", "0$1");
     List<Supplier<ZonedDateTime>> forms =
         List.of(
             () -> ZonedDateTime.parse(iso),

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Addresses and times, as operators have them at hand. No test connects to a database.
 class UsualFormsTest {
-  private static final ZonedDateTime NOW = ZonedDateTime.parse("2027-01-31T12:00+01:00[Europe/Berlin]");
+  private static final ZonedDateTime NOW =
+      ZonedDateTime.parse("2027-01-31T12:00+01:00[Europe/Berlin]");
 
   @ParameterizedTest
   @CsvSource({
@@ -64,11 +65,13 @@ class UsualFormsTest {
 
   @Test
   void optionsOfAnAddressReachTheDriver() {
-    assertEquals("require", Database.source("postgres://ada@[::1]/shop?sslmode=require").getSslMode());
+    assertEquals(
+        "require", Database.source("postgres://ada@[::1]/shop?sslmode=require").getSslMode());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"postgres://ada:secret%@127.0.0.1/shop", "postgres://ada:1/secret@127.0.0.1/shop"})
+  @ValueSource(
+      strings = {"postgres://ada:secret%@127.0.0.1/shop", "postgres://ada:1/secret@127.0.0.1/shop"})
   void refusalHidesThePassword(String url) {
     var refusal = assertThrows(CommandFailure.class, () -> Database.source(url));
     assertFalse(refusal.getMessage().contains("secret"));

@@ -1,7 +1,7 @@
 package dev.talma.routing;
 
-import dev.talma.internal.Restarts;
 import dev.talma.ActorRef;
+import dev.talma.internal.Restarts;
 import java.util.List;
 
 /// Chooses the routee with the shortest queue. The message that an actor is handling is not in its

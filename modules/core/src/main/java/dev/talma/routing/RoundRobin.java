@@ -1,7 +1,7 @@
 package dev.talma.routing;
 
-import dev.talma.internal.Restarts;
 import dev.talma.ActorRef;
+import dev.talma.internal.Restarts;
 import java.util.List;
 
 /// Chooses the routees in turn. A routee that waits for its restart misses its turn, unless all

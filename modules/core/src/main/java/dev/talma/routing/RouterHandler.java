@@ -1,6 +1,5 @@
 package dev.talma.routing;
 
-import dev.talma.internal.Restarts;
 import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.Context;
@@ -9,6 +8,7 @@ import dev.talma.Handler;
 import dev.talma.MailboxFullException;
 import dev.talma.Request;
 import dev.talma.Signal;
+import dev.talma.internal.Restarts;
 import dev.talma.spi.BehaviourContext;
 import java.util.ArrayList;
 import java.util.HashSet;

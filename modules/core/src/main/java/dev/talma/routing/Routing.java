@@ -1,11 +1,11 @@
 package dev.talma.routing;
 
 import dev.talma.internal.Restarts;
-import java.util.stream.IntStream;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /// How a [Router] chooses the routee for a message.
 ///
@@ -82,7 +82,10 @@ public abstract sealed class Routing<M> {
       if (!Restarts.isDelayed(routees.get(chosen))) {
         return chosen;
       }
-      int[] ready = IntStream.range(0, routees.size()).filter(i -> !Restarts.isDelayed(routees.get(i))).toArray();
+      int[] ready =
+          IntStream.range(0, routees.size())
+              .filter(i -> !Restarts.isDelayed(routees.get(i)))
+              .toArray();
       return ready.length == 0 ? chosen : ready[random.nextInt(ready.length)];
     };
   }

@@ -51,7 +51,8 @@ import org.slf4j.LoggerFactory;
 final class Agent implements Handler<Question> {
   /// The type of the agents. Each node of a cluster knows this type, see [ObserverProtocol].
   static final ActorType<Question> TYPE =
-      ActorType.of("talma-observer", Question.class, name -> create(Optional.of(nodeOf(name)))).withConstantInitialState();
+      ActorType.of("talma-observer", Question.class, name -> create(Optional.of(nodeOf(name))))
+          .withConstantInitialState();
 
   /// The name of the agent of the node to which a page belongs.
   static final String OWN = TYPE.name() + "-page";

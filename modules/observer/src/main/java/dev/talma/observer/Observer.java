@@ -71,12 +71,14 @@ public final class Observer implements AutoCloseable {
   /// @param application the name at the top of the page; if empty, the name of the system
   /// @param configure changes the default settings
   /// @return the page
-  public static Observer open(ActorSystem system, String application, UnaryOperator<ObserverSettings> configure) {
+  public static Observer open(
+      ActorSystem system, String application, UnaryOperator<ObserverSettings> configure) {
     Objects.requireNonNull(system, "system");
     ObserverSettings settings = configure.apply(ObserverSettings.defaults());
     settings.check();
     try {
-      Observer observer = new Observer(WebServer.start(ObserverPage.of(system, application), settings));
+      Observer observer =
+          new Observer(WebServer.start(ObserverPage.of(system, application), settings));
       LOG.info("The observer of {} is at {}", system.name(), observer.address());
       Thread _ = Thread.ofVirtual().name("talma-observer").start(() -> observer.closeAfter(system));
       return observer;

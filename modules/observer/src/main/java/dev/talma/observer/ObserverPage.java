@@ -83,7 +83,9 @@ public final class ObserverPage {
   /// @param system the system to show
   /// @param application the name at the top of the page; if empty, the name of the system
   public static ObserverPage of(ActorSystem system, String application) {
-    return new ObserverPage(Nodes.of(Objects.requireNonNull(system, "system")), Objects.requireNonNull(application, "application"));
+    return new ObserverPage(
+        Nodes.of(Objects.requireNonNull(system, "system")),
+        Objects.requireNonNull(application, "application"));
   }
 
   /// {@return the response to a request} Waits up to 30 s for the nodes.

@@ -1,9 +1,9 @@
 package dev.talma.observer;
 
-import dev.talma.observer.stored.Remedy;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
+import dev.talma.observer.stored.Remedy;
 import dev.talma.observer.stored.WorkflowFilter;
 import java.util.Optional;
 

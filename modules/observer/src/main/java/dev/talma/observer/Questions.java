@@ -79,7 +79,8 @@ final class Questions {
     answers.keySet().removeIf(isOther);
     asked.keySet().removeIf(isOther);
     answers.putAll(ask(asked, signed(question, visitor)));
-    Replies replies = new Replies(answers, nodes.neighbours(), visitor.mayChange(), application, visitor.name());
+    Replies replies =
+        new Replies(answers, nodes.neighbours(), visitor.mayChange(), application, visitor.name());
     return ObserverPage.response(200, "application/json", JSON.writeState(replies));
   }
 

@@ -351,5 +351,10 @@ sealed interface Reply {
   /// @param control whether the page may change anything
   /// @param application the name of the application; may be empty
   /// @param user the name of the visitor; may be empty
-  record Replies(Map<String, Reply> nodes, Optional<Neighbours> cluster, boolean control, String application, String user) {}
+  record Replies(
+      Map<String, Reply> nodes,
+      Optional<Neighbours> cluster,
+      boolean control,
+      String application,
+      String user) {}
 }

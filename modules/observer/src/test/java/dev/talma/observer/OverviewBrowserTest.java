@@ -45,8 +45,10 @@ class OverviewBrowserTest extends OperatorDesk {
       orders.on(shop, "eu/1").start("book");
       orders.on(shop, "eu/2").start("book");
       String _ = orders.on(shop, "eu/3").start("voucher").result(Duration.ofMinutes(1));
-      browser.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Tokyo"));
-      browser.get(Observer.open(shop, "Web shop", ObserverSettings::withControl).address().toString());
+      browser.executeCdpCommand(
+          "Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Tokyo"));
+      browser.get(
+          Observer.open(shop, "Web shop", ObserverSettings::withControl).address().toString());
 
       shows(".brand", "Web shop");
       shows(".causes", "The supplier is down", "2 of the first 2");

@@ -1,6 +1,5 @@
 package dev.talma.spring;
 
-import org.springframework.core.env.Environment;
 import dev.talma.ActorSystem;
 import dev.talma.observer.ObserverPage;
 import dev.talma.observer.ObserverPage.Call;
@@ -15,6 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
 import org.springframework.security.access.hierarchicalroles.NullRoleHierarchy;
 import org.springframework.security.access.hierarchicalroles.RoleHierarchy;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
@@ -36,7 +36,10 @@ final class GuardedObserver implements SmartLifecycle {
   private volatile @Nullable ObserverPage page;
 
   GuardedObserver(
-      ActorSystem system, ObserverProperties properties, ObjectProvider<RoleHierarchy> hierarchy, Environment environment) {
+      ActorSystem system,
+      ObserverProperties properties,
+      ObjectProvider<RoleHierarchy> hierarchy,
+      Environment environment) {
     this.application = ObserverProperties.application(environment);
     this.system = system;
     this.properties = properties;

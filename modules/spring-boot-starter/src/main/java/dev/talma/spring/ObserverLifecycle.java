@@ -1,6 +1,5 @@
 package dev.talma.spring;
 
-import org.springframework.core.env.Environment;
 import dev.talma.ActorSystem;
 import dev.talma.observer.Observer;
 import dev.talma.observer.ObserverSettings;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
 
 /// Opens the observer's page after the start of the actor system, and closes it before the end.
 final class ObserverLifecycle implements SmartLifecycle {

@@ -1,11 +1,11 @@
 package dev.talma.spring;
 
-import org.springframework.core.env.Environment;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.core.env.Environment;
 
 /// The properties of the observer's page.
 ///
@@ -57,6 +57,7 @@ record ObserverProperties(
 
   /// {@return the name at the top of the page; empty if the application has none}
   static String application(Environment environment) {
-    return environment.getProperty("talma.name", environment.getProperty("spring.application.name", ""));
+    return environment.getProperty(
+        "talma.name", environment.getProperty("spring.application.name", ""));
   }
 }

@@ -36,8 +36,9 @@ final class RehearsalSwitch implements ApplicationListener<ApplicationEnvironmen
       throw new InvalidConfigurationPropertyValueException(
           "talma.rehearsal", slip, "Write " + ENABLED + "=true");
     }
-    boolean isOn = binder.bind(ENABLED, String.class).isBound()
-        && new PropertyChecks(event.getEnvironment()).isOn(ENABLED);
+    boolean isOn =
+        binder.bind(ENABLED, String.class).isBound()
+            && new PropertyChecks(event.getEnvironment()).isOn(ENABLED);
     UnknownProperties.check(event.getEnvironment(), isOn);
     if (!isOn) {
       return;

@@ -112,7 +112,8 @@ final class UnknownProperties {
           .forEach(known::add); // without the groups
       known.addAll(FURTHER);
       Stream.of(RehearsalProperties.class.getRecordComponents())
-          .forEach(each -> known.add("talma.rehearsal." + each.getName())); // a jar may lack metadata
+          .forEach(
+              each -> known.add("talma.rehearsal." + each.getName())); // a jar may lack metadata
     }
     return known;
   }

@@ -178,7 +178,8 @@ class GuardedObserverTest {
       assertThat(new Caller(address(app), "").open().body()).contains("needs a login");
       assertThat(new Caller(address(app), "customer").open().body()).contains("needs the role");
       var viewer = new Caller(address(app), "viewer");
-      assertThat(viewer.ask(PULSE).body()).contains("\"control\":false", "\"application\":\"Web shop\"", "\"user\":\"viewer\"");
+      assertThat(viewer.ask(PULSE).body())
+          .contains("\"control\":false", "\"application\":\"Web shop\"", "\"user\":\"viewer\"");
       assertEquals(403, viewer.ask(STOP).statusCode());
       var operator = new Caller(address(app), "operator");
       assertEquals(403, operator.ask(STOP, "_csrf=wrong", "same-origin").statusCode());

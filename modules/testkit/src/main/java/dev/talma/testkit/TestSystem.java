@@ -221,7 +221,10 @@ public final class TestSystem implements ActorSystem {
   /// @throws IllegalStateException if the system runs on real time
   /// @throws ExpectationError if a reminder is due, but the system does not know its type
   public void advanceThrough(Duration by, ActorRef<?>... busy) {
-    move(by, system.settings().store().map(store -> new StoredReminders(store, system, context, time())), busy);
+    move(
+        by,
+        system.settings().store().map(store -> new StoredReminders(store, system, context, time())),
+        busy);
   }
 
   private void move(Duration by, Optional<StoredReminders> stored, ActorRef<?>... busy) {

@@ -80,10 +80,12 @@ class DueTimesTest {
     }
     time.advance(Duration.ofDays(70)); // an outage
     try (var system = system(plans)) {
-      system.await("both renewals have run", () -> {
-        system.settle();
-        return renewals.size() == 2;
-      });
+      system.await(
+          "both renewals have run",
+          () -> {
+            system.settle();
+            return renewals.size() == 2;
+          });
       assertEquals(days(70, 70), renewals);
     }
   }

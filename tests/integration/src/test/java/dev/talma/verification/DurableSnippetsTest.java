@@ -1,6 +1,5 @@
 package dev.talma.verification;
 
-import dev.talma.testkit.TestSystem;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
@@ -13,7 +12,7 @@ import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Retries;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
-import dev.talma.testkit.VirtualTime;
+import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

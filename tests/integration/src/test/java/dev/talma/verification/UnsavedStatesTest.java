@@ -1,7 +1,5 @@
 package dev.talma.verification;
 
-import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.cluster.Cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +7,8 @@ import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.cluster.Cluster;
+import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.support.LoggedErrors;
 import java.time.Duration;
 import java.util.List;

@@ -1,24 +1,21 @@
 package dev.talma.examples.distributed;
 
-import java.util.concurrent.TimeUnit;
-import java.util.HashSet;
-import dev.talma.AskException;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
-import dev.talma.Done;
+import dev.talma.AskException;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.examples.cluster.ExampleTypes;
 import dev.talma.examples.cluster.Nodes;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /// Each service regularly sends a heartbeat to a registry. When the heartbeats of a service stop,
 /// the registry informs its subscribers. Services, registry and subscribers may be on any node.
@@ -41,7 +38,8 @@ public final class ServiceRegistry {
 
     /// Subscribes to the registry: from now on, the subscriber gets a notice about each change.
     /// The reply has the present services. A subscriber may repeat this request.
-    record Subscribe(ActorRef<Notice> subscriber) implements Registry, Request<Registry, Map<String, String>> {}
+    record Subscribe(ActorRef<Notice> subscriber)
+        implements Registry, Request<Registry, Map<String, String>> {}
 
     /// A subscriber has ended, or its node is lost.
     record Gone(ActorRef<Notice> subscriber) implements Registry {}
@@ -63,11 +61,14 @@ public final class ServiceRegistry {
   /// The type of the registry. The example has only one registry, named `services`.
   public static final ActorType<Registry> REGISTRY =
       ActorType.of("registry", Registry.class, ServiceRegistry::registry)
-          .withRole(ExampleTypes.ROLE).withConstantInitialState(); // the heartbeats fill a new registry
+          .withRole(ExampleTypes.ROLE)
+          .withConstantInitialState(); // the heartbeats fill a new registry
 
   /// The type of the services. Each name stands for one service.
   public static final ActorType<Service> SERVICE =
-      ActorType.of("service", Service.class, ServiceRegistry::service).withRole(ExampleTypes.ROLE).withConstantInitialState();
+      ActorType.of("service", Service.class, ServiceRegistry::service)
+          .withRole(ExampleTypes.ROLE)
+          .withConstantInitialState();
 
   static Actor<Service> service() {
     return (mailbox, ctx) -> {
@@ -142,7 +143,9 @@ public final class ServiceRegistry {
       up.forEach((name, node) -> IO.println("  " + name + " was on " + node));
 
       IO.println("the missing services are started again:");
-      watcher.start(up.keySet()).forEach((name, node) -> IO.println("  " + name + " is up on " + node));
+      watcher
+          .start(up.keySet())
+          .forEach((name, node) -> IO.println("  " + name + " is up on " + node));
     }
   }
 

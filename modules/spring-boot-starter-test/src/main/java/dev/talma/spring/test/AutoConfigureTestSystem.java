@@ -1,12 +1,12 @@
 package dev.talma.spring.test;
 
-import org.junit.jupiter.api.extension.ExtendWith;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /// Gives a test of a Spring Boot application a [TestSystem][dev.talma.testkit.TestSystem] on

@@ -1,23 +1,23 @@
 package dev.talma.spring.test;
 
-import org.springframework.util.ReflectionUtils;
-import org.springframework.test.util.AopTestUtils;
-import org.springframework.test.context.junit.jupiter.SpringExtension;
-import org.springframework.context.ApplicationContext;
-import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
-import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import java.lang.reflect.Modifier;
-import dev.talma.testkit.TestSystem;
 import dev.talma.ActorSystem;
+import dev.talma.testkit.TestSystem;
+import java.lang.reflect.Modifier;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.Ordered;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextAnnotationUtils;
 import org.springframework.test.context.TestExecutionListener;
+import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.test.context.support.DependencyInjectionTestExecutionListener;
+import org.springframework.test.util.AopTestUtils;
+import org.springframework.util.ReflectionUtils;
 
 /// Gives each test method its own actor system: see [AutoConfigureTestSystem].
 final class FreshSystem implements TestExecutionListener, Ordered {
@@ -31,7 +31,8 @@ final class FreshSystem implements TestExecutionListener, Ordered {
   /// only afterwards.
   static final class BeforeConstructor implements TestInstancePreConstructCallback {
     @Override
-    public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext test) {
+    public void preConstructTestInstance(
+        TestInstanceFactoryContext factory, ExtensionContext test) {
       if (hasTestSystem(test.getRequiredTestClass())) {
         start(SpringExtension.getApplicationContext(test));
       }
@@ -109,8 +110,7 @@ final class FreshSystem implements TestExecutionListener, Ordered {
   }
 
   private static boolean hasTestSystem(Class<?> test) {
-    return TestContextAnnotationUtils.hasAnnotation(
-        test, AutoConfigureTestSystem.class);
+    return TestContextAnnotationUtils.hasAnnotation(test, AutoConfigureTestSystem.class);
   }
 
   private static SmartLifecycle lifecycle(ApplicationContext context) {

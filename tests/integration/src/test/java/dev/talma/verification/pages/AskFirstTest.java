@@ -32,13 +32,19 @@ class AskFirstTest {
   private static final long REFUSED = 13;
 
   static final ActorType<FeeFor> TARIFF =
-      ActorType.of("tariff", FeeFor.class, () -> Actor.handler(() -> (ask, ctx) -> {
-        if (ask.cents() == REFUSED) {
-          ctx.fail(ask, new IllegalStateException("no tariff"));
-        } else {
-          ctx.reply(ask, 1L);
-        }
-      }));
+      ActorType.of(
+          "tariff",
+          FeeFor.class,
+          () ->
+              Actor.handler(
+                  () ->
+                      (ask, ctx) -> {
+                        if (ask.cents() == REFUSED) {
+                          ctx.fail(ask, new IllegalStateException("no tariff"));
+                        } else {
+                          ctx.reply(ask, 1L);
+                        }
+                      }));
 
   static final ActorType<Wallet> WALLET =
       ActorType.of("wallet", Wallet.class, () -> wallet().supervised(Restart.always()))
@@ -74,7 +80,8 @@ class AskFirstTest {
   private static List<Long> balancesAfter(TestSystem system, Wallet payment) {
     ActorRef<Wallet> ada = system.actor(WALLET, "ada");
     ada.send(payment);
-    return List.of(ada.ask(new Wallet.Balance()), system.actor(WALLET, "bob").ask(new Wallet.Balance()));
+    return List.of(
+        ada.ask(new Wallet.Balance()), system.actor(WALLET, "bob").ask(new Wallet.Balance()));
   }
 
   @Test

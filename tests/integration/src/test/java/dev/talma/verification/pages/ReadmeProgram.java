@@ -12,15 +12,15 @@ final class ReadmeProgram {
   }
 
   static Actor<Counter> counter() {
-  return (mailbox, ctx) -> {
-    int count = ctx.saved(Integer.class).orElse(0); // the state is a local variable
-    for (Counter message : mailbox) {
-      switch (message) {
-        case Counter.Visit visit -> ctx.reply(visit, ++count);
+    return (mailbox, ctx) -> {
+      int count = ctx.saved(Integer.class).orElse(0); // the state is a local variable
+      for (Counter message : mailbox) {
+        switch (message) {
+          case Counter.Visit visit -> ctx.reply(visit, ++count);
+        }
+        ctx.save(count); // for a store, or another node
       }
-      ctx.save(count); // for a store, or another node
-    }
-  };
+    };
   }
 
   static void main() {

@@ -1,16 +1,16 @@
 package dev.talma.verification.pages;
 
-import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.durable.Store;
-import java.util.List;
 import static dev.talma.verification.pages.ReadmeProgram.counter;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.cluster.Cluster;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.verification.pages.ReadmeProgram.Counter;
 import java.nio.file.Path;
+import java.util.List;
 import javax.sql.DataSource;
 
 /// The README's steps from its program to a durable actor, and to a cluster.
@@ -24,8 +24,11 @@ final class ReadmeSteps {
     }
   }
 
-  static List<AutoCloseable> nodes(String name, ActorType<Counter> type, Store store, DataSource dataSource) {
-    var cluster = DevelopmentCluster.start(3, s -> s.withTypes(type).withSystem(x -> x.withStore(store))); // one JVM
+  static List<AutoCloseable> nodes(
+      String name, ActorType<Counter> type, Store store, DataSource dataSource) {
+    var cluster =
+        DevelopmentCluster.start(
+            3, s -> s.withTypes(type).withSystem(x -> x.withStore(store))); // one JVM
     var system =
         Cluster.join(
             c ->

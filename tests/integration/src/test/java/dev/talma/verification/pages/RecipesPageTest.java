@@ -1,21 +1,21 @@
 package dev.talma.verification.pages;
 
-import dev.talma.testkit.junit.TolerateCrashes;
-import dev.talma.TargetStoppedException;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.TargetStoppedException;
 import dev.talma.routing.Router;
 import dev.talma.routing.Routing;
 import dev.talma.testkit.Probe;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.OnVirtualTime;
 import dev.talma.testkit.junit.TalmaExtension;
+import dev.talma.testkit.junit.TolerateCrashes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,12 +128,14 @@ class RecipesPageTest {
   record Resize(String picture) implements Request<Resize, String> {}
 
   static Actor<Resize> worker() {
-    return Actor.handler(() -> (job, ctx) -> {
-      if (job.picture().isEmpty()) {
-        throw new IllegalArgumentException("no picture");
-      }
-      ctx.reply(job, job.picture() + " 200x200");
-    });
+    return Actor.handler(
+        () ->
+            (job, ctx) -> {
+              if (job.picture().isEmpty()) {
+                throw new IllegalArgumentException("no picture");
+              }
+              ctx.reply(job, job.picture() + " 200x200");
+            });
   }
 
   @Test
