@@ -1,6 +1,7 @@
 /// Actors: functions over a typed mailbox, with supervision, links, monitors and scopes.
 @SuppressWarnings("module") // the compiler does not know the cluster module yet
 module dev.talma {
+  requires java.management;
   requires org.slf4j;
   requires static org.jspecify;
   requires static transitive java.sql; // only for programs with a store

@@ -223,6 +223,12 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
     return RELATIONS.compareAndSet(this, null, made) ? made : Objects.requireNonNull(relations);
   }
 
+  /// See [LinksAndMonitors#hasAny].
+  final boolean hasRelations(int ownCallbacks) {
+    LinksAndMonitors there = relations;
+    return there != null && there.hasAny(ownCallbacks);
+  }
+
   /// Called at the end of the actor. If the actor has no links or monitors, this method ensures
   /// that no link or monitor can be added later.
   ///

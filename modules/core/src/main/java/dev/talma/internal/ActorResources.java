@@ -37,6 +37,9 @@ public final class ActorResources {
   /// The asks by [dev.talma.Context#ask] whose outcome the actor has not handled yet.
   private @Nullable Set<ContextAsk<?>> asks;
 
+  /// The asks by `askAsync` of an actor that can end when it is idle; null until the first one.
+  private @Nullable OpenAsks asyncAsks;
+
   /// The adapters of this run, by the type of their messages; null until the first adapter.
   private @Nullable Map<Class<?>, Adapter<?>> adapters;
 
@@ -129,6 +132,25 @@ public final class ActorResources {
   /// {@return the asks whose reply the actor has deferred} Any thread may call this.
   List<PendingAsk> deferredAsks() {
     return deferred.shown();
+  }
+
+  void askedAsync(PendingAsk ask) {
+    if (asyncAsks == null) {
+      asyncAsks = new OpenAsks();
+    }
+    asyncAsks.add(ask);
+  }
+
+  boolean awaitsAsyncAsk() {
+    return asyncAsks != null && asyncAsks.isOpen();
+  }
+
+  /// Whether the actor has monitors, subscriptions, adapters or subscribers, which end with its run.
+  boolean hasTies() {
+    return !watches.isEmpty()
+        || (subscriptions != null && !subscriptions.isEmpty())
+        || adapters != null
+        || ofLibraries != null;
   }
 
   private boolean isAsking() {

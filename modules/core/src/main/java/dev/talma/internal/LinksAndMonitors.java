@@ -134,6 +134,11 @@ final class LinksAndMonitors {
     return !watchers.isEmpty() || !callbacks.isEmpty();
   }
 
+  /// Whether there is a link, a monitor, or more than a number of callbacks.
+  synchronized boolean hasAny(int ownCallbacks) {
+    return !links.isEmpty() || !watchers.isEmpty() || callbacks.size() > ownCallbacks;
+  }
+
   /// Called when the actor has ended: tells the linked actors, the monitors and the callbacks.
   void end(AbstractActorRef<?> ended, ExitReason reason) {
     try {

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.durable.DurableActor;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
@@ -25,10 +26,6 @@ final class Passivation {
 
   /// The idle timeout in nanoseconds.
   private final long limit;
-
-  /// The asks that the actor has made by `askAsync`. [ActorResources] contains its asks by
-  /// [dev.talma.Context#ask].
-  private final OpenAsks asked = new OpenAsks();
 
   /// The time since which the actor has had no work.
   private long since;
@@ -98,9 +95,8 @@ final class Passivation {
 
   /// Remembers an ask by `askAsync`. The asker is not idle while the ask has no outcome.
   static void asked(@Nullable ActorCell<?> asker, PendingAsk ask) {
-    Passivation kept = asker == null ? null : of(asker);
-    if (kept != null) {
-      kept.asked.add(ask);
+    if (asker != null && (of(asker) != null || DurableGate.of(asker) != null)) {
+      asker.resources().askedAsync(ask);
     }
   }
 
@@ -108,6 +104,9 @@ final class Passivation {
   ///
   /// @param handled whether the actor has handled a message since its last wait
   static void pauses(ActorCell<?> cell, boolean handled) {
+    if (handled && cell.gate instanceof DurableGate gate) {
+      gate.steps().used();
+    }
     Passivation kept = of(cell);
     if (kept != null) {
       if (handled || !kept.questioned) {
@@ -133,9 +132,42 @@ final class Passivation {
       return;
     }
     poll(Math.max(limit, SHORTEST_WAIT));
-    if (!isIdle(self)) {
-      return;
+    if (isIdle(self)) {
+      end(self);
     }
+  }
+
+  /// Called for a [SystemSignal.MemoryQuestion]. {@return whether the actor ends}
+  ///
+  /// An idle timeout is the program's choice, but this end is not. So the actor also stays for all
+  /// that the next actor would lack, and if its end would be a signal for others. In a selective
+  /// receive, the question is still in the list, and the actor is in the middle of its protocol.
+  static boolean leave(ActorRuntime<?> self) {
+    Passivation kept = of(self);
+    if (kept != null) {
+      kept.questioned = true;
+    }
+    DurableActor durable = DurableGate.of(self);
+    ActorResources has = self.resourcesIfAny();
+    int callbacksOfNode = self.system.extension().isPresent() ? 1 : 0;
+    boolean leaves =
+        durable != null
+            && durable.hasStoredAll()
+            && self.front == null
+            && isIdle(self)
+            && (has == null || !has.hasTies())
+            && !self.hasRelations(callbacksOfNode);
+    if (leaves) {
+      if (kept == null) {
+        kept = new Passivation(self, Long.MAX_VALUE);
+        self.resources().passivation = kept;
+      }
+      kept.end(self);
+    }
+    return leaves;
+  }
+
+  private void end(ActorRuntime<?> self) {
     Extension node = self.system.extension().orElse(null);
     if (node != null) {
       node.idle(self); // the cluster node decides whether the actor ends
@@ -153,23 +185,23 @@ final class Passivation {
 
   /// Whether the actor is idle. An idle actor has no messages, no messages on hold, no pending
   /// replies, no asks, no timers and no children.
-  private boolean isIdle(ActorRuntime<?> self) {
+  private static boolean isIdle(ActorRuntime<?> self) {
+    ActorResources has = self.resourcesIfAny();
     return !self.hasHandled()
         && self.latest() == null
         && !self.hasChildren() // before the mailbox: a child escalates its crash, and then goes
         && !self.awaitsEndOfChild()
         && !hasMessage(self.front)
         && self.inbox.count(1) == 0
-        && self.resources().isAtRest()
-        && self.steps().isAtRest()
-        && !asked.isOpen();
+        && (has == null || (has.isAtRest() && !has.awaitsAsyncAsk()))
+        && self.steps().isAtRest();
   }
 
   /// Whether the list contains a message. Marks and idle questions do not count as messages. A
   /// selective receive handles the idle question while the question is still in the list.
   private static boolean hasMessage(@Nullable Envelope list) {
     for (Envelope e = list; e != null; e = e.next) {
-      if (!(e instanceof SystemSignal.IdleQuestion || e instanceof Mailbox.Mark)) {
+      if (!(e instanceof SystemSignal.IdleQuestion || e instanceof SystemSignal.MemoryQuestion || e instanceof Mailbox.Mark)) {
         return true;
       }
     }

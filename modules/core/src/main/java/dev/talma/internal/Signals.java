@@ -35,6 +35,10 @@ final class Signals {
         Passivation.look(cell);
         yield null;
       }
+      case SystemSignal.MemoryQuestion question -> {
+        question.answers.add(Passivation.leave(cell));
+        yield null;
+      }
       case SystemSignal.Call call -> throw new AssertionError(call.kind());
       case SystemSignal.Received received -> throw new AssertionError(received.kind());
       case SystemSignal.KillCall kill -> throw new AssertionError(kill);

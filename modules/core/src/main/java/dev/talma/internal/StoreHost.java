@@ -140,7 +140,16 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
+  public void checkMemory() {
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null) {
+      storage.eviction.look();
+    }
+  }
+
+  @Override
   public void committed(int changes, boolean succeeded, long nanos) {
+    checkMemory();
     if (system.instruments != null) {
       system.instruments.committed(changes, succeeded, nanos);
     }

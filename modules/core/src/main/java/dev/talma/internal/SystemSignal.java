@@ -234,6 +234,15 @@ abstract sealed class SystemSignal extends Envelope {
   /// Makes the actor check whether it has been idle for its idle timeout: see [Passivation].
   static final class IdleQuestion extends SystemSignal {}
 
+  /// Asks a durable actor to end, if it loses nothing by that: see [Eviction].
+  static final class MemoryQuestion extends SystemSignal {
+    final Eviction.Answers answers;
+
+    MemoryQuestion(Eviction.Answers answers) {
+      this.answers = answers;
+    }
+  }
+
   /// A deferred reply of a durable actor. The runtime uses this signal if another thread has called
   /// the `ReplyTo`.
   static final class LateReply extends SystemSignal {

@@ -44,6 +44,7 @@ public final class SystemStorage implements Storage {
   private final Transactions transactions;
   private final Instant openedAt;
   final Queries queries;
+  final Eviction eviction;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
   private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
@@ -54,6 +55,7 @@ public final class SystemStorage implements Storage {
     this.system = system;
     this.store = store;
     var host = new StoreHost(system);
+    this.eviction = new Eviction(host);
     this.durable = new DurableSystem(store, host);
     this.references = host;
     this.transactions = new SystemTransactions(system, store, this, references);
@@ -204,6 +206,7 @@ public final class SystemStorage implements Storage {
 
   /// Begins to load the data of a durable actor that has not started yet. {@return its gate}
   EffectGate load(ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable LeaseGate lease) {
+    eviction.look();
     return new DurableGate(new DurableActor(new DurableCell(cell), type, name, durable), lease);
   }
 

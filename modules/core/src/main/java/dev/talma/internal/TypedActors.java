@@ -290,6 +290,11 @@ final class TypedActors {
     return cell.owner == owner ? Optional.ofNullable(cell.id()) : Optional.empty();
   }
 
+  /// {@return the actors of this system without a parent, among them the named ones}
+  List<ActorCell<?>> running() {
+    return owner.children().list();
+  }
+
   /// {@return the actor that has a name now; null if there is none}
   @Nullable ActorCell<?> holder(String step) {
     return owner.children().byName(step);

@@ -128,6 +128,14 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "An old snapshot lets the tables grow",
             "Let the dump or report end, or end its session. Watch the free space of the disk.");
 
+    /// The heap is nearly full, and too few durable actors can leave it.
+    public static final Kind LOW_MEMORY =
+        new Kind(
+            "low_memory",
+            Severity.DEGRADED,
+            "The heap is nearly full",
+            "Give the process more memory, or find what fills it: actors with timers or monitors stay.");
+
     /// Refuses a name that cannot be the value of a tag.
     public Kind {
       if (!name.matches("[a-z][a-z0-9_]*")) {
@@ -153,7 +161,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           LAGGING_PROJECTION,
           INCOMPLETE_PROJECTION,
           BLOCKED_RETENTION,
-          OLD_SNAPSHOT);
+          OLD_SNAPSHOT,
+          LOW_MEMORY);
     }
   }
 }

@@ -41,6 +41,8 @@ public final class DurableActor implements Steps {
   private final DurableSystem system;
   private volatile Ownership ownership;
 
+  private volatile long lastUse = System.nanoTime();
+
   /// Null until the actor has read the loaded data.
   private @Nullable ActorData data;
 
@@ -129,6 +131,7 @@ public final class DurableActor implements Steps {
     isStarting = true;
     if (data == null) {
       data = ownership.read();
+      committer().forgetLoaded();
     }
   }
 
@@ -218,6 +221,28 @@ public final class DurableActor implements Steps {
     return !ownership.outbox.hasStored() && !data().hasWork() && !isDueWithin(WakeUpTimes.PERIOD);
   }
 
+  /// Called when the actor has handled messages.
+  public void used() {
+    lastUse = System.nanoTime();
+  }
+
+  /// {@return the real time of the last message} Any thread may call this.
+  public long lastUse() {
+    return lastUse;
+  }
+
+  /// Whether the next actor of the name would go on where this one is. An actor that has handled
+  /// messages and has no state may keep its data in local variables. A companion decides itself when
+  /// its actors end.
+  public boolean hasStoredAll() {
+    return data != null
+        && !isStarting
+        && !isBusy()
+        && (!hasHandled || data.state.exists())
+        && type.companion().isEmpty()
+        && !type.alwaysRunning().contains(id.name());
+  }
+
   private boolean isDueWithin(Duration time) {
     Instant soon = system.host.time().now().plus(time);
     return data().reminders.wake().time().filter(soon::isAfter).isPresent();
@@ -289,6 +314,8 @@ public final class DurableActor implements Steps {
     }
     if (hasContent) {
       committer().add(outputs().take());
+    } else {
+      outputs().dropEmpty();
     }
     committer().requireStored();
   }

@@ -50,7 +50,7 @@ public final class ActorData {
       all.add(events);
     }
     Collections.addAll(all, requests, incoming, reminders);
-    this.parts = all;
+    this.parts = List.copyOf(all);
   }
 
   /// {@return the journal} Throws an exception if the type has none.

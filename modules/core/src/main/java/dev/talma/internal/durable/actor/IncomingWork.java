@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.internal.support.Lazy;
+import java.util.Collections;
 import dev.talma.ActorStoppingException;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.internal.durable.commit.Step;
@@ -22,7 +24,7 @@ public final class IncomingWork implements StepPart {
   private final Reminders reminders;
 
   /// The work that the present step has handled completely.
-  private final List<Work> finished = new ArrayList<>();
+  private List<Work> finished = Collections.emptyList();
 
   IncomingWork(
       LoadedActor actor, Deduplicator deduplicator, Requests requests, Reminders reminders) {
@@ -63,6 +65,7 @@ public final class IncomingWork implements StepPart {
 
   /// Called when the actor has handled work completely.
   public void finish(Work work) {
+    finished = Lazy.writable(finished);
     finished.add(work);
   }
 

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.internal.support.Lazy;
+import java.util.Collections;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
@@ -31,24 +33,28 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: only the actor.
 public final class Reminders implements StepPart {
 
+  private static final Comparator<ReminderEntry> BY_TIME =
+      Comparator.comparing(ReminderEntry::time).thenComparing(ReminderEntry::slot);
+
+  private static final Step.Wake NEVER = new Step.Wake(Optional.empty());
+
   private final LoadedActor actor;
   private final ReminderRetries retries;
   private final TimeSource time;
 
   /// All entries, by their slots, with the changes of the present step.
-  private final Map<String, ReminderEntry> entries = new HashMap<>();
+  private Map<String, ReminderEntry> entries = Collections.emptyMap();
 
-  private final NavigableSet<ReminderEntry> byTime =
-      new TreeSet<>(Comparator.comparing(ReminderEntry::time).thenComparing(ReminderEntry::slot));
+  private NavigableSet<ReminderEntry> byTime = Collections.emptyNavigableSet();
 
   /// For each slot that the present step has changed, its entry before the step.
-  private final Map<String, Optional<ReminderEntry>> before = new LinkedHashMap<>();
+  private Map<String, Optional<ReminderEntry>> before = Collections.emptyMap();
 
   /// For each slot, the message that is wanted, and the alarm that delivers it.
-  private final Map<String, Alarm> alarms = new HashMap<>();
+  private Map<String, Alarm> alarms = Collections.emptyMap();
 
   /// The reminders that have stored a part of their effects, and are not finished.
-  private final Map<DueReminder, StoredFailure> begun = new HashMap<>();
+  private Map<DueReminder, StoredFailure> begun = Collections.emptyMap();
 
   /// When the last reminder without a delay was set.
   private Instant lastTime = Instant.MIN;
@@ -143,11 +149,16 @@ public final class Reminders implements StepPart {
   }
 
   private void change(String slot, @Nullable ReminderEntry entry) {
+    before = Lazy.writable(before);
     before.putIfAbsent(slot, Optional.ofNullable(entries.get(slot)));
     replace(slot, entry);
   }
 
   private void replace(String slot, @Nullable ReminderEntry entry) {
+    if (entry != null && entries.isEmpty()) {
+      entries = Lazy.writable(entries);
+      byTime = new TreeSet<>(BY_TIME);
+    }
     ReminderEntry former = entry == null ? entries.remove(slot) : entries.put(slot, entry);
     if (former != null) {
       byTime.remove(former);
@@ -186,6 +197,7 @@ public final class Reminders implements StepPart {
   /// Marks a reminder as partly done, because a step stores a first part of its effects.
   void begin(DueReminder work, Step step) {
     StoredFailure marker = Failures.begun(retries.failureOf(work.entry), time.now());
+    begun = Lazy.writable(begun);
     begun.put(work, marker);
     work.isBegun = true;
     pass(work);
@@ -287,6 +299,7 @@ public final class Reminders implements StepPart {
 
   private void arm(ReminderEntry entry, boolean isFirst) {
     var alarm = new Alarm(new DueReminder(entry), actor.host(), time);
+    alarms = Lazy.writable(alarms);
     alarms.put(entry.slot(), alarm);
     if (isFirst) {
       alarm.cancel();
@@ -310,7 +323,7 @@ public final class Reminders implements StepPart {
     Optional<Instant> first =
         byTime.isEmpty() ? Optional.empty() : Optional.of(byTime.first().time());
     if (begun.isEmpty()) {
-      return new Step.Wake(first);
+      return first.isEmpty() ? NEVER : new Step.Wake(first);
     }
     Instant soon = time.now().plus(WakeUpTimes.AFTER_CRASH);
     return new Step.Wake(first.filter(soon::isAfter).or(() -> Optional.of(soon)));

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.internal.support.Lazy;
+import java.util.Collections;
 import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.ReusedIdException;
@@ -43,18 +45,18 @@ public final class Requests implements StepPart {
   private final HandledIds handled;
 
   /// The requests whose reply the actor has deferred or left to another actor, by id.
-  private final Map<String, Work.Request> pending = new HashMap<>();
+  private Map<String, Work.Request> pending = Collections.emptyMap();
 
   /// The deferred requests that the store does not know yet.
-  private final Set<Work.Request> unrecorded = new LinkedHashSet<>();
+  private Set<Work.Request> unrecorded = Collections.emptySet();
 
   private int purgeAt = PURGE_AT;
 
   /// The first reply to each request in the present step.
-  private final Map<Work.Request, Object> replies = new LinkedHashMap<>();
+  private Map<Work.Request, Object> replies = Collections.emptyMap();
 
   /// The requests that the present step has deferred or forwarded.
-  private final List<Work.Request> postponed = new ArrayList<>();
+  private List<Work.Request> postponed = Collections.emptyList();
 
   public Requests(
       LoadedActor actor,
@@ -177,12 +179,14 @@ public final class Requests implements StepPart {
             || postponed.contains(request)
             || pending.get(request.id()) == request;
     if (isOwn && !request.isClosed) {
+      replies = Lazy.writable(replies);
       replies.putIfAbsent(request, value);
     }
   }
 
   public void postpone(Work.Request request, boolean isForwarded) {
     request.isForwarded = isForwarded;
+    postponed = Lazy.writable(postponed);
     postponed.add(request);
   }
 
@@ -194,8 +198,10 @@ public final class Requests implements StepPart {
     // whether the step has other outputs that must not be repeated
     boolean tells = !own.isEmpty() && !step.outputs.stream().allMatch(Output::isRepeatable);
     for (Work.Request request : postponed) {
+      pending = Lazy.writable(pending);
       pending.put(request.id(), request);
       if (!request.isForwarded && !request.isBegun) {
+        unrecorded = Lazy.writable(unrecorded);
         unrecorded.add(request);
       } else if (request.isBegun && request.forward != null && own.contains(request)) {
         record(
@@ -293,6 +299,7 @@ public final class Requests implements StepPart {
 
   private void forget(Work.Request request) {
     request.isClosed = true;
+    pending = Lazy.writable(pending);
     pending.remove(request.id(), request);
     unrecorded.remove(request);
   }

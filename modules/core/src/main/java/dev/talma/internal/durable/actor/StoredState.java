@@ -129,6 +129,11 @@ public final class StoredState implements StepPart {
     }
   }
 
+  /// Whether there is a state, or the program has deleted it.
+  public boolean exists() {
+    return state != null || isDeleted;
+  }
+
   public Optional<Object> get() {
     unsaved.reads(type);
     isUnread = false;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class Batches {
   static final int MOST_WAITING = 1_000;
 
-  private final Deque<Step> queue = new ArrayDeque<>();
+  private final Deque<Step> queue = new ArrayDeque<>(1);
 
   /// The steps of the batch that is being stored; empty if there is none.
   private List<Step> storing = List.of();

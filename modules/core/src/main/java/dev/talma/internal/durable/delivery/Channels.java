@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.delivery;
 
+import dev.talma.internal.support.Lazy;
+import java.util.Collections;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
@@ -45,17 +47,17 @@ final class Channels {
 
   private final Budget budget;
   private final BiConsumer<Channel, Instant> pause;
-  private final Map<ActorId, Channel> channels = new HashMap<>();
-  private final Map<Long, OutboxEntry.Stored> held = new HashMap<>();
+  private Map<ActorId, Channel> channels = Collections.emptyMap();
+  private Map<Long, OutboxEntry.Stored> held = Collections.emptyMap();
 
   /// The numbers of the handled messages whose deletion is not stored yet.
-  private final Set<Long> confirmed = new HashSet<>();
+  private Set<Long> confirmed = Collections.emptySet();
 
   /// The failures of the messages that are only in the store.
-  private final Map<Long, StoredFailure> failures = new HashMap<>();
+  private Map<Long, StoredFailure> failures = Collections.emptyMap();
 
-  private final SequencedSet<Channel> withGap = new LinkedHashSet<>();
-  private final Set<Channel> withDeferred = new HashSet<>();
+  private Set<Channel> withGap = Collections.emptySet();
+  private Set<Channel> withDeferred = Collections.emptySet();
 
   /// The sum of the [weights][OutboxEntry#weight(StoredMessage)] in memory.
   private long weight;
@@ -138,6 +140,7 @@ final class Channels {
       return hold(entry);
     }
     if (entry.failure != null) {
+      failures = Lazy.writable(failures);
       failures.put(number, entry.failure);
     }
     return null;
@@ -149,8 +152,9 @@ final class Channels {
     if (scan == NONE && !channels.containsKey(to)) {
       return null;
     }
-    Channel channel = channels.computeIfAbsent(to, Channel::new);
+    Channel channel = channelTo(to);
     channel.deferred.add(new OutboxEntry.Unstored(to, output, newest));
+    withDeferred = Lazy.writable(withDeferred);
     withDeferred.add(channel);
     admitDeferred(channel, firstUnread(channel));
     return channel;
@@ -165,6 +169,7 @@ final class Channels {
     }
     if (channel != null && channel.weight >= budget.ofChannel()) {
       channel.gap = number;
+      withGap = Lazy.writable(withGap);
       withGap.add(channel);
       return false;
     }
@@ -182,9 +187,10 @@ final class Channels {
   }
 
   private Channel hold(OutboxEntry.Stored entry) {
-    Channel channel = channels.computeIfAbsent(entry.to, Channel::new);
+    Channel channel = channelTo(entry.to);
     admitDeferred(channel, Math.min(entry.stored.number(), firstUnread(channel)));
     channel.add(entry);
+    held = Lazy.writable(held);
     held.put(entry.stored.number(), entry);
     weigh(channel, OutboxEntry.weight(entry.stored));
     return channel;
@@ -228,7 +234,13 @@ final class Channels {
 
   /// As [#remove], for a message that is still in the store, and must not be read again.
   boolean confirm(Channel channel, OutboxEntry.Stored entry) {
+    confirmed = Lazy.writable(confirmed);
     return remove(channel, entry) && confirmed.add(entry.stored.number());
+  }
+
+  private Channel channelTo(ActorId receiver) {
+    channels = Lazy.writable(channels);
+    return channels.computeIfAbsent(receiver, Channel::new);
   }
 
   /// Called when the store has deleted a confirmed message.
@@ -242,6 +254,7 @@ final class Channels {
 
   void dropIfUnused(Channel channel) {
     if (channel.isUnused()) {
+      channels = Lazy.writable(channels);
       channels.remove(channel.to, channel);
     }
   }
@@ -269,6 +282,7 @@ final class Channels {
       if (isGone.test(failure.number()) || confirmed.contains(failure.number())) {
         ended.end(failure);
       } else if (!held.containsKey(failure.number())) {
+        failures = Lazy.writable(failures);
         failures.put(failure.number(), failure);
       }
     }
@@ -276,7 +290,7 @@ final class Channels {
       entry.isRepeated = true; // another node may have sent it meanwhile
       entry.isParking &= entry.stored.number() > end;
       if (isGone.test(entry.stored.number())) {
-        boolean _ = remove(channels.computeIfAbsent(entry.to, Channel::new), entry);
+        boolean _ = remove(channelTo(entry.to), entry);
       }
     }
     withGap.forEach(channel -> channel.gap = NONE);
@@ -332,10 +346,11 @@ final class Channels {
     if (page.receiver.isEmpty()) {
       return scanned(messages, next, couriers);
     }
-    Channel channel = channels.computeIfAbsent(page.receiver.get(), Channel::new);
+    Channel channel = channelTo(page.receiver.get());
     withGap.remove(channel);
     channel.gap = next > endOfGaps() ? NONE : next;
     if (channel.gap != NONE) {
+      withGap = Lazy.writable(withGap);
       withGap.add(channel); // at the end, so that the channels take turns
     }
     messages.stream().filter(this::isNew).forEach(message -> holdRead(message, couriers));

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.delivery;
 
+import dev.talma.internal.support.Lazy;
+import java.util.Collections;
 import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply;
@@ -34,11 +36,11 @@ public final class Deduplicator {
 
   /// The messages that the actor is handling, has put on hold, or has skipped in a selective
   /// receive.
-  private final Map<String, Work.Message> admitted = new HashMap<>();
+  private Map<String, Work.Message> admitted = Collections.emptyMap();
 
   /// The senders whose last message was known. Their next message may be known, too, even if it
   /// comes for the first time: an erasure marks all waiting messages as handled.
-  private final Set<ActorId> repeating = new HashSet<>();
+  private Set<ActorId> repeating = Collections.emptySet();
 
   /// For an actor that is not durable.
   ///
@@ -66,6 +68,7 @@ public final class Deduplicator {
       boolean mayBeOld = repeating.remove(header.id().sender()) || message.isRepeated();
       Optional<String> known = handled.message(message.id(), mayBeOld);
       if (known.isPresent() && known.get().equals(COMPLETE)) {
+        repeating = Lazy.writable(repeating);
         repeating.add(header.id().sender());
         answer.accept(message.decide(Done.DONE));
         return false;
@@ -84,6 +87,7 @@ public final class Deduplicator {
     }
     message.wasAdmitted = true;
     message.begin();
+    admitted = Lazy.writable(admitted);
     admitted.put(message.id(), message);
     return true;
   }
@@ -136,6 +140,7 @@ public final class Deduplicator {
   /// @param thrown the exception of the handler
   /// @param isInterrupted whether a shutdown, a move or a kill has ended the handler
   public void failed(Work.Message message, Throwable thrown, boolean isInterrupted) {
+    admitted = Lazy.writable(admitted);
     admitted.remove(message.id(), message);
     if (message.isOver()) {
       return;

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.delivery;
 
+import dev.talma.internal.support.Lazy;
+import java.util.Collections;
 import dev.talma.internal.durable.commit.CommitState;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.StoreReader;
@@ -33,10 +35,10 @@ public final class HandledIds {
   private final @Nullable Source source;
 
   /// The last handled ids, the oldest first, with the replies of messages.
-  private final SequencedMap<String, String> recent = new LinkedHashMap<>();
+  private Map<String, String> recent = Collections.emptyMap();
 
   /// The last answer of the store, without the ids that the actor has handled since.
-  private Map<String, Optional<StoreWriter.Found>> answer = new HashMap<>();
+  private Map<String, Optional<StoreWriter.Found>> answer = Collections.emptyMap();
 
   private record Source(ActorHost actor, StoreReader reader) {}
 
@@ -51,9 +53,11 @@ public final class HandledIds {
 
   public void add(String id, String reply) {
     answer.remove(id);
-    recent.putLast(id, reply);
+    recent = Lazy.writable(recent);
+    recent.remove(id);
+    recent.put(id, reply);
     if (recent.size() > MOST_RECENT) {
-      var _ = recent.pollFirstEntry();
+      recent.remove(recent.keySet().iterator().next());
     }
   }
 

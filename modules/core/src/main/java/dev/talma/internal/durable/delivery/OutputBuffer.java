@@ -41,7 +41,8 @@ public final class OutputBuffer {
   private final TimeSource time;
   private final DurableLog log;
 
-  private Step step = new Step();
+  /// Null between two steps, because an idle actor needs none.
+  private @Nullable Step step;
 
   public OutputBuffer(
       ActorId id,
@@ -62,13 +63,23 @@ public final class OutputBuffer {
 
   /// {@return the present step}
   public Step step() {
+    if (step == null) {
+      step = new Step();
+    }
     return step;
+  }
+
+  /// Called after a step that has nothing to store or to send.
+  public void dropEmpty() {
+    if (step != null && step.works.isEmpty() && step.taken.isEmpty() && step.wake == null) {
+      step = null;
+    }
   }
 
   /// Begins the next step. {@return the former one}
   public Step take() {
-    Step former = step;
-    step = new Step();
+    Step former = step();
+    step = null;
     return former;
   }
 
@@ -82,7 +93,7 @@ public final class OutputBuffer {
   ///
   /// @param behind the output must not overtake the stored messages to this actor; null for none
   public void buffer(@Nullable ActorId behind, Output output) {
-    step.outputs.add(behind == null ? output : new InOrder(outbox, behind, output));
+    step().outputs.add(behind == null ? output : new InOrder(outbox, behind, output));
   }
 
   /// Lets an output wait behind the stored messages to a named actor. {@return false if there are
@@ -131,7 +142,7 @@ public final class OutputBuffer {
               new StoredMessage(MessageNumbers.next(isCast), to, now, text.get()),
               courier,
               needsCopy ? reader.translator(receiver).copyMessage(message) : message),
-          step);
+          step());
     }
     return text.isPresent();
   }

@@ -43,6 +43,10 @@ public final class Committer {
 
   private volatile StoreWriter.@Nullable Data loaded;
 
+  // The parts of `loaded` that each commit needs. The write of `head` publishes them.
+  private long epoch;
+  private @Nullable Translator translator;
+
   /// Null before [#begin]. Afterwards, only the one batch that is being stored replaces it.
   private volatile @Nullable StoredHead head;
 
@@ -103,6 +107,8 @@ public final class Committer {
   /// Called when the actor has read the loaded state and reminders, before its first step.
   public void begin(Step.Wake reminder, Translator.@Nullable StateWriter stateWriter) {
     StoreWriter.Data data = loaded();
+    epoch = data.stored().epoch();
+    translator = data.translator();
     head =
         new StoredHead(
             data.stored().revision(),
@@ -111,6 +117,11 @@ public final class Committer {
             data.stored().state().isPresent(),
             data.journal().hasWork(),
             Map.of());
+  }
+
+  /// Called when the actor has read all loaded data. Their text is as large as the state.
+  public void forgetLoaded() {
+    loaded = null;
   }
 
   /// Whether the store may take this actor for one that has ended: see [Store#deleteEmpty].
@@ -300,9 +311,8 @@ public final class Committer {
   }
 
   private void write(Step batch) {
-    StoreWriter.Data data = loaded();
     StoredHead before = Objects.requireNonNull(head);
-    var owned = new Store.Owned(id, data.stored().epoch());
+    var owned = new Store.Owned(id, epoch);
     if (!batch.hasChange()) {
       reportAnswer(writer.check(owned, before.revision()), batch, before);
       return;
@@ -311,7 +321,7 @@ public final class Committer {
         new StoredHead.Timing(host.time().now(), owner.hasUnconfirmed(), writer.adapter.lease());
     StoredHead.Commit commit;
     try {
-      commit = before.commit(batch, owned, type, data.translator(), timing);
+      commit = before.commit(batch, owned, type, Objects.requireNonNull(translator), timing);
     } catch (Throwable unwritable) {
       report(
           new CommitEvent.Refused(

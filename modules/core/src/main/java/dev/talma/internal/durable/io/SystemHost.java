@@ -61,6 +61,9 @@ public interface SystemHost {
   /// Writes a line of the log. A shared thread does not wait for it.
   void log(Runnable line);
 
+  /// Lets unused durable actors end if the heap is nearly full. Never waits.
+  void checkMemory();
+
   /// See [dev.talma.spi.Metrics.Recorder#committed].
   void committed(int changes, boolean succeeded, long nanos);
 

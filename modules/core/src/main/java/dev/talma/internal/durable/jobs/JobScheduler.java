@@ -162,6 +162,7 @@ public final class JobScheduler {
     cleanUp.request();
     writer.storeHealth.look(writer.health());
     check.request();
+    host.checkMemory();
   }
 
   private void run(DueSearch search) {

@@ -1,0 +1,139 @@
+package dev.talma.internal;
+
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.support.HeapWatch;
+import dev.talma.observation.Problem.Kind;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Ends the longest unused durable actors when the heap is nearly full. Each actor decides itself
+/// whether it would lose anything: see [Passivation#leave]. See docs/adr/0122.
+///
+/// *Threading*: any thread may call [#look()]; one background thread at a time does the rest.
+final class Eviction {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final long BETWEEN_LOOKS = Duration.ofMillis(20).toNanos();
+
+  /// One of so many actors leaves in a round.
+  private static final int SHARE = 3;
+
+  /// The end of an actor needs memory, too. So only so many actors are asked at a time.
+  private static final int ASKED = 200;
+
+  /// How long a round waits for answers. An actor that takes longer is busy.
+  private static final long ANSWER_MILLIS = 200;
+
+  /// After so many rounds without relief, the memory is not that of idle actors.
+  private static final int ROUNDS = 3;
+
+  private final StoreHost host;
+  private final HeapWatch heap = new HeapWatch();
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+  private volatile long looked = System.nanoTime();
+
+  /// Whether the last look has found the heap nearly full.
+  private volatile boolean isHigh;
+
+  private int rounds;
+  private boolean isLogged;
+
+  private record Candidate(ActorCell<?> cell, long lastUse) {}
+
+  /// Collects the answers of the actors that were asked together.
+  static final class Answers {
+    private final Semaphore given = new Semaphore(0);
+    private final AtomicInteger leaving = new AtomicInteger();
+
+    void add(boolean leaves) {
+      leaving.addAndGet(leaves ? 1 : 0);
+      given.release();
+    }
+  }
+
+  Eviction(StoreHost host) {
+    this.host = host;
+  }
+
+  /// Called regularly, and whenever the durable actors may need more memory. Never waits.
+  void look() {
+    long now = System.nanoTime();
+    if (now - looked >= BETWEEN_LOOKS) {
+      looked = now;
+      if ((isHigh || HeapWatch.mayBeTight()) && isRunning.compareAndSet(false, true)) {
+        host.inBackground("talma-memory", this::run);
+      }
+    }
+  }
+
+  private void run() {
+    try {
+      HeapWatch.State state = heap.look();
+      isHigh = state != HeapWatch.State.ROOMY;
+      if (!isHigh) {
+        rounds = 0;
+        host.problems().clear(Kind.LOW_MEMORY, "");
+      } else if (state == HeapWatch.State.TIGHT && !host.isClosing()) {
+        makeRoom();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } finally {
+      isRunning.set(false);
+    }
+  }
+
+  private void makeRoom() throws InterruptedException {
+    Queue<Candidate> oldest = candidates();
+    int all = oldest.size();
+    int wanted = Math.ceilDiv(all, SHARE);
+    int left = 0;
+    while (left < wanted && !oldest.isEmpty() && !host.isClosing()) {
+      left += ask(oldest, Math.min(Math.min(ASKED, oldest.size()), wanted - left));
+    }
+    if (left > 0 && !isLogged) {
+      isLogged = true;
+      LOG.info(
+          "The heap is {} % full, so {} unused durable actors have left the memory. Their next messages load them again",
+          heap.percent(), left);
+    }
+    if (++rounds >= ROUNDS || left < Math.max(1, wanted)) {
+      String detail =
+          "The heap is %d %% full after a collection. Only %d of %d durable actors could leave the memory"
+              .formatted(heap.percent(), left, all);
+      host.problems().report(Kind.LOW_MEMORY, "", detail);
+    }
+  }
+
+  private Queue<Candidate> candidates() {
+    Queue<Candidate> oldest = new PriorityQueue<>(Comparator.comparingLong(Candidate::lastUse));
+    long now = System.nanoTime();
+    for (ActorCell<?> cell : host.system().typedActors().running()) {
+      DurableActor durable = DurableGate.of(cell);
+      if (durable != null) {
+        oldest.add(new Candidate(cell, durable.lastUse() - now));
+      }
+    }
+    return oldest;
+  }
+
+  /// {@return how many of the next actors leave}
+  private static int ask(Queue<Candidate> oldest, int count) throws InterruptedException {
+    Answers answers = new Answers();
+    for (int i = 0; i < count; i++) {
+      oldest.remove().cell.deliver(new SystemSignal.MemoryQuestion(answers));
+    }
+    int answered = 0;
+    while (answered < count && answers.given.tryAcquire(ANSWER_MILLIS, TimeUnit.MILLISECONDS)) {
+      answered++;
+    }
+    return answers.leaving.get();
+  }
+}
