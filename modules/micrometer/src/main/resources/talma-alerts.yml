@@ -70,6 +70,18 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "A projection keeps {{ $labels.system }} from deleting old events"
+      - alert: SnapshotIsOld
+        expr: talma_problems{kind="old_snapshot"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "An old snapshot keeps the database of {{ $labels.system }} from removing dead rows"
+      - alert: MemoryIsLow
+        expr: talma_problems{kind="low_memory"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The heap of {{ $labels.system }} is nearly full"
       - alert: AsksFail
         expr: |
           sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled"}[5m]))

@@ -147,6 +147,32 @@ tests:
           - exp_labels: {kind: blocked_retention, system: a, severity: ticket}
             exp_annotations: {summary: "A projection keeps a from deleting old events"}
       - {alertname: RetentionIsBlocked, eval_time: 28m}
+  - name: "SnapshotIsOld: a blip, then a lasting problem"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="old_snapshot",system="a"}'
+        values: '0 1 0 1x10 0x20'
+    alert_rule_test:
+      - {alertname: SnapshotIsOld, eval_time: 1m}
+      - alertname: SnapshotIsOld
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {kind: old_snapshot, system: a, severity: ticket}
+            exp_annotations: {summary: "An old snapshot keeps the database of a from removing dead rows"}
+      - {alertname: SnapshotIsOld, eval_time: 28m}
+  - name: "MemoryIsLow: a blip, then a lasting problem"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="low_memory",system="a"}'
+        values: '0 1 0 1x10 0x20'
+    alert_rule_test:
+      - {alertname: MemoryIsLow, eval_time: 1m}
+      - alertname: MemoryIsLow
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {kind: low_memory, system: a, severity: ticket}
+            exp_annotations: {summary: "The heap of a is nearly full"}
+      - {alertname: MemoryIsLow, eval_time: 28m}
   - name: "AsksFail: cancelled asks do not count"
     interval: 1m
     input_series:

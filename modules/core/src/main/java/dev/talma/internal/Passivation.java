@@ -1,9 +1,9 @@
 package dev.talma.internal;
 
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
+import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.remote.Extension;
@@ -201,7 +201,9 @@ final class Passivation {
   /// selective receive handles the idle question while the question is still in the list.
   private static boolean hasMessage(@Nullable Envelope list) {
     for (Envelope e = list; e != null; e = e.next) {
-      if (!(e instanceof SystemSignal.IdleQuestion || e instanceof SystemSignal.MemoryQuestion || e instanceof Mailbox.Mark)) {
+      if (!(e instanceof SystemSignal.IdleQuestion
+          || e instanceof SystemSignal.MemoryQuestion
+          || e instanceof Mailbox.Mark)) {
         return true;
       }
     }

@@ -68,7 +68,9 @@ public final class WriteLimit {
     } finally {
       timer.cancel();
     }
-    String text = "The connection has not answered a large statement within %d ms".formatted(limit.toMillis());
+    String text =
+        "The connection has not answered a large statement within %d ms"
+            .formatted(limit.toMillis());
     throw new SQLException(text, "08006", new SocketTimeoutException(text));
   }
 

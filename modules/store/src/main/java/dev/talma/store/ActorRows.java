@@ -228,7 +228,8 @@ final class ActorRows {
   }
 
   /// See [Store#due].
-  static List<ActorId> due(Session session, OldSnapshots snapshots, String type, Instant until, int limit)
+  static List<ActorId> due(
+      Session session, OldSnapshots snapshots, String type, Instant until, int limit)
       throws SQLException {
     List<ActorId> due = new ArrayList<>();
     Instant from = snapshots.earliestWake(type);

@@ -138,14 +138,18 @@ final class AdminRows {
   }
 
   /// See [StoreAdmin#backlog].
-  static Backlog backlog(Session session, OldSnapshots snapshots, Set<String> types, Instant overdue) throws SQLException {
+  static Backlog backlog(
+      Session session, OldSnapshots snapshots, Set<String> types, Instant overdue)
+      throws SQLException {
     var backlog = new Backlog(new HashMap<>(), new HashMap<>(), new HashMap<>());
     session.read(
         PARKED,
         row -> put(backlog.parked(), row.getString(1), row.getLong(2)),
         "," + String.join(",", types) + ",");
     Rows rows = new Rows("type text", "since timestamptz", "overdue timestamptz", "label text");
-    types.forEach(type -> rows.add(type, Texts.kept(snapshots.earliestWake(type)), overdue, StoreAdmin.STUCK));
+    types.forEach(
+        type ->
+            rows.add(type, Texts.kept(snapshots.earliestWake(type)), overdue, StoreAdmin.STUCK));
     session.read(
         LATE,
         rows,

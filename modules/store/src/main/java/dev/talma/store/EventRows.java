@@ -209,7 +209,8 @@ final class EventRows implements EventStore {
   @Override
   public long head(String type) {
     tables.require(type);
-    boolean hasMore = sessions.read("order events", session -> !unnumbered(session, type, false).isEmpty());
+    boolean hasMore =
+        sessions.read("order events", session -> !unnumbered(session, type, false).isEmpty());
     while (hasMore) {
       hasMore = sessions.write("order events", session -> number(session, type)) == BATCHES;
     }

@@ -54,7 +54,8 @@ final class IdFloor {
   }
 
   /// @param writers the transactions that may still commit ids up to that of the sequence
-  private record State(long floor, Sequence sequence, Set<String> writers, long looked, long full) {}
+  private record State(
+      long floor, Sequence sequence, Set<String> writers, long looked, long full) {}
 
   private final String sequenceSql;
   private final String writersSql;

@@ -253,14 +253,18 @@ final class IndexRows implements IndexStore {
   public void markFilled(String type, String index) {
     if (needsScan(type, index)) {
       int _ =
-          sessions.write("fill an index", session -> Marks.INDEX.write(session, type, index, FILLED));
+          sessions.write(
+              "fill an index", session -> Marks.INDEX.write(session, type, index, FILLED));
     }
   }
 
   @Override
   public boolean needsScan(String type, String index) {
     tables.require(type);
-    return sessions.read("read an index", session -> Marks.INDEX.read(session, type, index)).orElse(BYPASSED) != FILLED;
+    return sessions
+            .read("read an index", session -> Marks.INDEX.read(session, type, index))
+            .orElse(BYPASSED)
+        != FILLED;
   }
 
   /// Marks the filled indexes that a process does not know, as after a rollback.

@@ -22,7 +22,12 @@ final class JdbcAdmin implements StoreAdmin {
   private final OldSnapshots snapshots;
   private final Runnable closing;
 
-  private JdbcAdmin(Sessions reads, Sessions writes, BooleanSupplier hasTables, OldSnapshots snapshots, Runnable closing) {
+  private JdbcAdmin(
+      Sessions reads,
+      Sessions writes,
+      BooleanSupplier hasTables,
+      OldSnapshots snapshots,
+      Runnable closing) {
     this.reads = reads;
     this.writes = writes;
     this.hasTables = hasTables;

@@ -1,8 +1,5 @@
 package dev.talma.store;
 
-import dev.talma.jdbc.Vacuumed;
-import java.util.concurrent.CompletionStage;
-import dev.talma.jdbc.Migrating;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
@@ -26,7 +23,9 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.jdbc.Migrating;
 import dev.talma.jdbc.Replicated;
+import dev.talma.jdbc.Vacuumed;
 import dev.talma.store.Session.Mode;
 import dev.talma.store.Sessions.Patience;
 import java.time.Duration;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -275,7 +275,8 @@ final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
     }
     tables.require(type);
     return sessions.read(
-        "read which actors have to run", session -> ActorRows.due(session, snapshots, type, until, limit));
+        "read which actors have to run",
+        session -> ActorRows.due(session, snapshots, type, until, limit));
   }
 
   private boolean hasTables() {

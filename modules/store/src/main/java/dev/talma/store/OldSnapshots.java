@@ -59,7 +59,10 @@ final class OldSnapshots {
         OLDEST,
         row ->
             read[0] =
-                new Look(row.getLong(1), Objects.toString(row.getString(2), ""), String.valueOf(row.getString(3))));
+                new Look(
+                    row.getLong(1),
+                    Objects.toString(row.getString(2), ""),
+                    String.valueOf(row.getString(3))));
     Look look = read[0];
     if (beginning == null || !beginning.held.equals(look.held)) {
       beginning = new Beginning(look.held, Math.min(deadRows, look.deadRows), now);
@@ -73,7 +76,10 @@ final class OldSnapshots {
     }
     return Optional.of(
         "The database cannot remove %d dead rows of the store, because %s has held a snapshot for at least %d s"
-            .formatted(kept, PlainText.of(look.holder), Duration.between(beginning.time, now).toSeconds()));
+            .formatted(
+                kept,
+                PlainText.of(look.holder),
+                Duration.between(beginning.time, now).toSeconds()));
   }
 
   boolean hurts() {
@@ -83,7 +89,9 @@ final class OldSnapshots {
   /// {@return the earliest wake-up time that a search of a type has to look at}
   Instant earliestWake(String type) {
     Front front = fronts.get(type);
-    return front == null || System.nanoTime() - front.full > OVERLAP.toNanos() ? Instant.MIN : front.time;
+    return front == null || System.nanoTime() - front.full > OVERLAP.toNanos()
+        ? Instant.MIN
+        : front.time;
   }
 
   /// Called after a search.
@@ -93,7 +101,10 @@ final class OldSnapshots {
   void searched(String type, Instant from, Instant first) {
     if (hurts) {
       var next = new Front(Texts.kept(first).minus(OVERLAP), System.nanoTime());
-      fronts.merge(type, next, (last, _) -> from.equals(Instant.MIN) ? next : new Front(next.time, last.full));
+      fronts.merge(
+          type,
+          next,
+          (last, _) -> from.equals(Instant.MIN) ? next : new Front(next.time, last.full));
     }
   }
 }

@@ -1,11 +1,11 @@
 package dev.talma.store;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
 import dev.talma.durable.UnreadableStateException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Knows which types a system runs, and finds or creates their tables before the first use.

@@ -1,11 +1,11 @@
 package dev.talma.store;
 
-import dev.talma.jdbc.WriteLimit;
-import java.sql.SQLWarning;
 import dev.talma.jdbc.CommitWarnings;
+import dev.talma.jdbc.WriteLimit;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,8 +46,7 @@ final class PostgresSession extends Session {
   static final String PLANNED = "/* planned */ ";
 
   /// Ends [#KEEP_PLAN] for the further statements of a transaction.
-  private static final String PLAN_AS_USUAL =
-      "set_config('plan_cache_mode', null, true)";
+  private static final String PLAN_AS_USUAL = "set_config('plan_cache_mode', null, true)";
 
   private final Postgres postgres;
   private final PostgresSettings settings;
@@ -179,7 +178,9 @@ final class PostgresSession extends Session {
   /// is known to have a short answer.
   private Duration longestCall(long size) {
     Duration users = Duration.ofMillis(networkTimeout);
-    return users.compareTo(silence()) > 0 || (networkTimeout > 0 && size > LARGE) ? users : silence();
+    return users.compareTo(silence()) > 0 || (networkTimeout > 0 && size > LARGE)
+        ? users
+        : silence();
   }
 
   @Override

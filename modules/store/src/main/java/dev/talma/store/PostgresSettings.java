@@ -1,7 +1,5 @@
 package dev.talma.store;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import dev.talma.jdbc.CommitWarnings;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -10,6 +8,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a transaction of the store sets, given the user's settings on the server.
 ///

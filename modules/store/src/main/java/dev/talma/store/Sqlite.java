@@ -118,7 +118,8 @@ final class Sqlite implements Database {
       case "batch" -> "r.id";
       case "oldKeys" -> "$keys";
       case "own" -> "instr(?, ',' || type || ',') > 0";
-      case "lock", "impatient", "brief", "writable" -> "select 1"; // only one transaction writes at a time
+      case "lock", "impatient", "brief", "writable" ->
+          "select 1"; // only one transaction writes at a time
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
           """

@@ -1,13 +1,13 @@
 package dev.talma.store;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Creates and changes the tables of a store, by numbered migrations. All missing migrations run in
 /// one transaction, under a lock. So a kill leaves the former tables, and of two processes that
@@ -201,7 +201,8 @@ final class Tables {
   /// {@return a script for PostgreSQL that applies all migrations} It also runs on tables that
   /// have some or all of them.
   static String script(UnaryOperator<String> words) {
-    return Session.translated(words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\n" + IDENTITY + ";\ncommit;\n");
+    return Session.translated(
+        words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\n" + IDENTITY + ";\ncommit;\n");
   }
 
   private static String after(int applied) {

@@ -59,7 +59,10 @@ class AgedStoreTest {
               .filter(it -> !it.getKey().contains(SAMPLE))
               // an index gets one more level, and the rows of a result lie on more pages
               .filter(it -> it.getValue() > 2 * small.getOrDefault(it.getKey(), 0.0) + 20)
-              .map(it -> "%n%.0f buffers, not %.0f, %s".formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
+              .map(
+                  it ->
+                      "%n%.0f buffers, not %.0f, %s"
+                          .formatted(it.getValue(), small.get(it.getKey()), it.getKey()))
               .sorted()
               .toList());
     }
@@ -97,20 +100,29 @@ class AgedStoreTest {
         .replaceAll("\\$?\\b\\d+\\b|'[^']*'|\\b(null|true|false)\\b", "?");
   }
 
-  private void measure(String situation, EachCall calls, PGSimpleDataSource source, Map<String, Double> costs)
+  private void measure(
+      String situation, EachCall calls, PGSimpleDataSource source, Map<String, Double> costs)
       throws SQLException {
     for (int group : List.of(1, 20)) {
       Sql.run(source, "select pg_stat_statements_reset()");
       calls.run(++round, group);
-      String own = " from pg_stat_statements as s where query like '%talma\\_%' and query not like '%pg\\_%'";
+      String own =
+          " from pg_stat_statements as s where query like '%talma\\_%' and query not like '%pg\\_%'";
       String buffers = "(shared_blks_hit + shared_blks_read)::float / calls";
       for (String row : Sql.run(source, "select " + buffers + " || ' ' || query" + own)) {
-        String[] parts = row.replace(source.getCurrentSchema().split(",", 2)[0] + ".", "").split(" ", 2);
+        String[] parts =
+            row.replace(source.getCurrentSchema().split(",", 2)[0] + ".", "").split(" ", 2);
         String key = "%s, in groups of %d: %s".formatted(situation, group, shortened(parts[1]));
         costs.merge(key, Double.valueOf(parts[0]), Math::max);
       }
       // PostgreSQL has this column from version 15 on
-      assertEquals(List.of(), Sql.run(source, "select query" + own + " and to_jsonb(s) ->> 'jit_functions' <> '0' and query not like 'insert%inbox%'"));
+      assertEquals(
+          List.of(),
+          Sql.run(
+              source,
+              "select query"
+                  + own
+                  + " and to_jsonb(s) ->> 'jit_functions' <> '0' and query not like 'insert%inbox%'"));
     }
   }
 }

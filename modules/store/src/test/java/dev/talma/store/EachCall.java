@@ -49,7 +49,10 @@ final class EachCall implements References {
   private static final Instant OLD = NOW.minus(Duration.ofDays(40));
   private static final int PAGE = 10;
   private static final ActorType<String> TYPE =
-      ActorType.of("account", String.class, () -> Actor.<String, Integer>stateful(() -> 0, (n, _, _) -> n))
+      ActorType.of(
+              "account",
+              String.class,
+              () -> Actor.<String, Integer>stateful(() -> 0, (n, _, _) -> n))
           .withState(Integer.class)
           .durable();
 
@@ -71,7 +74,9 @@ final class EachCall implements References {
   }
 
   private <T> T noting(Class<T> api, T real) {
-    Stream.of(api.getMethods()).map(Method::getName).forEach(it -> uncalled.add(api.getSimpleName() + "." + it));
+    Stream.of(api.getMethods())
+        .map(Method::getName)
+        .forEach(it -> uncalled.add(api.getSimpleName() + "." + it));
     return api.cast(
         Proxy.newProxyInstance(
             api.getClassLoader(),
@@ -108,7 +113,9 @@ final class EachCall implements References {
   }
 
   private static List<ActorId> named(String type, int round, int size) {
-    return IntStream.range(0, size).mapToObj(i -> new ActorId(type, "z" + round + "-" + i)).toList();
+    return IntStream.range(0, size)
+        .mapToObj(i -> new ActorId(type, "z" + round + "-" + i))
+        .toList();
   }
 
   private void start() {
@@ -139,7 +146,8 @@ final class EachCall implements References {
       }
       var journal =
           step < 3
-              ? new JournalChange(false, List.of(new JournalEntry(step, "step", "1")), Optional.of("RUNNING"), true)
+              ? new JournalChange(
+                  false, List.of(new JournalEntry(step, "step", "1")), Optional.of("RUNNING"), true)
               : new JournalChange(true, List.of(), Optional.empty(), false);
       var entries = new Remarks(List.of(), List.of(), Map.of(), Optional.of(journal));
       var stored = Collections.nCopies(actors.size(), StoreFixture.STORED);
@@ -172,7 +180,19 @@ final class EachCall implements References {
   private Remarks remarks(int step, ActorId actor) {
     String id = actor.name();
     var parked =
-        new StoredFailure(id, actor, actor, Optional.empty(), 1, NOW, "1", StoredFailure.Status.PARKED, 1, 0, NOW, "error");
+        new StoredFailure(
+            id,
+            actor,
+            actor,
+            Optional.empty(),
+            1,
+            NOW,
+            "1",
+            StoredFailure.Status.PARKED,
+            1,
+            0,
+            NOW,
+            "error");
     return step == 3
         ? Remarks.none()
         : new Remarks(

@@ -74,14 +74,17 @@ class OldSnapshotTest extends StoreFixture {
     Sql.run(source, "select public.pg_stat_statements_reset()");
     poll.run();
     String sql =
-        "select sum(shared_blks_hit + shared_blks_read) from public.pg_stat_statements where query like '%from " + table + " %'";
+        "select sum(shared_blks_hit + shared_blks_read) from public.pg_stat_statements where query like '%from "
+            + table
+            + " %'";
     return Long.parseLong(Sql.run(source, sql).getFirst());
   }
 
   /// Polls until the store has looked at the writers of a table several times.
   private void pollForAWhile(Runnable poll) throws SQLException {
     Sql.run(source, "select public.pg_stat_statements_reset()");
-    String looks = "select 1 from public.pg_stat_statements where query like '%pg_locks%mode =%' and calls >= 3";
+    String looks =
+        "select 1 from public.pg_stat_statements where query like '%pg_locks%mode =%' and calls >= 3";
     Await.until(
         "the store has looked three times",
         () -> {
@@ -104,7 +107,8 @@ class OldSnapshotTest extends StoreFixture {
 
   @Test
   void pollsFindLowIdThatCommitsLate() throws SQLException {
-    try (Connection late = inTransaction(BATCHES.formatted(1) + "; " + MESSAGES.formatted("ann", 1))) {
+    try (Connection late =
+        inTransaction(BATCHES.formatted(1) + "; " + MESSAGES.formatted("ann", 1))) {
       Sql.run(source, BATCHES.formatted(5));
       Sql.run(source, MESSAGES.formatted("bob", 5) + "; delete from talma_inbox");
       pollForAWhile(() -> assertEquals(5, store.events().head("account")));
@@ -124,7 +128,8 @@ class OldSnapshotTest extends StoreFixture {
     Runnable search = () -> assertEquals(List.of(), store.due("account", NOW, 10));
     try (Connection dump = inTransaction("select 1")) {
       assertEquals(Optional.empty(), watched.oldSnapshot(NOW));
-      assertEquals(Optional.empty(), watched.oldSnapshot(NOW.plusSeconds(60)), "it does no harm yet");
+      assertEquals(
+          Optional.empty(), watched.oldSnapshot(NOW.plusSeconds(60)), "it does no harm yet");
       Sql.run(source, "update talma_state set wake = null");
       int[] minutes = {1};
       String text =

@@ -59,8 +59,7 @@ class StandbyTest extends StoreFixture {
     primary.restartAfterKill();
     store = open();
     Await.until(
-        "commits wait",
-        () -> waits(inBackground(() -> sql("insert into probe values (1)"))));
+        "commits wait", () -> waits(inBackground(() -> sql("insert into probe values (1)"))));
     endWait("terminate");
   }
 
@@ -87,8 +86,7 @@ class StandbyTest extends StoreFixture {
     String process = sql("select pid" + WAITING).getFirst();
     String start = sql("select query_start" + WAITING).getFirst();
     assertEquals(List.of("t"), sql("select pg_%s_backend(%s)".formatted(how, process)));
-    Await.until(
-        "the wait has ended", () -> !sql("select query_start" + WAITING).contains(start));
+    Await.until("the wait has ended", () -> !sql("select query_start" + WAITING).contains(start));
   }
 
   private void assertNeverAnswered(String what, Supplier<?> call) {

@@ -20,20 +20,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EvictionTest {
   @ParameterizedTest
   @CsvSource({"Serial, cluster", "G1, alone"})
-  void unusedActorsLeaveFullHeapIfTheyLoseNothing(String collector, String kind, @TempDir Path folder)
-      throws Exception {
+  void unusedActorsLeaveFullHeapIfTheyLoseNothing(
+      String collector, String kind, @TempDir Path folder) throws Exception {
     Map<String, String> options =
         Map.of("-Xmx256m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:+Use" + collector + "GC");
     List<String> command =
         JavaProcess.command(
-                System.getProperty("java.class.path"), SmallHeapProcess.class, folder.resolve("store.db").toString(), kind)
+                System.getProperty("java.class.path"),
+                SmallHeapProcess.class,
+                folder.resolve("store.db").toString(),
+                kind)
             .stream()
             .map(word -> options.getOrDefault(word, word))
             .toList();
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
       String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-      assertTrue(output.contains(SmallHeapProcess.DONE) && !output.contains("OutOfMemoryError"), output);
+      assertTrue(
+          output.contains(SmallHeapProcess.DONE) && !output.contains("OutOfMemoryError"), output);
     } finally {
       process.destroyForcibly().onExit().join();
     }

@@ -1,9 +1,5 @@
 package dev.talma.durable;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,9 +14,13 @@ import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,7 +135,8 @@ class PostgresCostsTest {
             .formatted(rows));
     AtomicInteger scans = new AtomicInteger();
     AtomicInteger pages = new AtomicInteger();
-    try (var system = ActorSystem.create("costs", s -> s.withStore(counting(scans, pages)).withTypes(indexed))) {
+    try (var system =
+        ActorSystem.create("costs", s -> s.withStore(counting(scans, pages)).withTypes(indexed))) {
       Await.until("the comparison has begun", () -> pages.get() > 0);
       assertEquals(0, scans.get());
       assertEquals(List.of("z"), system.find(indexed, text, "old", "", 9));
@@ -143,8 +144,10 @@ class PostgresCostsTest {
     try (var system = open()) {
       assertEquals("old", system.actor(NOTE, "z").ask(new Put("new")));
     }
-    try (var system = ActorSystem.create("costs", s -> s.withStore(counting(scans, pages)).withTypes(indexed))) {
-      Await.until("the last state has its key", () -> !system.find(indexed, text, "new", "", 9).isEmpty());
+    try (var system =
+        ActorSystem.create("costs", s -> s.withStore(counting(scans, pages)).withTypes(indexed))) {
+      Await.until(
+          "the last state has its key", () -> !system.find(indexed, text, "new", "", 9).isEmpty());
       assertTrue(scans.get() > 0);
     }
   }
@@ -161,7 +164,9 @@ class PostgresCostsTest {
     return proxy(
         Store.class,
         (_, method, arguments) ->
-            method.getName().equals("indexes") ? proxy(IndexStore.class, counter) : method.invoke(real, arguments));
+            method.getName().equals("indexes")
+                ? proxy(IndexStore.class, counter)
+                : method.invoke(real, arguments));
   }
 
   private static <T> T proxy(Class<T> api, InvocationHandler handler) {

@@ -73,7 +73,11 @@ final class SmallHeapProcess {
       var process =
           new SmallHeapProcess(
               args[1].equals("cluster")
-                  ? Cluster.join(c -> c.withTiming(Timing.wan()).withTypes(PAGE).withSystem(s -> s.withStore(store)))
+                  ? Cluster.join(
+                      c ->
+                          c.withTiming(Timing.wan())
+                              .withTypes(PAGE)
+                              .withSystem(s -> s.withStore(store)))
                   : ActorSystem.create("small", s -> s.withStore(store).withTypes(PAGE)));
       process.useManyNames();
       process.fillHeapWithOtherData();
@@ -121,7 +125,8 @@ final class SmallHeapProcess {
         () -> {
           int _ = visit("busy");
           System.gc();
-          long room = runtime.maxMemory() * 83 / 100 - (runtime.totalMemory() - runtime.freeMemory());
+          long room =
+              runtime.maxMemory() * 83 / 100 - (runtime.totalMemory() - runtime.freeMemory());
           for (long i = 0; i < room / 2 / 10_000; i++) {
             ballast.add(new byte[10_000]);
           }
@@ -140,6 +145,7 @@ final class SmallHeapProcess {
   }
 
   private boolean isReported() {
-    return system.problems().now().stream().anyMatch(it -> it.kind().equals(Problem.Kind.LOW_MEMORY));
+    return system.problems().now().stream()
+        .anyMatch(it -> it.kind().equals(Problem.Kind.LOW_MEMORY));
   }
 }

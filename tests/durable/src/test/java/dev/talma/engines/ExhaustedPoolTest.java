@@ -1,6 +1,5 @@
 package dev.talma.engines;
 
-import com.zaxxer.hikari.util.Credentials;
 import static dev.talma.engines.Nodes.LONG;
 import static dev.talma.engines.PostgresEngineTest.on;
 import static dev.talma.engines.PostgresEngineTest.run;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.metrics.IMetricsTracker;
+import com.zaxxer.hikari.util.Credentials;
 import dev.talma.cluster.Cluster;
 import dev.talma.jdbc.PoolBypass;
 import dev.talma.store.Stores;

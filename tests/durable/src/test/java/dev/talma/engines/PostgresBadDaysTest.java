@@ -1,7 +1,5 @@
 package dev.talma.engines;
 
-import java.sql.Statement;
-import java.sql.Connection;
 import static dev.talma.engines.Nodes.LONG;
 import static dev.talma.engines.PostgresEngineTest.on;
 import static dev.talma.engines.PostgresEngineTest.run;
@@ -25,6 +23,8 @@ import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -169,7 +169,8 @@ class PostgresBadDaysTest {
       Cluster older = nodes.get(0);
       Set<String> _ = expect(1, older, DURABLE);
       run(source, "delete from talma_migration where number = 5");
-      statement.execute("set application_name = pg_dump; begin; lock talma_entry in access share mode");
+      statement.execute(
+          "set application_name = pg_dump; begin; lock talma_entry in access share mode");
       Cluster newer = nodes.join(UnaryOperator.identity());
       Await.until(
           "the new node names the dump",
@@ -195,7 +196,9 @@ class PostgresBadDaysTest {
             "the lease has lapsed",
             LONG,
             () -> {
-              run(source, "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'");
+              run(
+                  source,
+                  "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'");
               return problems(nodes.get(0), Kind.NO_QUORUM).toString().contains("canceling");
             });
       }

@@ -1,11 +1,11 @@
 package dev.talma.internal.support;
 
-import java.util.List;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.lang.management.MemoryUsage;
+import java.util.List;
 
 /// Tells whether the heap is nearly full of live objects. It only reads what the collector has
 /// measured, and starts no collection.

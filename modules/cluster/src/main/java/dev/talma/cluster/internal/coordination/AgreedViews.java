@@ -1,6 +1,5 @@
 package dev.talma.cluster.internal.coordination;
 
-import java.util.concurrent.CompletionStage;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
@@ -9,7 +8,6 @@ import dev.talma.cluster.internal.agreement.Founders;
 import dev.talma.cluster.internal.agreement.Message;
 import dev.talma.cluster.internal.agreement.MessageFormat;
 import dev.talma.cluster.internal.agreement.Report;
-import dev.talma.cluster.internal.agreement.Rules;
 import dev.talma.cluster.internal.agreement.StoreAgreement;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.link.NodeLog;
@@ -28,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;

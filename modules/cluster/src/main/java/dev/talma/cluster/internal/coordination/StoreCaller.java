@@ -1,6 +1,5 @@
 package dev.talma.cluster.internal.coordination;
 
-import java.util.Optional;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Command;
 import dev.talma.cluster.internal.agreement.StoreAgreement;
@@ -9,6 +8,7 @@ import dev.talma.cluster.internal.agreement.ViewStore;
 import dev.talma.codec.format.MalformedException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;

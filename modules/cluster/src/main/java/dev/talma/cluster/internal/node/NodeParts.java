@@ -1,6 +1,5 @@
 package dev.talma.cluster.internal.node;
 
-import dev.talma.jdbc.Migrating;
 import dev.talma.ActorType;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.ClusterSettings;
@@ -41,6 +40,7 @@ import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.codec.format.Schema;
 import dev.talma.durable.Store;
+import dev.talma.jdbc.Migrating;
 import dev.talma.observation.Problem;
 import dev.talma.remote.Gateway;
 import java.io.IOException;

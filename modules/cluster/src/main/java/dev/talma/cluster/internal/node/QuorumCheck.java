@@ -1,13 +1,13 @@
 package dev.talma.cluster.internal.node;
 
-import dev.talma.spi.PlainText;
-import java.util.Optional;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.observation.Problem.Kind;
 import dev.talma.observation.Problems;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Reports the problem [Kind#NO_QUORUM] while named actors cannot run. A starting node first gets
 /// some time to join.
@@ -53,7 +53,8 @@ final class QuorumCheck {
     }
     Optional<String> failure = parts.views.failure();
     if (failure.isPresent() && !routing.isValid()) {
-      return "It cannot renew its lease in the database of its cluster: " + PlainText.of(failure.get());
+      return "It cannot renew its lease in the database of its cluster: "
+          + PlainText.of(failure.get());
     }
     if (routing.owners().isEmpty()) {
       return "It is no member of a cluster yet"

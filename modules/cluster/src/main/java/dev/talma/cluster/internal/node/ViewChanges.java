@@ -1,12 +1,12 @@
 package dev.talma.cluster.internal.node;
 
-import dev.talma.spi.PlainText;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Origin;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.coordination.AgreedViews;
 import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.spi.PlainText;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,10 +1,5 @@
 package dev.talma.cluster.internal.postgres;
 
-import dev.talma.jdbc.WriteLimit;
-import java.util.Optional;
-import java.sql.Connection;
-import java.sql.SQLWarning;
-import dev.talma.jdbc.CommitWarnings;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Command;
 import dev.talma.cluster.internal.agreement.Report;
@@ -13,16 +8,21 @@ import dev.talma.cluster.internal.agreement.StoredFormat;
 import dev.talma.cluster.internal.agreement.Table;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.agreement.ViewStore;
+import dev.talma.jdbc.CommitWarnings;
+import dev.talma.jdbc.WriteLimit;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /// Keeps the [Table] of a cluster in two tables of PostgreSQL: one row for the view, and one row
@@ -63,7 +63,8 @@ public final class PostgresViews implements ViewStore {
       """
       (select set_config('lock_timeout', '1s', true) || case current_setting('synchronous_commit') \
       when 'off' then set_config('synchronous_commit', 'on', true) else '' end || %s) is not null\
-      """.formatted(CommitWarnings.SHOW);
+      """
+          .formatted(CommitWarnings.SHOW);
 
   /// Returns whether the node has to create the tables. It uses tables in a later schema of the
   /// search path only if it may not create its own.
@@ -132,7 +133,8 @@ public final class PostgresViews implements ViewStore {
   /// Fails if no standby has the write. A failover could undo it, and give away a lease that runs.
   private void write(Statement statement, String sql) throws SQLException {
     boolean _ =
-        WriteLimit.execute(statement.getConnection(), sql.length(), timeout, () -> statement.execute(sql));
+        WriteLimit.execute(
+            statement.getConnection(), sql.length(), timeout, () -> statement.execute(sql));
     Optional<SQLWarning> warning = CommitWarnings.of(statement);
     if (warning.isPresent() && hasStandby(statement.getConnection())) {
       throw warning.get();

@@ -1,8 +1,8 @@
 package dev.talma.cluster.internal.transport;
 
-import java.time.Duration;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
+import java.time.Duration;
 
 /// A connection with another node (the *peer*), from the end of the handshake to the end of the
 /// connection. Frames of one lane arrive in the order of sending. If the connection is lost, a new

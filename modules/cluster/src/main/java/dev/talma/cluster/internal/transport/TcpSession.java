@@ -1,6 +1,5 @@
 package dev.talma.cluster.internal.transport;
 
-import java.time.Duration;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import io.netty.buffer.ByteBuf;
@@ -9,6 +8,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;

@@ -208,10 +208,10 @@ final class MemoryFabric implements AutoCloseable {
         result.completeExceptionally(new ConnectException("Connection refused: " + to));
       } else if (new Pipe(this, other, relay).isCut()) {
         if (hasTimeouts) {
-        thread.schedule(
-            () -> result.completeExceptionally(new IOException("Timed out: " + to)),
-            SILENCE.toMillis(),
-            TimeUnit.MILLISECONDS);
+          thread.schedule(
+              () -> result.completeExceptionally(new IOException("Timed out: " + to)),
+              SILENCE.toMillis(),
+              TimeUnit.MILLISECONDS);
         }
       } else {
         Pipe pipe = pipes.get(other.self);

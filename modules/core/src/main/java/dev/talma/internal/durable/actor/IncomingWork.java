@@ -1,15 +1,14 @@
 package dev.talma.internal.durable.actor;
 
-import dev.talma.internal.support.Lazy;
-import java.util.Collections;
 import dev.talma.ActorStoppingException;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.delivery.Deduplicator;
+import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 

@@ -1,7 +1,5 @@
 package dev.talma.internal.durable.actor;
 
-import dev.talma.internal.support.Lazy;
-import java.util.Collections;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
@@ -11,13 +9,14 @@ import dev.talma.internal.durable.delivery.RetryDecision;
 import dev.talma.internal.durable.io.ErrorTexts;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.support.Lazy;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;

@@ -1,7 +1,5 @@
 package dev.talma.internal.durable.actor;
 
-import dev.talma.internal.support.Lazy;
-import java.util.Collections;
 import dev.talma.durable.RepeatedFailure;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.ReusedIdException;
@@ -12,15 +10,13 @@ import dev.talma.internal.durable.delivery.HandledIds;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.ErrorTexts;
 import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Forward;
 import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,23 +1,21 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.internal.support.Lazy;
-import java.util.Collections;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Output;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;

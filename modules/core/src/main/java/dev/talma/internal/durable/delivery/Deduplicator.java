@@ -1,20 +1,18 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.internal.support.Lazy;
-import java.util.Collections;
 import dev.talma.Done;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

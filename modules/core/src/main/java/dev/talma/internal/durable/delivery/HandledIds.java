@@ -1,21 +1,18 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.internal.support.Lazy;
-import java.util.Collections;
 import dev.talma.internal.durable.commit.CommitState;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.StoreReader;
 import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Work;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

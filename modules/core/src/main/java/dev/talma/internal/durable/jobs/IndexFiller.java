@@ -66,7 +66,8 @@ final class IndexFiller {
     Instant now = host.time().now();
     boolean isDue = changes != knownChanges || !now.isBefore(next);
     if (isDue) {
-      if (type.indexes().stream().anyMatch(it -> call(store -> store.needsScan(type.name(), it.name())))) {
+      if (type.indexes().stream()
+          .anyMatch(it -> call(store -> store.needsScan(type.name(), it.name())))) {
         scansUntil = now.plus(DEPLOY);
       }
       boolean areFilled = !now.isBefore(scansUntil) || fillAll();

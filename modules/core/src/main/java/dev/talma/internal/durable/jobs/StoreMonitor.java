@@ -1,12 +1,12 @@
 package dev.talma.internal.durable.jobs;
 
-import dev.talma.jdbc.Vacuumed;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
 import dev.talma.internal.durable.io.StoreHealth;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.jdbc.Vacuumed;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
