@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.HeapWatch;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
@@ -116,10 +115,7 @@ final class Eviction {
     Queue<Candidate> oldest = new PriorityQueue<>(Comparator.comparingLong(Candidate::lastUse));
     long now = System.nanoTime();
     for (ActorCell<?> cell : host.system().typedActors().running()) {
-      DurableActor durable = DurableGate.of(cell);
-      if (durable != null) {
-        oldest.add(new Candidate(cell, durable.lastUse() - now));
-      }
+      cell.steps().lastUse().ifPresent(time -> oldest.add(new Candidate(cell, time - now)));
     }
     return oldest;
   }

@@ -3,7 +3,6 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.remote.Extension;
@@ -95,7 +94,7 @@ final class Passivation {
 
   /// Remembers an ask by `askAsync`. The asker is not idle while the ask has no outcome.
   static void asked(@Nullable ActorCell<?> asker, PendingAsk ask) {
-    if (asker != null && (of(asker) != null || DurableGate.of(asker) != null)) {
+    if (asker != null && (of(asker) != null || asker.steps().lastUse().isPresent())) {
       asker.resources().askedAsync(ask);
     }
   }
@@ -104,8 +103,8 @@ final class Passivation {
   ///
   /// @param handled whether the actor has handled a message since its last wait
   static void pauses(ActorCell<?> cell, boolean handled) {
-    if (handled && cell.gate instanceof DurableGate gate) {
-      gate.steps().used();
+    if (handled && cell.gate != null) {
+      cell.steps().used();
     }
     Passivation kept = of(cell);
     if (kept != null) {
@@ -147,12 +146,10 @@ final class Passivation {
     if (kept != null) {
       kept.questioned = true;
     }
-    DurableActor durable = DurableGate.of(self);
     ActorResources has = self.resourcesIfAny();
     int callbacksOfNode = self.system.extension().isPresent() ? 1 : 0;
     boolean leaves =
-        durable != null
-            && durable.hasStoredAll()
+        self.steps().hasStoredAll()
             && self.front == null
             && isIdle(self)
             && (has == null || !has.hasTies())

@@ -23,21 +23,8 @@ final class IdFloor {
   /// A poll from the start finds the rows that an operator has put back.
   private static final long BETWEEN_FULL_POLLS = Duration.ofMinutes(1).toNanos();
 
-  /// After a failover or a restore, old rows can wait again. The first column changes then.
-  private static final String SEQUENCE =
-      """
-      select concat_ws(' ', extract(epoch from pg_postmaster_start_time()), current_database(), pg_relation_filenode('%1$s')),
-        case when has_sequence_privilege(name, 'usage, select') then pg_sequence_last_value(name::regclass) end
-      from pg_get_serial_sequence('%1$s', 'id') as name""";
-
   /// A transaction changes its name when it is prepared.
   private static final String PREPARED = "prepared";
-
-  private static final String WRITERS =
-      """
-      select case when pid is null then '%s' else virtualtransaction end from pg_locks
-      where relation = '%s'::regclass and mode = 'RowExclusiveLock' and pid is distinct from pg_backend_pid()
-        and database = (select oid from pg_database where datname = current_database())""";
 
   /// Reads the waiting rows.
   interface Poll {
@@ -62,8 +49,19 @@ final class IdFloor {
   private final Map<String, State> states = new ConcurrentHashMap<>();
 
   IdFloor(String table) {
-    this.sequenceSql = SEQUENCE.formatted(table);
-    this.writersSql = WRITERS.formatted(PREPARED, table);
+    // After a failover or a restore, old rows can wait again. The first column changes then.
+    this.sequenceSql =
+        """
+      select concat_ws(' ', extract(epoch from pg_postmaster_start_time()), current_database(), pg_relation_filenode('%1$s')),
+        case when has_sequence_privilege(name, 'usage, select') then pg_sequence_last_value(name::regclass) end
+      from pg_get_serial_sequence('%1$s', 'id') as name"""
+            .formatted(table);
+    this.writersSql =
+        """
+      select case when pid is null then '%s' else virtualtransaction end from pg_locks
+      where relation = '%s'::regclass and mode = 'RowExclusiveLock' and pid is distinct from pg_backend_pid()
+        and database = (select oid from pg_database where datname = current_database())"""
+            .formatted(PREPARED, table);
   }
 
   /// Runs a poll.

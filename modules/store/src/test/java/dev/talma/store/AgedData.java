@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 final class AgedData {
   /// Each name has a state with a key, an ended workflow, a far reminder, a request, a handled
   /// message and two events. No projection reads the events of the type `audit`.
+  @SuppressWarnings("InlineFormatString") // too long for its call
   private static final String SQL =
       """
       create temporary view names as select n, 'n' || lpad(n::text, 7, '0') as name,

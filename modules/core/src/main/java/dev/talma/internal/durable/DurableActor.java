@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -221,19 +222,20 @@ public final class DurableActor implements Steps {
     return !ownership.outbox.hasStored() && !data().hasWork() && !isDueWithin(WakeUpTimes.PERIOD);
   }
 
-  /// Called when the actor has handled messages.
+  @Override
   public void used() {
     lastUse = System.nanoTime();
   }
 
-  /// {@return the real time of the last message} Any thread may call this.
-  public long lastUse() {
-    return lastUse;
+  @Override
+  public OptionalLong lastUse() {
+    return OptionalLong.of(lastUse);
   }
 
   /// Whether the next actor of the name would go on where this one is. An actor that has handled
   /// messages and has no state may keep its data in local variables. A companion decides itself when
   /// its actors end.
+  @Override
   public boolean hasStoredAll() {
     return data != null
         && !isStarting

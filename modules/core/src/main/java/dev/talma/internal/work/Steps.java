@@ -1,6 +1,7 @@
 package dev.talma.internal.work;
 
 import dev.talma.ExitReason;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the runs of an actor and their *steps*. Usually, a step is the handling of one message.
@@ -57,6 +58,20 @@ public interface Steps {
   /// the run. {@return whether the actor may go on}
   default boolean requireStored() {
     return true;
+  }
+
+  /// Called when the actor has handled messages.
+  default void used() {}
+
+  /// {@return the real time of the last message; empty if the actor is not durable} Any thread may
+  /// call this.
+  default OptionalLong lastUse() {
+    return OptionalLong.empty();
+  }
+
+  /// Whether the next actor of the name would go on where this one is.
+  default boolean hasStoredAll() {
+    return false;
   }
 
   /// Whether the earlier steps have left no work that needs this actor soon.
