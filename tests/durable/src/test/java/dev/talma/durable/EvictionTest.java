@@ -15,11 +15,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The memory of durable actors follows the load, not the number of names that were ever used.
 @Tag("long")
-@Tag("DU-16")
 @Timeout(180)
 class EvictionTest {
   @ParameterizedTest
   @CsvSource({"Serial, cluster", "G1, alone"})
+  @Tag("DU-16")
   void unusedActorsLeaveFullHeapIfTheyLoseNothing(
       String collector, String kind, @TempDir Path folder) throws Exception {
     Map<String, String> options =
