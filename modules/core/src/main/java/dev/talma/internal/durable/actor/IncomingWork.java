@@ -4,10 +4,11 @@ import dev.talma.ActorStoppingException;
 import dev.talma.durable.StoredReply.MessageId;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.delivery.Deduplicator;
+import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
@@ -22,7 +23,7 @@ public final class IncomingWork implements StepPart {
   private final Reminders reminders;
 
   /// The work that the present step has handled completely.
-  private final List<Work> finished = new ArrayList<>();
+  private List<Work> finished = Collections.emptyList();
 
   IncomingWork(
       LoadedActor actor, Deduplicator deduplicator, Requests requests, Reminders reminders) {
@@ -63,6 +64,7 @@ public final class IncomingWork implements StepPart {
 
   /// Called when the actor has handled work completely.
   public void finish(Work work) {
+    finished = Lazy.writable(finished);
     finished.add(work);
   }
 
