@@ -135,7 +135,8 @@ final class Keys {
               false,
               "may have had an effect, which a flow.undo may have taken back. So neither its key nor a new one is safe");
     } else if (hasSucceeded && base.isPresent()) {
-      String why = "has succeeded after " + base.get().words() + ", whose undo may have taken it back, too";
+      String why =
+          "has succeeded after " + base.get().words() + ", whose undo may have taken it back, too";
       return new Choice(effect, Key.OPEN, false, why);
     }
     return new Choice(

@@ -1,6 +1,5 @@
 package dev.talma.laws;
 
-import java.util.Map;
 import static dev.talma.laws.Trait.*;
 
 import dev.talma.laws.Ledger.Place;
@@ -13,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
