@@ -206,4 +206,10 @@ public interface ActorRef<M> {
   /// {@return about how many messages wait in the mailbox, at most 1,000} The call counts the
   /// messages one by one. For an actor on another node, the result is 0.
   int waiting();
+
+  /// {@return whether the actor has crashed, and waits in its back-off} Its messages wait meanwhile.
+  /// The answer is false for an actor on another node.
+  default boolean isRestarting() {
+    return false;
+  }
 }

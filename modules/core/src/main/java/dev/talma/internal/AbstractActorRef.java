@@ -332,4 +332,12 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   boolean isSame(ActorCell<?> cell) {
     return this == cell;
   }
+
+  @Override
+  public final boolean isRestarting() {
+    ActorRef<?> actor = this instanceof NamedRef<?> named ? named.latest() : this;
+    return actor instanceof ActorRuntime<?> cell
+        && cell.crashes != null
+        && cell.crashes.isDelayed();
+  }
 }

@@ -39,6 +39,7 @@ final class ClassInitializer implements Runnable {
       internal.Ending
       internal.Ending$Step
       internal.Erasure
+      internal.Eviction
       internal.ExitCallers
       internal.HandlerCell
       internal.HandlerCell$Phase
@@ -72,6 +73,7 @@ final class ClassInitializer implements Runnable {
       internal.dispatch.LaneMonitor
       internal.dispatch.RetryQueue
       internal.dispatch.Worker
+      internal.durable.actor.Reminders
       internal.durable.commit.CommitState$1
       internal.durable.commit.CommitState$Phase
       internal.durable.commit.Step
@@ -94,6 +96,7 @@ final class ClassInitializer implements Runnable {
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.support.Deadline
+      internal.support.HeapWatch$State
       internal.support.LogQueue
       internal.support.Nanos
       internal.support.RuntimeTimers
@@ -106,6 +109,7 @@ final class ClassInitializer implements Runnable {
       internal.work.Steps
       jdbc.PoolBypass
       jdbc.RecordTable
+      jdbc.WriteLimit
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
       observation.DeadLetter$Reason

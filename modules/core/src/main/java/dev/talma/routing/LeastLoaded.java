@@ -1,7 +1,6 @@
 package dev.talma.routing;
 
 import dev.talma.ActorRef;
-import dev.talma.internal.Restarts;
 import java.util.List;
 
 /// Chooses the routee with the shortest queue. The message that an actor is handling is not in its
@@ -21,7 +20,7 @@ final class LeastLoaded<M> implements Choice<M> {
     for (int i = 0; i < size && shortest > 0; i++) {
       int index = (next + i) % size;
       ActorRef<M> routee = routees.get(index);
-      int waiting = routee.waiting() + (Restarts.isDelayed(routee) ? DELAYED : 0);
+      int waiting = routee.waiting() + (routee.isRestarting() ? DELAYED : 0);
       if (waiting < shortest) {
         shortest = waiting;
         chosen = index;

@@ -1,7 +1,6 @@
 package dev.talma.routing;
 
 import dev.talma.ActorRef;
-import dev.talma.internal.Restarts;
 import java.util.List;
 
 /// Chooses the routees in turn. A routee that waits for its restart misses its turn, unless all
@@ -12,7 +11,7 @@ final class RoundRobin<M> implements Choice<M> {
   @Override
   public int choose(M message, List<ActorRef<M>> routees) {
     int chosen = next < routees.size() ? next : 0;
-    for (int i = 0; i < routees.size() && Restarts.isDelayed(routees.get(chosen)); i++) {
+    for (int i = 0; i < routees.size() && routees.get(chosen).isRestarting(); i++) {
       chosen = (chosen + 1) % routees.size();
     }
     next = chosen + 1;

@@ -8,7 +8,6 @@ import dev.talma.Handler;
 import dev.talma.MailboxFullException;
 import dev.talma.Request;
 import dev.talma.Signal;
-import dev.talma.internal.Restarts;
 import dev.talma.spi.BehaviourContext;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,7 +112,7 @@ final class RouterHandler<M> implements Handler<M> {
     for (int i = 0; i < offers; i++) {
       ActorRef<M> routee = routees.get((first + i) % routees.size());
       // the caller has already checked the first routee
-      if (i > 0 && (!routee.isAlive() || Restarts.isDelayed(routee) != (i >= tries))) {
+      if (i > 0 && (!routee.isAlive() || routee.isRestarting() != (i >= tries))) {
         continue;
       }
       try {

@@ -1,6 +1,5 @@
 package dev.talma.routing;
 
-import dev.talma.internal.Restarts;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Function;
@@ -79,12 +78,12 @@ public abstract sealed class Routing<M> {
   private static <M> Choice<M> random(SplittableRandom random) {
     return (_, routees) -> {
       int chosen = random.nextInt(routees.size());
-      if (!Restarts.isDelayed(routees.get(chosen))) {
+      if (!routees.get(chosen).isRestarting()) {
         return chosen;
       }
       int[] ready =
           IntStream.range(0, routees.size())
-              .filter(i -> !Restarts.isDelayed(routees.get(i)))
+              .filter(i -> !routees.get(i).isRestarting())
               .toArray();
       return ready.length == 0 ? chosen : ready[random.nextInt(ready.length)];
     };

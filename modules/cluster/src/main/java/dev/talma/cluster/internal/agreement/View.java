@@ -31,9 +31,6 @@ public record View(
     Map<String, Allocation> types,
     Map<String, Grant> leases,
     long lastToken) {
-  /// So many voters keep their quorum if one of them is lost.
-  public static final int ROBUST_VOTERS = 3;
-
   /// Refuses null, and copies the collections.
   public View {
     Objects.requireNonNull(origin, "origin");
@@ -51,14 +48,6 @@ public record View(
   /// @param shards into how many shards the names of actors are divided
   public static View founding(Origin origin, List<NodeId> voters, int shards) {
     return new View(origin, 0, voters, List.of(), shards, Map.of(), Map.of(), origin.founded());
-  }
-
-  /// {@return whether the loss of one member can still end the quorum, although there are enough
-  /// members} New members get their votes one after the other, after they have joined.
-  public boolean lacksVoters() {
-    return !voters.isEmpty()
-        && members.stream().filter(AgreedMember::serves).count() >= ROBUST_VOTERS
-        && voters.stream().filter(this::contains).count() < ROBUST_VOTERS;
   }
 
   /// {@return a member; empty if the node is no member}
