@@ -82,9 +82,7 @@ public abstract sealed class Routing<M> {
         return chosen;
       }
       int[] ready =
-          IntStream.range(0, routees.size())
-              .filter(i -> !routees.get(i).isRestarting())
-              .toArray();
+          IntStream.range(0, routees.size()).filter(i -> !routees.get(i).isRestarting()).toArray();
       return ready.length == 0 ? chosen : ready[random.nextInt(ready.length)];
     };
   }

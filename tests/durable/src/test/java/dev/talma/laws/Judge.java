@@ -72,6 +72,7 @@ final class Judge {
     return cases.computeIfAbsent(workflow, Case::new);
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the tests have no annotations of Error Prone
   void require(boolean holds, int law, String what, Object... arguments) {
     if (!holds) {
       breaches.add("Law " + law + ": " + what.formatted(arguments));

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /// A statement of a generated workflow. Its text is the Java that makes it.
 sealed interface Op {
 
+  /// A step, an ask or a parallel step.
+  ///
   /// @param base the earlier step on which this one rests, and whose undo takes both back; else
   ///   the empty text
   record Step(String name, Set<Trait> traits, String base) implements Op {
@@ -87,6 +89,8 @@ sealed interface Op {
     FAIL
   }
 
+  /// A block whose exceptions the function swallows.
+  ///
   /// @param isGreedy whether it catches `Exception`, and not only `StepFailedException`
   record Catch(boolean isGreedy, List<Op> body) implements Op {
     @Override

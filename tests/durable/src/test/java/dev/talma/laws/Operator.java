@@ -122,7 +122,7 @@ final class Operator {
 
   private void pause(boolean isPaused) {
     for (Limit limit : shop.limits()) {
-      int bound = limit.equals(Shop.ORDERS) ? shop.orderBound : 2;
+      int bound = limit.equals(Shop.ORDERS) ? shop.orderBound.get() : 2;
       trial.submit(limit.withMaxRunning(isPaused ? 0 : bound)::applyTo);
     }
   }
@@ -209,7 +209,7 @@ final class Operator {
       return;
     }
     if (detail.contains("the limit \"orders\"")) {
-      shop.orderBound++;
+      shop.orderBound.incrementAndGet();
       pause(false);
     } else if (detail.contains("the journal has") || detail.contains("Receipt")) {
       judge.require(!shop.isGreen, 6, "%s is stuck after a green rehearsal: %s", workflow, detail);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,7 +50,7 @@ final class Shop {
   /// The workflows whose function has last stopped in a wait for a message.
   final Set<String> listeners = ConcurrentHashMap.newKeySet();
 
-  volatile int orderBound = 1;
+  final AtomicInteger orderBound = new AtomicInteger(1);
   volatile boolean isOver;
 
   Shop(History history, Trial trial) {
@@ -143,7 +144,7 @@ final class Shop {
   int boundOf(String limit) {
     return switch (limit) {
       case "the bank" -> 2;
-      case "the limit of the orders" -> orderBound;
+      case "the limit of the orders" -> orderBound.get();
       default -> 1;
     };
   }

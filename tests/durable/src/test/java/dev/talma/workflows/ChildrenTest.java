@@ -114,24 +114,23 @@ class ChildrenTest extends Office {
   @Test
   void undosOfParentFollowThoseOfItsChildAndEndedChildRefusesNothing() {
     start(
-        (input, flow) -> {
-          switch (input) {
-            case "in" -> {
-              charge(flow);
-              flow.child(type, "mail", "mail");
-              flow.receive(Approved.class);
-              return flow.child(type, "child", "room").get();
-            }
-            case "mail" -> {
-              flow.pivot("sent");
-              return "sent";
-            }
-            default -> {
-              flow.undo("room", _ -> effect("room is free"));
-              return flow.receive(Note.class).text();
-            }
-          }
-        });
+        (input, flow) ->
+            switch (input) {
+              case "in" -> {
+                charge(flow);
+                flow.child(type, "mail", "mail");
+                flow.receive(Approved.class);
+                yield flow.child(type, "child", "room").get();
+              }
+              case "mail" -> {
+                flow.pivot("sent");
+                yield "sent";
+              }
+              default -> {
+                flow.undo("room", _ -> effect("room is free"));
+                yield flow.receive(Note.class).text();
+              }
+            });
     await(job("mail"), Phase.DONE, "");
     await(Phase.WAITING, "Approved");
     job().deliver("1", new Approved("Ada"));

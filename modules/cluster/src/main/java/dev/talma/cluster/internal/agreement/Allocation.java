@@ -3,8 +3,6 @@ package dev.talma.cluster.internal.agreement;
 import dev.talma.cluster.NodeId;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /// Where the actors of one type live. Types with the same hosts usually have equal allocations.
 ///
