@@ -62,7 +62,7 @@ final class Judge {
   ///
   /// @param holder what needs the permit: this call, or its workflow
   /// @param isCutOff whether its thread is interrupted, and only waits for a processor to end
-  record Call(String limit, Object holder, BooleanSupplier isCutOff) {}
+  record Call(String limit, Object holder, Place place, BooleanSupplier isCutOff) {}
 
   Judge(Ledger ledger) {
     this.ledger = ledger;
@@ -146,11 +146,13 @@ final class Judge {
     calls.remove(call);
   }
 
-  synchronized void count(String limit, int bound) {
+  /// A limit holds on the present owner of a workflow. After a move, the former owner may still
+  /// finish an attempt of the same step, which does not count.
+  synchronized void count(String limit, int bound, boolean hasMoved) {
     long running =
         calls.stream()
             .filter(it -> it.limit.equals(limit) && !it.isCutOff.getAsBoolean())
-            .map(Call::holder)
+            .map(it -> hasMoved && it.holder instanceof Thread ? it.place : it.holder)
             .distinct()
             .count();
     require(

@@ -4,6 +4,7 @@ import static dev.talma.laws.Trait.*;
 
 import dev.talma.laws.Ledger.Place;
 import dev.talma.laws.Op.Step;
+import dev.talma.testkit.Fault;
 import dev.talma.testkit.Trial;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
@@ -159,25 +160,29 @@ final class Service {
     BooleanSupplier isCutOff = () -> thread.isInterrupted() || visit.flow.system().isTerminated();
     List<Judge.Call> calls = new ArrayList<>();
     if (hasOptions && (step.is(LIMITED) || step.is(NARROWED)) && !shop.changesLimitOf(step)) {
-      calls.add(new Judge.Call("the bank", thread, isCutOff));
+      calls.add(new Judge.Call("the bank", thread, visit.place(), isCutOff));
     }
     if (isNarrowed) {
-      calls.add(new Judge.Call("the bound at a step", thread, isCutOff));
+      calls.add(new Judge.Call("the bound at a step", thread, visit.place(), isCutOff));
     }
     if (shop.hasOrderLimit(visit.own.name)) {
-      calls.add(new Judge.Call("the limit of the orders", visit.own.name, isCutOff));
+      calls.add(new Judge.Call("the limit of the orders", visit.own.name, visit.place(), isCutOff));
     }
     Duration half = step.is(SLOW) ? HALF : Duration.ofMillis(calls.isEmpty() ? 0 : 100);
     calls.forEach(shop.judge::begin);
     try {
       if (half.isPositive()) {
         trial.sleep(half);
-        calls.forEach(it -> shop.judge.count(it.limit(), shop.boundOf(it.limit())));
+        calls.forEach(it -> shop.judge.count(it.limit(), shop.boundOf(it.limit()), hasMoved()));
         trial.sleep(half);
       }
     } finally {
       calls.forEach(shop.judge::end);
     }
+  }
+
+  private boolean hasMoved() {
+    return trial.faults().contains(Fault.MOVE);
   }
 
   private void hang(Visit visit) {
