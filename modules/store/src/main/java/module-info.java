@@ -9,6 +9,7 @@ module dev.talma.store {
 
   exports dev.talma.store;
 
-  opens dev.talma.store to
-      dev.talma.codec; // which writes the messages of projections
+  // The codec writes the messages of projections.
+  opens dev.talma.store.internal.projection to
+      dev.talma.codec;
 }

@@ -28,6 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final String WORKFLOWS = "dev.talma.workflow";
+  private static final String PROJECTIONS = "dev.talma.store.internal.projection";
   private static final Set<String> OPEN = Set.of("RUNNING", "WAITING", StoreAdmin.STUCK);
   private static final Pattern REFUSAL = Pattern.compile("\"refusal\":\"(.*)\"", Pattern.DOTALL);
   private static final Pattern ESCAPE = Pattern.compile("\\\\(u\\p{XDigit}{4}|.)");
@@ -106,7 +107,7 @@ public final class Interventions {
       }
       case SKIP_EVENT -> {
         String command = command("SkipEvent", ",\"position\":" + Long.parseLong(given.get(1)));
-        yield ask(actor, request(system, type, command, "dev.talma.store", "projection"), system);
+        yield ask(actor, request(system, type, command, PROJECTIONS, "projection"), system);
       }
     };
   }

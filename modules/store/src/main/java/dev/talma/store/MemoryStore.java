@@ -24,6 +24,14 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.store.internal.memory.MemoryAdmin;
+import dev.talma.store.internal.memory.MemoryErasure;
+import dev.talma.store.internal.memory.MemoryEvents;
+import dev.talma.store.internal.memory.MemoryInbox;
+import dev.talma.store.internal.memory.MemoryIndexes;
+import dev.talma.store.internal.memory.MemoryRows;
+import dev.talma.store.internal.sql.Limits;
+import dev.talma.store.internal.sql.Schemas;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,12 +68,11 @@ public final class MemoryStore implements Store {
   private final Map<String, List<String>> schemas = new HashMap<>();
   private final Set<ActorId> rejected = new HashSet<>();
   private final Map<String, StoredFailure> failures = new HashMap<>();
-  private final StoreAdmin admin = new MemoryAdmin(this, entries);
+  private final StoreAdmin admin;
   private final MemoryIndexes indexes = new MemoryIndexes(this::call, entries, new HashSet<>());
   private final MemoryEvents events = new MemoryEvents(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
-  final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
-  final String positionSuffix;
+  private final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
   private long epoch;
   private int commits;
   private int waiting;
@@ -88,7 +95,7 @@ public final class MemoryStore implements Store {
   }
 
   private MemoryStore(String positionSuffix) {
-    this.positionSuffix = positionSuffix;
+    this.admin = new MemoryAdmin(this, this::call, erasure, positionSuffix);
   }
 
   /// {@return an empty store whose SQL projections have their own rows in `talma_projection`} So
@@ -555,7 +562,7 @@ public final class MemoryStore implements Store {
 
   /// Runs a call of the runtime. The call first waits if the test has called [#hold()], and fails
   /// if the test has called [#disconnect()].
-  <T> T call(Supplier<T> work) {
+  private <T> T call(Supplier<T> work) {
     return get(
         () -> {
           waiting++;

@@ -1,6 +1,5 @@
 package dev.talma.store;
 
-import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -10,6 +9,14 @@ import dev.talma.Context;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.StoreException;
+import dev.talma.store.internal.projection.Bookmark;
+import dev.talma.store.internal.projection.EventFeed;
+import dev.talma.store.internal.projection.ProjectionActors;
+import dev.talma.store.internal.projection.ProjectionCommand;
+import dev.talma.store.internal.projection.ProjectionHistory;
+import dev.talma.store.internal.projection.ProjectionTarget;
+import dev.talma.store.internal.projection.SendingTarget;
+import dev.talma.store.internal.projection.SqlTarget;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +25,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import javax.sql.DataSource;
 import org.slf4j.LoggerFactory;
 
@@ -46,14 +52,10 @@ import org.slf4j.LoggerFactory;
 ///
 /// *Threading*: any thread. A projection polls in real time, also in a system on virtual time.
 public final class Projection {
-  /// The name of the actor that polls.
-  private static final String DRIVER = "driver";
-
   private static final Duration PAUSE = Duration.ofMillis(5);
 
   private final EventFeed<?> feed;
   private final ProjectionTarget target;
-  private final boolean beginsNow;
   private final ActorType<ProjectionCommand> actors;
 
   /// Applies events with SQL.
@@ -96,24 +98,18 @@ public final class Projection {
   /// @param text names the event and the exception
   public record Failure(Optional<Long> position, String text) {}
 
-  private record Factory(Projection of) implements Function<String, Actor<ProjectionCommand>> {
-    @Override
-    public Actor<ProjectionCommand> apply(String name) {
-      return of.target instanceof SendingTarget<?> sending && !name.equals(DRIVER)
-          ? sending.actor()
-          : ProjectionDriver.actor(of.feed, of.target, of.beginsNow, of);
-    }
-  }
-
   private Projection(EventFeed<?> feed, ProjectionTarget target, boolean beginsNow) {
     this.feed = feed;
     this.target = target;
-    this.beginsNow = beginsNow;
     ActorType<ProjectionCommand> type =
-        ActorType.of(feed.actorType(), ProjectionCommand.class, new Factory(this))
+        ActorType.of(
+                feed.actorType(),
+                ProjectionCommand.class,
+                new ProjectionActors(this, feed, target, beginsNow))
             .withStartCheck(target::checkAtStart);
     this.actors =
-        (target.isActor() ? type.withState(Long.class).durable() : type).withAlwaysRunning(DRIVER);
+        (target.isActor() ? type.withState(Long.class).durable() : type)
+            .withAlwaysRunning(ProjectionActors.DRIVER);
   }
 
   /// {@return a projection into tables} Its position is in the table `talma_projection` of their
@@ -320,24 +316,8 @@ public final class Projection {
     }
   }
 
-  /// {@return the projection whose [#actors()] have a type}
-  static Optional<Projection> of(ActorType<?> type) {
-    Object factory = type.factory();
-    return factory instanceof Factory(Projection projection)
-        ? Optional.of(projection)
-        : Optional.empty();
-  }
-
-  boolean reads(String type) {
-    return feed.type().name().equals(type);
-  }
-
-  boolean beginsNow() {
-    return beginsNow;
-  }
-
   private ActorRef<ProjectionCommand> driver(ActorSystem system) {
-    return system.actor(actors, DRIVER);
+    return system.actor(actors, ProjectionActors.DRIVER);
   }
 
   private Bookmark bookmark(ActorSystem system) {

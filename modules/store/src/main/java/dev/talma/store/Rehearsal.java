@@ -4,7 +4,14 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.StoreException;
-import dev.talma.store.RehearsalRows.Table;
+import dev.talma.store.internal.rehearsal.RehearsalChecks;
+import dev.talma.store.internal.rehearsal.RehearsalRows;
+import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
+import dev.talma.store.internal.rehearsal.RehearsalStore;
+import dev.talma.store.internal.sql.Database;
+import dev.talma.store.internal.sql.Postgres;
+import dev.talma.store.internal.sql.Sessions;
+import dev.talma.store.internal.sql.Sqlite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -171,7 +178,7 @@ public final class Rehearsal {
         for (Table table : Table.values()) {
           scan(table, rows, checks, progress);
         }
-        return checks.findings.report(sample);
+        return report(checks);
       }
     } catch (Sessions.FailedException failed) {
       if (failed.getCause() instanceof SQLException cause && "42501".equals(cause.getSQLState())) {
@@ -179,6 +186,10 @@ public final class Rehearsal {
       }
       throw failed;
     }
+  }
+
+  private RehearsalReport report(RehearsalChecks checks) {
+    return new RehearsalReport(checks.findings.checked(), checks.findings.sorted(), sample);
   }
 
   /// The usual advice of the store names the rights to write, too.
@@ -205,7 +216,7 @@ public final class Rehearsal {
                 throw new StoreException("The rehearsal was interrupted, and has no result");
               }
               checks.check(table, page);
-              progress.accept(checks.findings.report(sample));
+              progress.accept(report(checks));
             });
       }
     }

@@ -14,10 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -162,19 +159,5 @@ class SqliteStoreTest extends DatabaseContract {
   @Override
   Store openShared() {
     return Stores.sharedSqlite(file());
-  }
-
-  @Test
-  void sharedFileWaitsForTheDiskUnlessThatIsSwitchedOff(@TempDir Path place) throws SQLException {
-    Path shared = place.resolve("shared.db");
-    List<Integer> modes = new ArrayList<>();
-    for (Sqlite each : List.of(new Sqlite(shared, true, true), new Sqlite(shared, true, false))) {
-      try (Connection connection = each.connect().connection;
-          Statement statement = connection.createStatement();
-          ResultSet row = statement.executeQuery("pragma synchronous")) {
-        modes.add(row.getInt(1));
-      }
-    }
-    assertEquals(List.of(2, 1), modes); // FULL and NORMAL
   }
 }

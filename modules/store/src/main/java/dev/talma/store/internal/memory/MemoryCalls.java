@@ -1,0 +1,9 @@
+package dev.talma.store.internal.memory;
+
+import dev.talma.store.MemoryStore;
+import java.util.function.Supplier;
+
+/// Runs a call of a [MemoryStore] under its lock, with the delays and failures that a test has set.
+public interface MemoryCalls {
+  <T> T call(Supplier<T> work);
+}

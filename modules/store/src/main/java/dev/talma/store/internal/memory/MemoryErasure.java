@@ -1,0 +1,98 @@
+package dev.talma.store.internal.memory;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.EventChange;
+import dev.talma.durable.RequestNote;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.store.MemoryStore;
+import dev.talma.store.internal.sql.ErasedRows;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Erases an actor from a [MemoryStore], as [ErasedRows] does from a database. The caller has the
+/// lock of the store.
+public record MemoryErasure(
+    Map<ActorId, MemoryRows> entries,
+    Map<String, StoredFailure> failures,
+    MemoryEvents events,
+    MemoryInbox inbox) {
+  private static final RequestNote ERASED =
+      new RequestNote(ErasedRows.KIND, Optional.empty(), Optional.empty());
+
+  boolean hasData(ActorId actor) {
+    MemoryRows rows = rowsOf(actor);
+    return rows.state != null
+        || rows.label.isPresent()
+        || !(rows.timers.isEmpty() && rows.outbox.isEmpty() && rows.journal.isEmpty())
+        || rows.replies.values().stream()
+            .anyMatch(
+                each -> each.message().isEmpty() && !ERASED.equals(rows.notes.get(each.request())))
+        || !events.of(actor, 0, 1).isEmpty()
+        || !inbox.messages(actor, 1).isEmpty()
+        || !messagesTo(actor).isEmpty()
+        || failuresOf(actor).findAny().isPresent();
+  }
+
+  public boolean erase(ActorId actor, long epoch, Instant now) {
+    boolean hadData = hasData(actor);
+    var empty = new MemoryRows();
+    empty.epoch = epoch;
+    empty.keep(now);
+    rowsOf(actor)
+        .replies
+        .values()
+        .forEach(each -> keepId(empty, each.request(), each.at(), each.message()));
+    Instant latest =
+        failuresOf(actor)
+            .map(StoredFailure::time)
+            .filter(now::isBefore)
+            .max(Comparator.naturalOrder())
+            .orElse(now)
+            .plus(ErasedRows.REMEMBERED);
+    for (MessageId each : messagesTo(actor)) {
+      rowsOf(each.sender()).outbox.remove(each.number());
+      keepId(empty, each.toString(), latest, Optional.of(each));
+    }
+    failuresOf(actor).toList().forEach(each -> failures.remove(each.id()));
+    inbox.messages.values().removeIf(each -> each.target().equals(actor));
+    events.apply(actor, new EventChange(events.lastNumbers(List.of(actor)).getFirst(), List.of()));
+    entries.put(actor, empty);
+    return hadData;
+  }
+
+  /// {@return whether a failure is that of an erased message}
+  public boolean covers(StoredFailure failure) {
+    String id = new MessageId(failure.owner(), failure.number()).toString();
+    return failure.reminder().isEmpty() && ERASED.equals(rowsOf(failure.receiver()).notes.get(id));
+  }
+
+  private static void keepId(MemoryRows rows, String id, Instant at, Optional<MessageId> message) {
+    rows.replies.put(id, new StoredReply(id, "", at, message));
+    rows.notes.put(id, ERASED);
+  }
+
+  private MemoryRows rowsOf(ActorId actor) {
+    return entries.getOrDefault(actor, new MemoryRows());
+  }
+
+  private List<MessageId> messagesTo(ActorId actor) {
+    return entries.entrySet().stream()
+        .flatMap(
+            sender ->
+                sender.getValue().outbox.values().stream()
+                    .filter(each -> each.target().equals(actor))
+                    .map(each -> new MessageId(sender.getKey(), each.number())))
+        .toList();
+  }
+
+  private Stream<StoredFailure> failuresOf(ActorId actor) {
+    return failures.values().stream()
+        .filter(each -> each.owner().equals(actor) || each.receiver().equals(actor));
+  }
+}

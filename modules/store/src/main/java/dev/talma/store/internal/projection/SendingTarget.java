@@ -1,0 +1,97 @@
+package dev.talma.store.internal.projection;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.Context;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Storage;
+import dev.talma.store.Projection;
+
+/// Gives events to code that runs in a durable actor, whose state is the position.
+public record SendingTarget<E>(EventFeed<E> feed, Projection.Sender<E> sender)
+    implements ProjectionTarget {
+
+  @Override
+  public Bookmark bookmark(ActorSystem system) {
+    return Bookmark.unstamped(reference(system).ask(new ProjectionCommand.ShowPosition()));
+  }
+
+  @Override
+  public Bookmark advance(ActorSystem system, Bookmark from, long head, int limit, Run run) {
+    return Bookmark.unstamped(
+        reference(system).ask(new ProjectionCommand.Advance(from.position(), head, limit)));
+  }
+
+  @Override
+  public boolean move(ActorSystem system, long from, Bookmark to) {
+    return reference(system).ask(new ProjectionCommand.Skip(from, to.position()));
+  }
+
+  @Override
+  public boolean isActor() {
+    return true;
+  }
+
+  @Override
+  public boolean blocksWriters() {
+    return false;
+  }
+
+  /// The actor has the name of the type whose events it reads.
+  @SuppressWarnings("unchecked") // all projections have this protocol
+  private ActorRef<ProjectionCommand> reference(ActorSystem system) {
+    var actor = new ActorId(feed.actorType(), "of " + feed.type().name());
+    return (ActorRef<ProjectionCommand>) Storage.of(system).references().refer(actor);
+  }
+
+  public Actor<ProjectionCommand> actor() {
+    return Actor.stateful(() -> 0L, this::next);
+  }
+
+  private Long next(Long position, ProjectionCommand command, Context<ProjectionCommand> ctx)
+      throws Exception {
+    Long next = position;
+    switch (command) {
+      case ProjectionCommand.ShowPosition show -> ctx.reply(show, position);
+      case ProjectionCommand.Advance advance -> {
+        if (advance.from() == position) {
+          next = send(advance, ctx);
+        }
+        ctx.reply(advance, next);
+      }
+      case ProjectionCommand.Skip skip -> {
+        if (skip.from() == position) {
+          next = skip.to();
+        }
+        ctx.reply(skip, skip.from() == position);
+      }
+      case ProjectionCommand.Hurry _,
+          ProjectionCommand.ShowFailure _,
+          ProjectionCommand.SkipEvent _ ->
+          throw new IllegalArgumentException(command + " is for the driver of the projection");
+    }
+    return next;
+  }
+
+  private long send(ProjectionCommand.Advance advance, Context<?> ctx) throws Exception {
+    long position = advance.from();
+    EventFeed.Page<E> page =
+        feed.page(ctx.system(), Bookmark.unstamped(position), advance.head(), advance.limit())
+            .orElse(null);
+    if (page == null) {
+      return position;
+    }
+    Storage storage = Storage.of(ctx.system());
+    long begin = System.nanoTime();
+    for (var each : page.events().entrySet()) {
+      if (storage.isClosing() || PageSize.isOver(begin)) {
+        return position;
+      }
+      sender.apply(each.getValue(), ctx);
+      position = each.getKey();
+      ctx.save(position); // in case that the code for a later event ends the step early
+    }
+    return page.end();
+  }
+}

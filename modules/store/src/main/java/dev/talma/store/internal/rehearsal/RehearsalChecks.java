@@ -1,0 +1,255 @@
+package dev.talma.store.internal.rehearsal;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.Done;
+import dev.talma.SystemClosedException;
+import dev.talma.codec.JsonTranslator;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Companion;
+import dev.talma.durable.Index;
+import dev.talma.durable.Storage;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.Translator;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.store.internal.rehearsal.Findings.Sort;
+import dev.talma.store.internal.rehearsal.RehearsalRows.Item;
+import dev.talma.store.internal.rehearsal.RehearsalRows.Journalled;
+import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/// Gives each stored value to the code that would read it in a running system.
+public final class RehearsalChecks implements AutoCloseable {
+  private static final String WORKFLOWS = "open workflows";
+
+  public final Findings findings = new Findings();
+
+  private final Storage storage;
+  private final RehearsalStore schemas;
+  private final RehearsalRows rows;
+  private final NewProjections projections;
+  private final Set<String> ignored;
+  private final Duration timeout;
+  private final Map<String, ActorType<?>> types = new HashMap<>();
+
+  /// Why the classes of a type are refused; empty if they are accepted.
+  private final Map<String, Optional<RuntimeException>> refusals = new HashMap<>();
+
+  /// The types with a replay that has not returned. Each further replay would take as long.
+  private final Set<String> hanging = new HashSet<>();
+
+  private final ExecutorService replays =
+      Executors.newCachedThreadPool(Thread.ofPlatform().name("talma-rehearsal").daemon().factory());
+
+  /// @param timeout the longest time for one replay
+  public RehearsalChecks(
+      ActorSystem system,
+      RehearsalStore schemas,
+      RehearsalRows rows,
+      Set<String> ignored,
+      Duration timeout) {
+    this.storage = Storage.of(system);
+    this.schemas = schemas;
+    this.rows = rows;
+    this.projections = new NewProjections(system.settings().types(), rows, ignored);
+    this.ignored = ignored;
+    this.timeout = timeout;
+    system.settings().types().forEach(type -> types.put(type.name(), type));
+  }
+
+  /// Checks the classes of a type, also if it has no rows.
+  public void checkClasses(ActorType<?> type) {
+    if (type.isDurable() && !ignored.contains(type.name())) {
+      findings.count("types");
+      if (refusal(type).isEmpty() && type.companion().isPresent()) {
+        new TreeMap<>(storage.companion(type.name()).valueTypes(schemas.storedAs(type)))
+            .forEach((name, values) -> compare(type, () -> storage.codec(type, name, values)));
+      }
+    }
+  }
+
+  private Optional<RuntimeException> refusal(ActorType<?> type) {
+    return refusals.computeIfAbsent(
+        type.name(),
+        name ->
+            compare(type, () -> storage.translator(name))
+                .or(() -> compare(type, () -> type.events().map(it -> storage.events(type, it)))));
+  }
+
+  /// {@return the refusal of some classes of a type}
+  private Optional<RuntimeException> compare(ActorType<?> type, Supplier<?> translator) {
+    try {
+      Object _ = translator.get();
+      return Optional.empty();
+    } catch (UnreadableStateException | IllegalArgumentException refused) {
+      addRefused("types", new ActorId(type.name(), ""), refused);
+      return Optional.of(refused);
+    }
+  }
+
+  private void addRefused(String kind, ActorId actor, Throwable refused) {
+    String cause = String.valueOf(refused.getMessage());
+    var change = schemas.reasonOf(refused).orElse(new RefusedClasses.Change(actor.type(), cause));
+    findings.refused.add(change, kind, actor, cause);
+  }
+
+  /// A value that fails for a refused class belongs to the finding of that class.
+  private void add(Sort sort, String kind, ActorId actor, Throwable failure) {
+    if (schemas.reasonOf(failure).isPresent()) {
+      addRefused(kind, actor, failure);
+    } else {
+      findings.add(sort, kind, actor, failure);
+    }
+  }
+
+  public void check(Table table, List<Item> page) {
+    List<Item> open = new ArrayList<>();
+    for (Item item : page) {
+      if (ignored.contains(item.receiver().type())) {
+        continue;
+      }
+      findings.count(table.kind);
+      ActorType<?> owner = types.get(item.owner().type());
+      ActorType<?> type = types.get(item.receiver().type());
+      if (owner == null || !owner.isDurable()) {
+        findings.add(
+            Sort.NO_TYPE, table.kind, item.owner(), "The program has no durable type of this name");
+      } else if (type == null) {
+        findings.add(
+            Sort.NO_TYPE,
+            table.kind,
+            item.receiver(),
+            "The program has no type of this name for the receiver");
+      } else {
+        refusal(type)
+            .ifPresentOrElse(
+                why -> addRefused(table.kind, item.receiver(), why),
+                () -> decode(table, type, item, open));
+      }
+    }
+    rows.journals(open, this::replay);
+  }
+
+  private void decode(Table table, ActorType<?> type, Item item, List<Item> open) {
+    try {
+      switch (table) {
+        case STATE -> state(type, item, open);
+        case TIMER, MESSAGE, INBOX, FAILURE -> message(type, item);
+        case REPLY -> reply(type, item);
+        case EVENT -> event(type, item);
+      }
+    } catch (Exception | LinkageError | AssertionError failure) {
+      add(Sort.VALUE, table.kind, item.receiver(), failure);
+    }
+  }
+
+  private void state(ActorType<?> type, Item item, List<Item> open) throws Exception {
+    Translator translator = storage.translator(type.name());
+    Object state = translator.loadState(item.text()).state();
+    var _ = translator.snapshot(state, true);
+    for (Index<?> index : type.indexes()) {
+      try {
+        Set<String> _ = index.keysOf(state);
+      } catch (RuntimeException failure) {
+        findings.add(Sort.INDEX, Table.STATE.kind, item.owner(), failure);
+      }
+    }
+    if (type.companion().isPresent()) {
+      Companion companion = storage.companion(type.name());
+      if (companion.needsJournal(state)) {
+        open.add(item);
+      } else {
+        companion.rehearse(item.owner().name(), state, List.of());
+      }
+    }
+  }
+
+  private void message(ActorType<?> type, Item item) {
+    Object message =
+        item.note().isPresent()
+            ? storage.readReminder(type.name(), item.text())
+            : storage.translator(type.name()).readMessage(item.text());
+    if (type.companion().isPresent()) {
+      storage.companion(type.name()).rehearseMessage(message);
+    }
+  }
+
+  private void reply(ActorType<?> type, Item item) {
+    var translator = (JsonTranslator) storage.translator(type.name());
+    if (translator.readReplyTo(item.note(), item.text()).isEmpty()) {
+      findings.add(
+          Sort.NO_REQUEST,
+          Table.REPLY.kind,
+          item.owner(),
+          "The type has no request %s. After the deploy, an askOnce that repeats one of these ids is refused"
+              .formatted(item.note().orElse("at all")));
+    }
+  }
+
+  private void event(ActorType<?> type, Item item) {
+    if (type.events().isPresent()) {
+      Object _ = storage.events(type, type.events().get()).read(item.text());
+      projections.count(item.owner(), findings);
+    } else {
+      findings.add(
+          Sort.NO_EVENTS, Table.EVENT.kind, item.owner(), "The type has no class for events");
+    }
+  }
+
+  private void replay(Journalled stored) {
+    ActorId actor = stored.actor();
+    if (hanging.contains(actor.type())) {
+      findings.add(
+          Sort.OUTSIDE, WORKFLOWS, actor, "Not replayed, because another replay has not returned");
+      return;
+    }
+    findings.count(WORKFLOWS);
+    Future<Done> replay =
+        replays.submit(
+            () -> {
+              Object state = storage.translator(actor.type()).readState(stored.state());
+              storage.companion(actor.type()).rehearse(actor.name(), state, stored.journal());
+              return Done.DONE;
+            });
+    try {
+      Done _ = replay.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException failed) {
+      Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+      boolean usesActor = cause instanceof AskException || cause instanceof SystemClosedException;
+      add(usesActor ? Sort.OUTSIDE : Sort.REPLAY, WORKFLOWS, actor, cause);
+    } catch (TimeoutException _) {
+      replay.cancel(true);
+      hanging.add(actor.type());
+      findings.add(
+          Sort.OUTSIDE,
+          WORKFLOWS,
+          actor,
+          "The replay has not returned within " + timeout.toSeconds() + " s");
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new StoreException("The rehearsal was interrupted, and has no result", interrupted);
+    }
+  }
+
+  @Override
+  public void close() {
+    List<Runnable> _ = replays.shutdownNow();
+  }
+}

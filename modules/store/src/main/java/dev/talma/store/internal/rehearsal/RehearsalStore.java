@@ -1,0 +1,164 @@
+package dev.talma.store.internal.rehearsal;
+
+import dev.talma.ActorType;
+import dev.talma.SystemClosedException;
+import dev.talma.codec.JsonTranslator;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.References;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+import dev.talma.store.internal.sql.Schemas;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/// The store of a system in a rehearsal. It compares classes with a copy of the stored schemas, and
+/// has no connection. So the code of the program cannot reach the database through it.
+///
+/// *Threading*: any thread.
+public final class RehearsalStore implements Store {
+  private final String name;
+  private final Map<String, NavigableMap<Long, String>> schemas;
+  private final Set<String> withValues;
+
+  /// The system remembers no refusal, and would compare again for each row.
+  private final Map<List<Object>, Schemas.Comparison> compared = new ConcurrentHashMap<>();
+
+  /// The changes of classes, by the texts of their refusals.
+  private final Map<String, RefusedClasses.Change> reasons = new ConcurrentHashMap<>();
+
+  /// @param withValues the types that [have values][Schemas#hasValues]
+  RehearsalStore(
+      String name, Map<String, NavigableMap<Long, String>> schemas, Set<String> withValues) {
+    this.name = name;
+    this.schemas = schemas;
+    this.withValues = withValues;
+  }
+
+  public static RehearsalStore empty() {
+    return new RehearsalStore("", Map.of(), Set.of());
+  }
+
+  @Override
+  public boolean isForRehearsal() {
+    return true;
+  }
+
+  @Override
+  public int format() {
+    return 4;
+  }
+
+  @Override
+  public JsonTranslator translator(ActorType<?> type, References references) {
+    return compared
+        .computeIfAbsent(
+            List.of(type.name()),
+            _ -> compare(type, type.name(), JsonTranslator.of(type, references)))
+        .accepted();
+  }
+
+  @Override
+  public <T> ValueCodec<T> codec(
+      ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
+    String key = Schemas.keyOfValues(owner.name(), storedAs);
+    return compared
+        .computeIfAbsent(
+            List.of(key, type),
+            _ -> compare(owner, key, JsonTranslator.ofValues(owner, type, references)))
+        .accepted()
+        .values();
+  }
+
+  private Schemas.Comparison compare(ActorType<?> owner, String key, JsonTranslator present) {
+    NavigableMap<Long, String> stored =
+        withValues.contains(owner.name())
+            ? schemas.getOrDefault(key, new TreeMap<>())
+            : new TreeMap<>();
+    JsonTranslator informed = present.withHistory(List.copyOf(stored.values())).refusingMerges();
+    Optional<String> problem = informed.refusal().map(it -> Schemas.problem(name, key, stored, it));
+    problem.ifPresent(
+        it ->
+            reasons.put(
+                it,
+                new RefusedClasses.Change(
+                    owner.name(), informed.refusal().orElseThrow().reason())));
+    return new Schemas.Comparison(informed, problem);
+  }
+
+  /// {@return the change of a class that has caused a refusal; empty for any other failure}
+  Optional<RefusedClasses.Change> reasonOf(Throwable failure) {
+    return Optional.ofNullable(failure.getMessage()).map(reasons::get);
+  }
+
+  /// {@return the names under which the actors of a type have stored single values}
+  Set<String> storedAs(ActorType<?> owner) {
+    String prefix = Schemas.keyOfValues(owner.name(), "");
+    return schemas.keySet().stream()
+        .filter(key -> key.startsWith(prefix))
+        .map(key -> key.substring(prefix.length()))
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public List<Loaded> load(List<ActorId> actors, Instant now) {
+    throw refusal();
+  }
+
+  @Override
+  public Optional<Loaded> read(ActorId actor) {
+    throw refusal();
+  }
+
+  @Override
+  public List<Store.Outcome> commit(List<Change> changes) {
+    throw refusal();
+  }
+
+  @Override
+  public List<Boolean> isOwner(List<Owned> owned) {
+    throw refusal();
+  }
+
+  @Override
+  public List<Optional<StoredReply>> replies(List<RequestId> requests) {
+    throw refusal();
+  }
+
+  @Override
+  public List<ActorId> due(String type, Instant until, int limit) {
+    throw refusal();
+  }
+
+  @Override
+  public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
+    throw refusal();
+  }
+
+  private static SystemClosedException refusal() {
+    return new SystemClosedException("The system of a rehearsal has no access to the database");
+  }
+
+  @Override
+  public boolean isShared() {
+    return false;
+  }
+
+  @Override
+  public void close() {}
+
+  @Override
+  public String toString() {
+    return "of a rehearsal";
+  }
+}

@@ -1,0 +1,99 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.Store.Outcome;
+import dev.talma.durable.Store.RequestId;
+import dev.talma.store.internal.sql.Session.Mode;
+import dev.talma.store.internal.sql.Sessions.Patience;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Divides the changes of one commit into transactions, so that a refused change fails alone.
+final class ChangeGroups {
+  /// The greatest number of characters that one transaction writes. A single change with more
+  /// characters gets its own transaction, which may take long. For larger groups, the driver and
+  /// the server need more time to get memory than the fewer commits save.
+  private static final int MOST = 1024 * 1024;
+
+  private final Sessions sessions;
+  private final Database database;
+  private final Map<ActorId, Outcome> outcomes = new HashMap<>();
+
+  private ChangeGroups(Sessions sessions, Database database) {
+    this.sessions = sessions;
+    this.database = database;
+  }
+
+  /// See [dev.talma.durable.Store#commit(List, List)].
+  static List<Outcome> commit(
+      Sessions sessions, Database database, List<Change> changes, List<Remarks> remarks) {
+    return new ChangeGroups(sessions, database).commit(changes, remarks);
+  }
+
+  private List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+    List<ChangeRows.Entry> group = new ArrayList<>();
+    long size = 0;
+    for (int i = 0; i < changes.size(); i++) {
+      Change change = changes.get(i);
+      try {
+        Limits.check(change, remarks.get(i));
+      } catch (IllegalArgumentException e) {
+        outcomes.put(change.actor(), new Outcome.Rejected(e));
+        continue;
+      }
+      long more = Limits.size(change, remarks.get(i));
+      if (size + more > MOST && !group.isEmpty()) {
+        write(group, size);
+        group.clear();
+        size = 0;
+      }
+      group.add(new ChangeRows.Entry(change, remarks.get(i)));
+      size += more;
+    }
+    if (!group.isEmpty()) {
+      write(group, size);
+    }
+    return changes.stream().map(change -> outcomes.get(change.actor())).toList();
+  }
+
+  /// If the database refuses a row, this method tries each half of the group alone.
+  private void write(List<ChangeRows.Entry> group, long size) {
+    boolean isOneStatement = ChangeRows.isOneStatement(database, group);
+    try {
+      outcomes.putAll(
+          sessions.run(
+              "store changes",
+              isOneStatement ? Mode.WRITE_EACH : Mode.WRITE,
+              size > MOST ? Patience.LONG : Patience.of(group.size()),
+              session -> ChangeRows.write(session, group)));
+    } catch (Sessions.FailedException e) {
+      if (e.trouble != Database.Trouble.REFUSED) {
+        throw e;
+      }
+      if (group.size() == 1) {
+        Change change = group.getFirst().change();
+        outcomes.put(
+            change.actor(),
+            repeatsReply(change) ? new Outcome.NotOwner() : new Outcome.Rejected(e));
+        return;
+      }
+      int half = group.size() / 2;
+      write(group.subList(0, half), size);
+      write(group.subList(half, group.size()), size);
+    }
+  }
+
+  private boolean repeatsReply(Change change) {
+    List<RequestId> requests =
+        change.replies().stream()
+            .map(reply -> new RequestId(change.actor(), reply.request()))
+            .toList();
+    return sessions.read("read replies", session -> ReplyRows.replies(session, requests)).stream()
+        .anyMatch(Optional::isPresent);
+  }
+}

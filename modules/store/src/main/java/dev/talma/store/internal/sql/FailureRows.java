@@ -1,0 +1,149 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.StoredFailure;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// The table `talma_failure`: messages and reminders that have failed, or are parked.
+final class FailureRows {
+  private static final String PARKED = "f.status in ('PARKED', 'PARTLY_DONE')";
+  private static final String SELECT =
+      """
+      select f.type, f.name, f.id, f.target_type, f.target_name, f.reminder, f.number, f.origin,
+        f.message, f.status, f.attempts, f.retries, f.at, f.error
+      """;
+  private static final String OF_OWNERS =
+      SELECT
+          + "from $rows as r join talma_failure as f on f.type = $type and f.name = r.name where not "
+          + PARKED;
+  private static final String PAGE =
+      SELECT
+          + "from talma_failure as f where (f.at, f.id) > (?, ?) and "
+          + PARKED
+          + " order by f.at, f.id limit ?";
+  private static final String ONE = SELECT + "from talma_failure as f where f.id = ? and " + PARKED;
+  private static final String COUNT = "select count(*) from talma_failure as f where " + PARKED;
+  private static final String DISCARD =
+      "delete from talma_failure as f where f.id = ? and " + PARKED;
+  private static final String END = "delete from talma_failure where $keys";
+  private static final String PUT =
+      """
+      insert into talma_failure (id, type, name, target_type, target_name, reminder, number, origin,
+        message, status, attempts, retries, at, error) $values
+      on conflict (id) do update set status = excluded.status, attempts = excluded.attempts,
+        retries = excluded.retries, at = excluded.at, error = excluded.error\
+      """;
+
+  private FailureRows() {}
+
+  /// Writes the failures of stored changes.
+  static void write(Session session, List<Remarks> changes) throws SQLException {
+    Rows ended = new Rows("id text");
+    Rows rows =
+        new Rows(
+            "id text",
+            "type text",
+            "name text",
+            "target_type text",
+            "target_name text",
+            "reminder text",
+            "number bigint",
+            "origin timestamptz",
+            "message json",
+            "status text",
+            "attempts bigint",
+            "retries bigint",
+            "at timestamptz",
+            "error text");
+    for (Remarks remarks : changes) {
+      remarks.endedFailures().forEach(id -> ended.add(Texts.write(id)));
+      for (StoredFailure each : remarks.failures()) {
+        rows.add(
+            Texts.write(each.id()),
+            each.owner().type(),
+            Texts.write(each.owner().name()),
+            each.receiver().type(),
+            Texts.write(each.receiver().name()),
+            each.reminder().map(Texts::write).orElse(null),
+            each.number(),
+            each.origin(),
+            each.message(),
+            each.status().name(),
+            (long) each.attempts(),
+            (long) each.retries(),
+            each.time(),
+            Texts.write(each.error()));
+      }
+    }
+    session.write(END, ended);
+    session.write(PUT, rows);
+    ErasedRows.dropFailures(
+        session, changes.stream().flatMap(each -> each.failures().stream()).toList());
+  }
+
+  /// See [Store#failures].
+  static List<StoredFailure> of(Session session, List<ActorId> owners) throws SQLException {
+    List<StoredFailure> found = new ArrayList<>();
+    session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.database, row)));
+    return found;
+  }
+
+  /// See [Store#parkedAfter].
+  static List<StoredFailure> parkedAfter(Session session, Instant time, String id, int limit)
+      throws SQLException {
+    List<StoredFailure> found = new ArrayList<>();
+    session.read(PAGE, row -> found.add(read(session.database, row)), time, Texts.write(id), limit);
+    return found;
+  }
+
+  /// See [Store#parked].
+  static Optional<StoredFailure> parked(Session session, String id) throws SQLException {
+    List<StoredFailure> found = new ArrayList<>();
+    session.read(ONE, row -> found.add(read(session.database, row)), Texts.write(id));
+    return found.stream().findFirst();
+  }
+
+  static long countParked(Session session) throws SQLException {
+    AtomicLong count = new AtomicLong();
+    session.read(COUNT, row -> count.set(row.getLong(1)));
+    return count.get();
+  }
+
+  /// See [Store#discard].
+  static boolean discard(Session session, String id) throws SQLException {
+    session.awaitSafety(); // an attempt that was never confirmed may have deleted the row
+    return session.write(DISCARD, Texts.write(id)) > 0;
+  }
+
+  private static StoredFailure read(Database database, ResultSet row) throws SQLException {
+    try {
+      return parse(database, row);
+    } catch (DateTimeException | IllegalArgumentException e) {
+      throw ActorRows.unreadable("talma_failure", row, e);
+    }
+  }
+
+  private static StoredFailure parse(Database database, ResultSet row) throws SQLException {
+    return new StoredFailure(
+        Texts.read(row.getString(3)),
+        ActorRows.actor(row),
+        new ActorId(row.getString(4), Texts.read(row.getString(5))),
+        Optional.ofNullable(row.getString(6)).map(Texts::read),
+        row.getLong(7),
+        database.instant(row, 8),
+        row.getString(9),
+        StoredFailure.Status.valueOf(row.getString(10)),
+        row.getInt(11),
+        row.getInt(12),
+        database.instant(row, 13),
+        Texts.read(row.getString(14)));
+  }
+}

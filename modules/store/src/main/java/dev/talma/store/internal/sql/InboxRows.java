@@ -1,0 +1,174 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.ActorType;
+import dev.talma.codec.JsonTranslator;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.References;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.Translator;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The table `talma_inbox`: messages that transactions of the program have sent.
+final class InboxRows implements InboxStore {
+  /// The inner limit keeps the server from reading the whole index of the names.
+  private static final String WAITING =
+      """
+      select type, name, min(id) from (select type, name, id from talma_inbox where id > ?
+        order by id limit 9223372036854775807) as m
+      where $own group by type, name order by 3 limit ?""";
+
+  private static final String MESSAGES =
+      "select id, sent, message from talma_inbox where type = ? and name = ? order by id limit ?";
+
+  private static final String DELETE = "delete from talma_inbox where $keys";
+
+  /// How a connection of the program reaches the table. Its search path may differ from the
+  /// store's.
+  ///
+  /// @param product the name of the database product
+  /// @param store the number of [Marks#STORE]
+  private record Place(String product, String sql, long store) {}
+
+  private final Sessions sessions;
+  private final OwnTables tables;
+  private final Database database;
+  private final IdFloor floor = new IdFloor("talma_inbox");
+  private volatile @Nullable Place place;
+
+  InboxRows(Sessions sessions, OwnTables tables, Database database) {
+    this.sessions = sessions;
+    this.tables = tables;
+    this.database = database;
+  }
+
+  /// Reads where the table is. A store of SQLite does this when it opens: later, its only
+  /// connection may be waiting for the transaction that wants to send.
+  void locate() {
+    Place _ = place();
+  }
+
+  private Place place() {
+    Place known = place;
+    if (known == null) {
+      tables.require();
+      known = sessions.read("find its inbox", this::read);
+      place = known;
+    }
+    return known;
+  }
+
+  private Place read(Session session) throws SQLException {
+    StringBuilder schema = new StringBuilder();
+    session.read("$schema", row -> schema.append(row.getString(1)));
+    return new Place(
+        session.connection.getMetaData().getDatabaseProductName(),
+        """
+      insert into %1$s.talma_inbox (type, name, sent, message)
+      select ?, ?, ?, cast(? as %2$s) from %1$s.talma_mark where kind = 'store' and value = ?"""
+            .formatted(schema, database.word("json")),
+        Marks.STORE.read(session, "", "").orElse(0L));
+  }
+
+  @Override
+  public void add(Connection connection, ActorId to, String message) throws SQLException {
+    Limits.checkText(() -> "A message to " + to, message);
+    Place own = place();
+    if (!connection.getMetaData().getDatabaseProductName().equals(own.product)) {
+      throw elsewhere(to, null);
+    }
+    try (PreparedStatement insert = connection.prepareStatement(own.sql)) {
+      insert.setString(1, to.type());
+      insert.setString(2, Texts.write(to.name()));
+      insert.setObject(3, database.parameter(Instant.now()));
+      insert.setString(4, message);
+      insert.setLong(5, own.store);
+      if (insert.executeUpdate() == 0) {
+        place = null; // the store may have got another database, such as a restored one
+        throw elsewhere(to, null);
+      }
+    } catch (SQLException failure) {
+      if (database.lacksTable(failure)) {
+        throw elsewhere(to, failure);
+      }
+      throw database instanceof Sqlite ? Sqlite.explained(failure) : failure;
+    }
+  }
+
+  private IllegalArgumentException elsewhere(ActorId to, @Nullable SQLException cause) {
+    return new IllegalArgumentException(
+        "Nothing was sent to %s in the transaction: the connection does not lead to the database of the store %s"
+            .formatted(to, database.name()),
+        cause);
+  }
+
+  @Override
+  public List<Waiting> waiting(int limit) {
+    if (!tables.exist(Set.of())) {
+      return List.of();
+    }
+    String own = Cleaning.listed(tables.types());
+    return sessions.read(
+        "read its inbox",
+        session -> {
+          List<Waiting> waiting = new ArrayList<>();
+          Session.RowReader reader =
+              row -> waiting.add(new Waiting(ActorRows.actor(row), row.getLong(3)));
+          floor.poll(
+              session,
+              own,
+              false,
+              after -> {
+                session.read(WAITING, reader, after, own, limit);
+                return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().first();
+              });
+          return waiting;
+        });
+  }
+
+  @Override
+  public List<StoredMessage> messages(ActorId actor, int limit) {
+    return sessions.read(
+        "read the inbox of " + actor,
+        session -> {
+          List<StoredMessage> page = new ArrayList<>();
+          session.read(
+              MESSAGES,
+              row ->
+                  page.add(
+                      new StoredMessage(
+                          row.getLong(1), actor, database.instant(row, 2), row.getString(3))),
+              actor.type(),
+              Texts.write(actor.name()),
+              limit);
+          return page;
+        });
+  }
+
+  /// Deletes the messages that accepted changes have taken.
+  static void write(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+    Rows ids = new Rows("id bigint");
+    changes.forEach(each -> each.remarks().taken().forEach(id -> ids.add(id)));
+    session.write(DELETE, ids);
+  }
+
+  @Override
+  public Translator uncheckedTranslator(ActorType<?> type, References references) {
+    return JsonTranslator.of(type, references);
+  }
+
+  @Override
+  public <T> ValueCodec<T> uncheckedCodec(
+      ActorType<?> owner, ValueType<T> type, References references) {
+    return JsonTranslator.ofValues(owner, type, references).values();
+  }
+}

@@ -1,0 +1,186 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.StoredFailure;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/// The [StoreAdmin] of an SQL database: of a system's store, or of a tool with its own connections.
+public final class JdbcAdmin implements StoreAdmin {
+  private final Sessions reads;
+  private final Sessions writes;
+  private final BooleanSupplier hasTables;
+  private final OldSnapshots snapshots;
+  private final Runnable closing;
+
+  private JdbcAdmin(
+      Sessions reads,
+      Sessions writes,
+      BooleanSupplier hasTables,
+      OldSnapshots snapshots,
+      Runnable closing) {
+    this.reads = reads;
+    this.writes = writes;
+    this.hasTables = hasTables;
+    this.snapshots = snapshots;
+    this.closing = closing;
+  }
+
+  /// {@return the admin of a system's store, which uses the connections of that store}
+  static StoreAdmin ofStore(Sessions sessions, BooleanSupplier hasTables, OldSnapshots snapshots) {
+    return new JdbcAdmin(sessions, sessions, hasTables, snapshots, () -> {});
+  }
+
+  /// {@return the admin for a tool} It never creates or migrates tables.
+  public static StoreAdmin ofTool(Database forReads, Database forWrites) {
+    Sessions reads = new Sessions(forReads);
+    Sessions writes = new Sessions(forWrites);
+    Runnable closing =
+        () -> {
+          reads.close();
+          writes.close();
+        };
+    try {
+      requireTables(reads, forReads);
+    } catch (RuntimeException refused) {
+      closing.run();
+      throw refused;
+    }
+    return new JdbcAdmin(reads, writes, () -> true, new OldSnapshots(), closing);
+  }
+
+  private static void requireTables(Sessions sessions, Database database) {
+    if (!sessions.read("be opened", session -> session.finds("$exists", "talma_state"))) {
+      throw new StoreException(
+          "The database %s has no tables of Talma. In PostgreSQL, name their schema in the URL: currentSchema=NAME"
+              .formatted(database.name()));
+    }
+    if (!sessions.read("be opened", session -> session.finds("$exists", "talma_entry"))) {
+      throw new StoreException(
+          "The database %s has the tables of an older Talma. Upgrade the program first"
+              .formatted(database.name()));
+    }
+  }
+
+  private <T> T read(String what, T withoutTables, Sessions.Work<T> work) {
+    return hasTables.getAsBoolean() ? reads.read(what, work) : withoutTables;
+  }
+
+  /// As [#read], for the data of actors. Counts stay available while a standby is missing.
+  private <T> T show(String what, T withoutTables, Sessions.Work<T> work) {
+    return hasTables.getAsBoolean() ? reads.show(what, work) : withoutTables;
+  }
+
+  @Override
+  public List<Group> groups(int most) {
+    return read("count actors", List.of(), session -> AdminRows.groups(session, most));
+  }
+
+  @Override
+  public List<Row> actors(String type, Optional<String> label, String after, int limit) {
+    return show(
+        "list actors", List.of(), session -> AdminRows.actors(session, type, label, after, limit));
+  }
+
+  @Override
+  public Optional<Loaded> read(ActorId actor) {
+    return show("read an actor", Optional.empty(), session -> ActorRows.read(session, actor));
+  }
+
+  @Override
+  public boolean hasData(ActorId actor) {
+    return show("read an actor", false, session -> ErasedRows.hasData(session, actor));
+  }
+
+  @Override
+  public List<JournalEntry> entries(ActorId actor, long after, int limit) {
+    return show(
+        "read a journal",
+        List.of(),
+        session -> JournalRows.pageForTool(session, actor, after, limit));
+  }
+
+  @Override
+  public List<Reminder> reminders(int limit) {
+    return show("list reminders", List.of(), session -> AdminRows.reminders(session, limit));
+  }
+
+  @Override
+  public List<StoredFailure> parkedAfter(String after, int limit) {
+    Instant time = parked(after).map(StoredFailure::time).orElse(Instant.MIN);
+    return show(
+        "list parked work",
+        List.of(),
+        session -> FailureRows.parkedAfter(session, time, after, limit));
+  }
+
+  @Override
+  public Optional<StoredFailure> parked(String id) {
+    return show("read parked work", Optional.empty(), session -> FailureRows.parked(session, id));
+  }
+
+  @Override
+  public Backlog backlog(Set<String> types, Instant overdue) {
+    return read(
+        "count parked and late work",
+        new Backlog(Map.of(), Map.of(), Map.of()),
+        session -> AdminRows.backlog(session, snapshots, types, overdue));
+  }
+
+  @Override
+  public void request(Intervention intervention) {
+    int _ =
+        writes.write(
+            "keep the request of an operator",
+            session -> InterventionRows.add(session, intervention));
+  }
+
+  @Override
+  public List<Intervention> requested() {
+    return read("read the requests of operators", List.of(), InterventionRows::all);
+  }
+
+  @Override
+  public boolean remove(Intervention intervention) {
+    return writes.write(
+        "remove the request of an operator",
+        session -> InterventionRows.remove(session, intervention));
+  }
+
+  @Override
+  public void answer(Intervention intervention, String refusal) {
+    int _ =
+        writes.write(
+            "answer an operator",
+            session -> InterventionRows.answer(session, intervention, refusal));
+  }
+
+  @Override
+  public Optional<String> takeAnswer(Intervention intervention) {
+    Optional<String> answer =
+        read(
+            "read an answer",
+            Optional.empty(),
+            session -> InterventionRows.answerTo(session, intervention));
+    if (answer.isPresent()) {
+      int _ =
+          writes.write(
+              "remove an answer", session -> InterventionRows.removeAnswer(session, intervention));
+    }
+    return answer;
+  }
+
+  @Override
+  public void close() {
+    closing.run();
+  }
+}

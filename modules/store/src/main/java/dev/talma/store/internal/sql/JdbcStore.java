@@ -1,0 +1,413 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.ActorType;
+import dev.talma.codec.JsonTranslator;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.BlockedActorsException;
+import dev.talma.durable.Change;
+import dev.talma.durable.EventStore;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.IndexStore;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.References;
+import dev.talma.durable.Remarks;
+import dev.talma.durable.RequestNote;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.StoredReply;
+import dev.talma.durable.Translator;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+import dev.talma.jdbc.Migrating;
+import dev.talma.jdbc.Replicated;
+import dev.talma.jdbc.Vacuumed;
+import dev.talma.store.internal.sql.Session.Mode;
+import dev.talma.store.internal.sql.Sessions.Patience;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
+/// statements, each of which handles a group of actors. This class runs them, and says which actors
+/// a failure concerns.
+public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
+  /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
+  private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
+
+  private final Database database;
+  private final Sessions sessions;
+  private final OwnTables tables;
+  private final Cleaning cleaning;
+  private final IndexRows indexes;
+  private final EventRows events;
+  private final InboxRows inbox;
+  private final OldSnapshots snapshots = new OldSnapshots();
+
+  /// The types with a journal. Most of their actors are new, and load in one round trip.
+  private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
+
+  public JdbcStore(Database database) {
+    this.database = database;
+    this.sessions = new Sessions(database);
+    this.tables = new OwnTables(sessions, database);
+    this.cleaning = new Cleaning(sessions);
+    this.indexes = new IndexRows(sessions, tables);
+    this.events = new EventRows(sessions, tables);
+    this.inbox = new InboxRows(sessions, tables, database);
+  }
+
+  /// Connects once, to check that the database can be reached.
+  public void open() {
+    sessions.read("be opened", _ -> true);
+    tables.require();
+    inbox.locate();
+  }
+
+  @Override
+  public CompletionStage<?> migration() {
+    return tables.migration();
+  }
+
+  @Override
+  public void serves(String type) {
+    tables.add(type);
+    sessions.reserve();
+  }
+
+  @Override
+  public Translator translator(ActorType<?> type, References references) {
+    if (type.hasJournal()) {
+      withJournal.add(type.name());
+    }
+    return compared(type, type.name(), JsonTranslator.of(type, references));
+  }
+
+  @Override
+  public <T> ValueCodec<T> codec(
+      ActorType<?> owner, String storedAs, ValueType<T> type, References references) {
+    String key = Schemas.keyOfValues(owner.name(), storedAs);
+    return compared(owner, key, JsonTranslator.ofValues(owner, type, references)).values();
+  }
+
+  private JsonTranslator compared(ActorType<?> type, String key, JsonTranslator translator) {
+    if (type.isDurable()) {
+      tables.require(type.name());
+    } else {
+      tables.require();
+    }
+    Schemas.Comparison comparison =
+        sessions.write(
+            "read the schemas of " + key,
+            session -> {
+              var result = Schemas.compare(session, database, type.name(), key, translator);
+              if (key.equals(type.name())) {
+                IndexRows.noteUnknown(session, type);
+              }
+              return result;
+            });
+    return comparison.accepted();
+  }
+
+  // --- calls for groups of actors
+
+  @Override
+  public List<Loaded> load(List<ActorId> actors, Instant now) {
+    return waitingForLocks(() -> load(actors, now, Integer.MAX_VALUE));
+  }
+
+  @Override
+  public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
+    actors.forEach(actor -> tables.require(actor.type()));
+    boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
+    return forActors(
+        actors.stream(),
+        () ->
+            sessions.run(
+                "load actors",
+                // the first statement fences the former owner, so the reads need no lock
+                haveJournals ? Mode.WRITE_EACH : Mode.WRITE,
+                Patience.of(actors.size()),
+                session -> ActorRows.load(session, actors, now, mostMessages, haveJournals)));
+  }
+
+  @Override
+  public List<Outcome> commit(List<Change> changes) {
+    return waitingForLocks(
+        () -> commit(changes, Collections.nCopies(changes.size(), Remarks.none())));
+  }
+
+  @Override
+  public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+    return forActors(
+        changes.stream().map(Change::actor),
+        () -> ChangeGroups.commit(sessions, database, changes, remarks));
+  }
+
+  @Override
+  public void onLostCommits(Consumer<String> listener) {
+    if (database instanceof Postgres postgres) {
+      postgres.wal.listen(listener);
+    }
+  }
+
+  @Override
+  public Optional<String> oldSnapshot(Instant now) {
+    return database instanceof Postgres && hasTables()
+        ? sessions.read("look for old snapshots", session -> snapshots.look(session, now))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<Boolean> isOwner(List<Owned> owned) {
+    Map<Owned, Long> revisions = revisions(owned);
+    return owned.stream().map(revisions::containsKey).toList();
+  }
+
+  @Override
+  public List<Boolean> isCurrent(List<Owned> owned, List<Long> revisions) {
+    Map<Owned, Long> stored = revisions(owned);
+    return IntStream.range(0, owned.size())
+        .mapToObj(i -> revisions.get(i).equals(stored.get(owned.get(i))))
+        .toList();
+  }
+
+  private Map<Owned, Long> revisions(List<Owned> owned) {
+    return readFor("check the owners of actors", session -> ActorRows.revisions(session, owned));
+  }
+
+  @Override
+  public List<Optional<StoredReply>> replies(List<RequestId> requests) {
+    return readFor("read replies", session -> ReplyRows.replies(session, requests));
+  }
+
+  @Override
+  public List<Optional<RequestNote>> notes(List<RequestId> requests) {
+    return readFor("read replies", session -> ReplyRows.notes(session, requests));
+  }
+
+  @Override
+  public List<StoredFailure> failures(List<ActorId> owners) {
+    return readFor("read failed work", session -> FailureRows.of(session, owners));
+  }
+
+  /// A read waits for no row, so no actor has to be named.
+  private <T> T readFor(String what, Sessions.Work<T> work) {
+    return forActors(Stream.empty(), () -> sessions.read(what, work));
+  }
+
+  /// Runs a call, and turns a failure that some of its actors have caused into an exception that
+  /// lets the runtime go on with the other actors.
+  private <T> T forActors(Stream<ActorId> actors, Supplier<T> call) {
+    tables.require();
+    try {
+      return call.get();
+    } catch (Sessions.FailedException e) {
+      String message = String.valueOf(e.getMessage());
+      throw switch (e.trouble) {
+        case LOCKED -> new BlockedActorsException(message, e, locked(actors.toList()));
+        case SLOW, DAMAGED -> new BlockedActorsException(message, e, Set.of());
+        case REFUSED -> new UnreadableStateException(message, e);
+        case SILENT, BROKEN -> e;
+      };
+    }
+  }
+
+  private Set<ActorId> locked(List<ActorId> actors) {
+    return sessions.write("lock its tables", session -> ActorRows.locked(session, actors));
+  }
+
+  private static <T> T waitingForLocks(Supplier<T> call) {
+    long begin = System.nanoTime();
+    while (true) {
+      try {
+        return call.get();
+      } catch (BlockedActorsException blocked) {
+        if (System.nanoTime() - begin > WAIT_OF_FORMAT_1) {
+          throw blocked;
+        }
+      }
+    }
+  }
+
+  // --- other reads
+
+  @Override
+  public Optional<Loaded> read(ActorId actor) {
+    return tables.exist(Set.of(actor.type()))
+        ? sessions.show("read an actor", session -> ActorRows.read(session, actor))
+        : Optional.empty();
+  }
+
+  @Override
+  public List<StoredMessage> messages(
+      ActorId sender, Optional<ActorId> receiver, long first, long last, int limit) {
+    return readFor(
+        "read the messages of " + sender,
+        session -> ActorRows.messages(session, sender, receiver, first, last, limit));
+  }
+
+  @Override
+  public long lastMessage(ActorId sender) {
+    return readFor(
+        "read the messages of " + sender, session -> ActorRows.lastMessage(session, sender));
+  }
+
+  @Override
+  public List<ActorId> due(String type, Instant until, int limit) {
+    tables.add(type);
+    if (!hasTables()) {
+      return List.of();
+    }
+    tables.require(type);
+    return sessions.read(
+        "read which actors have to run",
+        session -> ActorRows.due(session, snapshots, type, until, limit));
+  }
+
+  private boolean hasTables() {
+    return tables.exist(Set.of());
+  }
+
+  // --- journals
+
+  @Override
+  public List<JournalHead> journals(List<ActorId> actors) {
+    return readFor("read the journals of actors", session -> JournalRows.heads(session, actors));
+  }
+
+  @Override
+  public List<JournalEntry> entries(ActorId actor, long after, int limit) {
+    return readFor(
+        "read the journal of " + actor, session -> JournalRows.page(session, actor, after, limit));
+  }
+
+  @Override
+  public List<String> labelled(String type, String label, String after, int limit) {
+    return tables.exist(Set.of(type))
+        ? sessions.show(
+            "list actors", session -> JournalRows.labelled(session, type, label, after, limit))
+        : List.of();
+  }
+
+  // --- clean-up
+
+  @Override
+  public boolean erase(ActorId actor, Instant now) {
+    tables.require(actor.type());
+    return forActors(
+        Stream.of(actor),
+        () -> sessions.write("erase an actor", session -> ErasedRows.erase(session, actor, now)));
+  }
+
+  @Override
+  public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
+    if (!hasTables()) {
+      return false;
+    }
+    Sequences.advance(sessions, database); // the address may lead to a copy by now
+    return cleaning.clean(tables.types(), repliesBefore, messagesBefore, now);
+  }
+
+  @Override
+  public void keep(List<ActorId> actors, Instant now) {
+    if (hasTables()) {
+      cleaning.keep(actors, now);
+    }
+  }
+
+  @Override
+  public boolean deleteEmpty(Instant now) {
+    return hasTables() && cleaning.deleteEmpty(tables.types(), now);
+  }
+
+  // --- parked work
+
+  @Override
+  public List<StoredFailure> parkedAfter(Instant time, String id, int limit) {
+    return hasTables()
+        ? sessions.show(
+            "list parked work", session -> FailureRows.parkedAfter(session, time, id, limit))
+        : List.of();
+  }
+
+  @Override
+  public Optional<StoredFailure> parked(String id) {
+    return hasTables()
+        ? sessions.show("read parked work", session -> FailureRows.parked(session, id))
+        : Optional.empty();
+  }
+
+  @Override
+  public long countParked() {
+    return hasTables() ? sessions.show("count parked work", FailureRows::countParked) : 0;
+  }
+
+  @Override
+  public boolean discard(String id) {
+    return hasTables()
+        && sessions.write("discard parked work", session -> FailureRows.discard(session, id));
+  }
+
+  @Override
+  public Optional<StoreAdmin> admin() {
+    return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables, snapshots));
+  }
+
+  // --- properties
+
+  @Override
+  public int format() {
+    return 4;
+  }
+
+  @Override
+  public IndexStore indexes() {
+    return indexes;
+  }
+
+  @Override
+  public EventStore events() {
+    return events;
+  }
+
+  @Override
+  public InboxStore inbox() {
+    return inbox;
+  }
+
+  @Override
+  public boolean isShared() {
+    return database.isShared();
+  }
+
+  @Override
+  public int lanes() {
+    return database.lanes();
+  }
+
+  @Override
+  public void close() {
+    sessions.close();
+  }
+
+  /// {@return the name of the database}
+  @Override
+  public String toString() {
+    return database.name();
+  }
+}

@@ -1,0 +1,163 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.JournalChange;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.JournalHead;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The journals of actors: the table `talma_entry`, and the columns `label` and `has_work` of the
+/// states.
+public final class JournalRows {
+  private static final String HEADS =
+      """
+      select s.type, s.name, s.label, s.has_work,
+        (select max(e.number) from talma_entry as e where e.type = s.type and e.name = s.name)
+      from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
+      """;
+  private static final String PAGE =
+      """
+      select number, tag, body, times from talma_entry where type = ? and name = ? and number > ?
+      order by number limit ?\
+      """;
+  private static final String LABELLED =
+      "select name from talma_state where type = ? and label = ? and name > ? order by name limit ?";
+  private static final String MARK =
+      """
+      update talma_state set label = r.label, has_work = r.has_work from $rows as r
+      where talma_state.type = $type and talma_state.name = r.name
+        and (talma_state.label is distinct from r.label
+          or talma_state.has_work is distinct from r.has_work)\
+      """;
+  private static final String CLEAR = "delete from talma_entry where $keys";
+  private static final String APPEND =
+      "insert into talma_entry (type, name, number, tag, body, times) $values";
+
+  /// A workflow appends the times of an entry to its tag. They get a column of their own, because a
+  /// node of `95c412dd` would take them for a part of the step's name.
+  private static final char BEFORE_TIMES = 0x1f;
+
+  private JournalRows() {}
+
+  /// See [Store#journals].
+  static List<JournalHead> heads(Session session, List<ActorId> actors) throws SQLException {
+    Map<ActorId, JournalHead> heads = HashMap.newHashMap(actors.size());
+    session.read(
+        HEADS,
+        ActorRows.names(actors),
+        row ->
+            heads.put(
+                ActorRows.actor(row),
+                new JournalHead(
+                    row.getLong(5),
+                    Optional.ofNullable(row.getString(3)).map(Texts::read),
+                    row.getBoolean(4))));
+    return actors.stream().map(actor -> heads.getOrDefault(actor, JournalHead.empty())).toList();
+  }
+
+  /// See [Store#entries].
+  static List<JournalEntry> page(Session session, ActorId actor, long after, int limit)
+      throws SQLException {
+    return readPage(PAGE, session, actor, after, limit);
+  }
+
+  /// As [#page]. A tool migrates nothing, so it may meet the table of `95c412dd`, without times.
+  static List<JournalEntry> pageForTool(Session session, ActorId actor, long after, int limit)
+      throws SQLException {
+    List<String> columns = new ArrayList<>();
+    session.read(
+        "select * from talma_entry limit 1",
+        row -> {
+          for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+            columns.add(row.getMetaData().getColumnName(i));
+          }
+        });
+    String sql = columns.contains("times") ? PAGE : PAGE.replace("times", "null");
+    return readPage(sql, session, actor, after, limit);
+  }
+
+  private static List<JournalEntry> readPage(
+      String sql, Session session, ActorId actor, long after, int limit) throws SQLException {
+    List<JournalEntry> page = new ArrayList<>();
+    session.read(
+        sql,
+        row -> page.add(new JournalEntry(row.getLong(1), tagOf(row), row.getString(3))),
+        actor.type(),
+        Texts.write(actor.name()),
+        after,
+        limit);
+    return page;
+  }
+
+  public static String tagOf(ResultSet row) throws SQLException {
+    String times = row.getString(4);
+    return Texts.read(row.getString(2)) + (times == null ? "" : BEFORE_TIMES + Texts.read(times));
+  }
+
+  /// See [Store#labelled].
+  static List<String> labelled(Session session, String type, String label, String after, int limit)
+      throws SQLException {
+    List<String> names = new ArrayList<>();
+    session.read(
+        LABELLED,
+        row -> names.add(Texts.read(row.getString(1))),
+        type,
+        Texts.write(label),
+        Texts.write(after),
+        limit);
+    return names;
+  }
+
+  /// Writes the journals of actors whose changes the store has accepted.
+  static void write(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+    Rows marks = new Rows("type text", "name text", "label text", "has_work boolean");
+    List<ActorId> cleared = new ArrayList<>();
+    for (ChangeRows.Entry each : changes) {
+      JournalChange journal = each.remarks().journal().orElse(null);
+      if (journal != null) {
+        ActorId actor = each.change().actor();
+        marks.add(
+            actor.type(),
+            Texts.write(actor.name()),
+            journal.label().map(Texts::write).orElse(null),
+            journal.hasWork());
+        if (journal.clears()) {
+          cleared.add(actor);
+        }
+      }
+    }
+    if (!marks.values.isEmpty()) {
+      session.write(MARK, marks);
+      session.write(CLEAR, ActorRows.names(cleared));
+      session.write(APPEND, entries(changes));
+    }
+  }
+
+  /// {@return the new entries of changes}
+  static Rows entries(List<ChangeRows.Entry> changes) {
+    Rows rows =
+        new Rows("type text", "name text", "number bigint", "tag text", "body json", "times text");
+    for (ChangeRows.Entry each : changes) {
+      ActorId actor = each.change().actor();
+      for (JournalEntry entry :
+          each.remarks().journal().map(JournalChange::entries).orElse(List.of())) {
+        String tag = entry.tag();
+        int end = tag.lastIndexOf(BEFORE_TIMES);
+        rows.add(
+            actor.type(),
+            Texts.write(actor.name()),
+            entry.number(),
+            Texts.write(end < 0 ? tag : tag.substring(0, end)),
+            entry.json(),
+            end < 0 ? null : Texts.write(tag.substring(end + 1)));
+      }
+    }
+    return rows;
+  }
+}

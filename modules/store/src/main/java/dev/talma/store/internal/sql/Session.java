@@ -1,0 +1,234 @@
+package dev.talma.store.internal.sql;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// A connection and its prepared statements. Only one thread at a time uses a session.
+public abstract sealed class Session permits PostgresSession, SqliteSession {
+  private static final Pattern WORD = Pattern.compile("\\$(\\w+)");
+
+  /// How the statements of a call form transactions.
+  enum Mode {
+    /// Each statement only reads, and sees all changes that were committed before the call began.
+    READ,
+    /// Each statement is its own transaction, which saves the round trip of a commit.
+    WRITE_EACH,
+    /// All statements are one transaction.
+    WRITE
+  }
+
+  /// Reads one row of a result.
+  public interface RowReader {
+    void read(ResultSet row) throws SQLException;
+  }
+
+  final Connection connection;
+  final Database database;
+  private final Map<String, String> translations = new HashMap<>();
+  private final Map<String, PreparedStatement> statements = new HashMap<>();
+
+  Session(Connection connection, Database database) {
+    this.connection = connection;
+    this.database = database;
+  }
+
+  /// Begins a call.
+  ///
+  /// @param limit the longest time for one statement, unless the user has set a limit
+  abstract void begin(Mode mode, Duration limit) throws SQLException;
+
+  /// Ends a call that has worked.
+  abstract void commit() throws SQLException;
+
+  /// Lets the call end only when all data that it has read are as safe as a confirmed commit. A
+  /// call needs this if it shows data of other transactions, and may write nothing itself.
+  void awaitSafety() {}
+
+  /// Ends a call that has failed.
+  abstract void rollBack() throws SQLException;
+
+  /// Runs a statement without placeholders.
+  ///
+  /// @param reader null if the caller needs no rows
+  /// @return the number of changed rows
+  abstract int run(String sql, @Nullable Object[] parameters, @Nullable RowReader reader)
+      throws SQLException;
+
+  /// {@return the parameters for `$rows`; the statement runs once for each element of the list}
+  abstract List<@Nullable Object[]> parameters(Rows rows) throws SQLException;
+
+  /// A statement with placeholders, which runs once for each element of a list.
+  record Runs(String sql, List<@Nullable Object[]> parameters) {}
+
+  /// {@return the runs of a statement that take all rows, in their order}
+  List<Runs> runs(String sql, Rows rows) throws SQLException {
+    return List.of(new Runs(sql, parameters(rows)));
+  }
+
+  /// {@return whether a connection that was unused for a while still works}
+  abstract boolean isAlive();
+
+  /// {@return whether the connection is borrowed from a pool of the program}
+  boolean isBorrowed() {
+    return false;
+  }
+
+  /// Runs a statement that reads rows. The statement refers to its parameters as the table `$rows`.
+  public final void read(String sql, Rows rows, RowReader reader) throws SQLException {
+    if (!rows.values.isEmpty()) {
+      for (Runs runs : runs(sql, rows)) {
+        String translated = translated(runs.sql, rows);
+        for (@Nullable Object[] parameters : runs.parameters) {
+          int _ = run(translated, parameters, reader);
+        }
+      }
+    }
+  }
+
+  /// Runs a statement with several tables of parameters, which may be empty. Each `$rows` in the
+  /// statement stands for the next table. The database must [write groups at
+  /// once][Database#writesGroupsAtOnce].
+  public final void read(String sql, List<Rows> tables, RowReader reader) throws SQLException {
+    Iterator<Rows> next = tables.iterator();
+    String translated =
+        translations.computeIfAbsent(
+            sql,
+            _ ->
+                translated(
+                    word -> word.equals("rows") ? database.table(next.next()) : database.word(word),
+                    sql));
+    List<@Nullable Object> all = new ArrayList<>();
+    for (Rows rows : tables.reversed()) { // the size of the first table decides on the plan
+      all.addAll(0, Arrays.asList(parameters(rows).getFirst()));
+    }
+    int _ = run(translated, all.toArray(), reader);
+  }
+
+  /// Runs a statement that reads rows.
+  public final void read(String sql, RowReader reader, Object... parameters) throws SQLException {
+    int _ = run(translated(sql, null), parameters, reader);
+  }
+
+  /// {@return whether a query has a row}
+  public final boolean finds(String sql, Object... parameters) throws SQLException {
+    boolean[] found = {false};
+    read(sql, _ -> found[0] = true, parameters);
+    return found[0];
+  }
+
+  /// Runs a statement that changes rows. The statement refers to its parameters as the table
+  /// `$rows`.
+  ///
+  /// @param more the parameters after `$rows`
+  final void write(String sql, Rows rows, Object... more) throws SQLException {
+    if (!rows.values.isEmpty()) {
+      for (Runs runs : runs(sql, rows)) {
+        List<@Nullable Object[]> all = runs.parameters;
+        int[] _ =
+            runEach(
+                translated(runs.sql, rows),
+                more.length == 0 ? all : all.stream().map(each -> joined(each, more)).toList());
+      }
+    }
+  }
+
+  private static @Nullable Object[] joined(@Nullable Object[] first, Object[] more) {
+    @Nullable Object[] all = new Object[first.length + more.length];
+    System.arraycopy(first, 0, all, 0, first.length);
+    System.arraycopy(more, 0, all, first.length, more.length);
+    return all;
+  }
+
+  /// Runs a statement without placeholders once for each element of a list. {@return the number of
+  /// changed rows for each element}
+  int[] runEach(String sql, List<@Nullable Object[]> parameters) throws SQLException {
+    int[] changed = new int[parameters.size()];
+    for (int i = 0; i < changed.length; i++) {
+      changed[i] = run(sql, parameters.get(i), null);
+    }
+    return changed;
+  }
+
+  /// Runs a statement that changes rows. {@return the number of changed rows}
+  final int write(String sql, Object... parameters) throws SQLException {
+    return run(translated(sql, null), parameters, null);
+  }
+
+  final PreparedStatement prepared(String sql) throws SQLException {
+    PreparedStatement known = statements.get(sql);
+    if (known == null) {
+      known = connection.prepareStatement(sql);
+      statements.put(sql, known);
+    }
+    return known;
+  }
+
+  final void bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
+    for (int i = 0; i < parameters.length; i++) {
+      Object value = parameters[i];
+      statement.setObject(i + 1, value instanceof Instant at ? database.parameter(at) : value);
+    }
+  }
+
+  /// Reads and closes a result.
+  static void readAll(ResultSet rows, @Nullable RowReader reader) throws SQLException {
+    try (rows) {
+      while (rows.next()) {
+        if (reader != null) {
+          reader.read(rows);
+        }
+      }
+    }
+  }
+
+  private String translated(String sql, @Nullable Rows rows) {
+    String known = translations.get(sql);
+    if (known == null) {
+      known = translated(word -> rows == null ? database.word(word) : word(word, rows), sql);
+      translations.put(sql, known);
+    }
+    return known;
+  }
+
+  private String word(String word, Rows rows) {
+    return switch (word) {
+      case "rows" -> database.table(rows);
+      case "values" -> database.values(rows);
+      case "keys" -> database.keys(rows);
+      default -> database.word(word);
+    };
+  }
+
+  /// Replaces the placeholders in a statement. The replacement may contain further placeholders.
+  static String translated(UnaryOperator<String> words, String sql) {
+    return WORD.matcher(sql)
+        .replaceAll(
+            word -> Matcher.quoteReplacement(translated(words, words.apply(word.group(1)))));
+  }
+
+  /// Closes the prepared statements. After a failure, a driver may refuse to run them again.
+  final void closeStatements() throws SQLException {
+    List<PreparedStatement> all = List.copyOf(statements.values());
+    statements.clear();
+    for (PreparedStatement each : all) {
+      each.close();
+    }
+  }
+
+  /// Closes the connection, or gives it back to its pool.
+  abstract void close() throws SQLException;
+}

@@ -1,0 +1,162 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.durable.StoreException;
+import dev.talma.store.internal.sql.Database.Trouble;
+import dev.talma.store.internal.sql.Session.Mode;
+import java.sql.BatchUpdateException;
+import java.sql.SQLException;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the calls of a store, each with a connection of its own and with a time limit, and turns
+/// their failures into exceptions that say what to do.
+public final class Sessions implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  /// Code that uses a connection. After a timeout, the code may run again.
+  public interface Work<T> {
+    T run(Session session) throws SQLException;
+  }
+
+  /// How long a statement may take. The first attempt is short, to notice a dead connection soon.
+  enum Patience {
+    /// For several actors: the caller splits a group that is too slow.
+    GROUP(10),
+    /// A call that is too slow runs again, with the patience [#LONG].
+    SHORT(10),
+    LONG(60);
+
+    private final int seconds;
+
+    Patience(int seconds) {
+      this.seconds = seconds;
+    }
+
+    static Patience of(int actors) {
+      return actors > 1 ? GROUP : SHORT;
+    }
+
+    private boolean triesAgainAfter(Trouble trouble) {
+      return this != LONG
+          && (trouble == Trouble.SILENT || (trouble == Trouble.SLOW && this == SHORT));
+    }
+  }
+
+  /// A failed call. Unless the trouble is [Trouble#SILENT] or [Trouble#BROKEN], its transaction has
+  /// changed nothing.
+  public static final class FailedException extends StoreException {
+    private static final long serialVersionUID = 1L;
+
+    final Trouble trouble;
+
+    FailedException(String message, Exception cause, Trouble trouble) {
+      super(message, cause);
+      this.trouble = trouble;
+    }
+  }
+
+  private final Database database;
+  private final Connections connections;
+
+  public Sessions(Database database) {
+    this.database = database;
+    this.connections = new Connections(database);
+  }
+
+  /// See [Connections#reserve()].
+  void reserve() {
+    connections.reserve();
+  }
+
+  /// Runs code that reads data.
+  public <T> T read(String what, Work<T> work) {
+    return run(what, Mode.READ, Patience.SHORT, work);
+  }
+
+  /// As [#read], for data that the program or an operator gets to see: see
+  /// [Session#awaitSafety()].
+  <T> T show(String what, Work<T> work) {
+    return read(
+        what,
+        session -> {
+          session.awaitSafety();
+          return work.run(session);
+        });
+  }
+
+  /// Runs code that writes data, in one transaction.
+  <T> T write(String what, Work<T> work) {
+    return run(what, Mode.WRITE, Patience.SHORT, work);
+  }
+
+  /// @param what what the store could not do, if the call fails
+  <T> T run(String what, Mode mode, Patience patience, Work<T> work) {
+    Connections.Held held;
+    try {
+      held = connections.take();
+    } catch (SQLException e) {
+      throw failure(what, e, Trouble.BROKEN);
+    }
+    FailedException failure;
+    try {
+      held.session.begin(mode, Duration.ofSeconds(patience.seconds));
+      T result = work.run(held.session);
+      held.session.commit();
+      connections.giveBack(held);
+      return result;
+    } catch (SQLException e) {
+      failure = failure(what, e, database.trouble(e));
+      release(held, failure.trouble != Trouble.SILENT && failure.trouble != Trouble.BROKEN);
+    } catch (RuntimeException | Error e) {
+      release(held, e instanceof RuntimeException);
+      throw e;
+    }
+    if (!patience.triesAgainAfter(failure.trouble)) {
+      throw failure;
+    }
+    LOG.warn("A call to the store has timed out, and runs again. {}", failure.getMessage());
+    return run(what, mode, Patience.LONG, work);
+  }
+
+  private void release(Connections.Held held, boolean mayWork) {
+    if (mayWork && rollsBack(held.session)) {
+      connections.giveBack(held);
+    } else {
+      connections.discard(held);
+    }
+  }
+
+  private static boolean rollsBack(Session session) {
+    try {
+      session.rollBack();
+      return true;
+    } catch (SQLException _) {
+      return false;
+    }
+  }
+
+  private FailedException failure(String what, SQLException cause, Trouble trouble) {
+    return new FailedException(
+        "The store %s could not %s: %s. %s"
+            .formatted(database.name(), what, reason(cause), database.advice(cause)),
+        cause,
+        trouble);
+  }
+
+  /// {@return the message of the database, without a full stop at its end} The message of a
+  /// [BatchUpdateException] begins with the whole statement, so this method uses the next
+  /// exception.
+  private static String reason(SQLException failure) {
+    SQLException next = failure instanceof BatchUpdateException ? failure.getNextException() : null;
+    String message = String.valueOf((next == null ? failure : next).getMessage());
+    return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
+  }
+
+  /// Closes the unused connections. A connection in use is closed when its call ends.
+  @Override
+  public void close() {
+    connections.close();
+    database.close();
+  }
+}
