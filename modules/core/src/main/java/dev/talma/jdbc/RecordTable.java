@@ -20,7 +20,7 @@ public enum RecordTable {
   /// The results of `flow.transaction`.
   STEP("talma_step", "id varchar(36) primary key, done timestamp not null, result text");
 
-  private final String table;
+  final String table;
   private final String columns;
 
   RecordTable(String table, String columns) {

@@ -6,12 +6,14 @@ import javax.sql.DataSource;
 /// Fills the tables with the ended work of a year.
 final class AgedData {
   /// Each name has a state with a key, an ended workflow, a far reminder, a request, a handled
-  /// message and two events. No projection reads the events of the type `audit`.
+  /// message and two events. No projection reads the events of the type `audit`. The type `removed`
+  /// has left old replies and expired states, and the messages to it fail.
   @SuppressWarnings("InlineFormatString") // too long for its call
   private static final String SQL =
       """
       create temporary view names as select n, 'n' || lpad(n::text, 7, '0') as name,
-        timestamptz '2026-01-31 11:30Z' as past, timestamptz '2027-01-01Z' + n * interval '1 s' as far
+        timestamptz '2026-01-31 11:30Z' as past, timestamptz '2027-01-01Z' + n * interval '1 s' as far,
+        timestamptz '2025-01-01Z' + n * interval '1 s' as gone
         from generate_series(1, %d) as n;
       insert into talma_state (type, name, epoch, revision, changed, wake, expires, label, body)
         select 'account', name, 1, 1, past, far, null, null, '1'::json from names union all
@@ -21,6 +23,14 @@ final class AgedData {
       insert into talma_reply (type, name, request, at, sender_type, sender_name, message)
         select 'account', name, 'id', past, null, null, null from names union all
         select 'account', name, 'message', past, 'flow', name, 1e17 from names;
+      insert into talma_reply (type, name, request, at, sender_type, sender_name, message)
+        select 'removed', name, 'id', gone, null, null, null from names union all
+        select 'removed', name, 'message', gone, 'flow', name, 1e17 from names;
+      insert into talma_state (type, name, epoch, revision, changed, expires, body)
+        select 'removed', name, 1, 1, gone, gone, '1' from names;
+      insert into talma_message select 'account', name, 1, 'removed', name, past, '1' from names;
+      insert into talma_failure select name, 'account', name, 'removed', name, null, 1, past, '1',
+        'FAILING', 1, 0, gone, 'error' from names;
       insert into talma_index select 'account', name, 'status', 'closed' from names;
       insert into talma_indexed select 'account', name, 'status', 1 from names;
       with head as (select value from talma_mark where kind = 'head' and type = 'account'),

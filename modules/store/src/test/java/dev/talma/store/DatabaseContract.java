@@ -204,6 +204,7 @@ abstract class DatabaseContract extends StoreFixture {
   @Tag("DU-34")
   void failedMigrationLeavesFormerTablesAndRunsAgain() throws SQLException {
     commit(Draft.after(ANN, load(ANN), 1).state("5"));
+    String all = query("select max(number) from talma_migration");
     undoMigrations();
     execute("create table talma_failure (other bigint)"); // the second statement fails
     assertThrows(
@@ -216,7 +217,7 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_failure");
     store = open();
     assertEquals(Optional.of("5"), load(ANN).state());
-    assertEquals("5", query("select max(number) from talma_migration"));
+    assertEquals(all, query("select max(number) from talma_migration"));
     assertEquals("1", query("select version from talma_version"), "for nodes of format 1");
   }
 

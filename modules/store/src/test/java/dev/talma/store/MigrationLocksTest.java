@@ -51,7 +51,7 @@ class MigrationLocksTest extends StoreFixture {
   void migrationWaitsOnlyOnceAndNamesTheDump() throws SQLException {
     reopenAfter(
         """
-        delete from talma_migration where number = 5;
+        delete from talma_migration where number >= 5;
         alter table talma_entry drop column times;
         create sequence waits;
         create function count_wait() returns event_trigger language plpgsql as

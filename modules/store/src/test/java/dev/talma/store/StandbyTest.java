@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
@@ -119,6 +122,28 @@ class StandbyTest extends StoreFixture {
     looking.setOptions("-c default_transaction_read_only=on");
     try (StoreAdmin tool = Stores.admin(looking)) {
       assertTrue(tool.hasData(ANN), "a tool that cannot write cannot wait");
+    }
+  }
+
+  @Test
+  void projectionShowsNoPositionThatTheStandbyOfItsTablesLacks() throws Exception {
+    ActorType<String> type =
+        ActorType.of(
+                "order",
+                String.class,
+                () -> Actor.<String>handler(() -> (text, ctx) -> ctx.emit(text)))
+            .withState(String.class)
+            .durable()
+            .withEvents(String.class);
+    Sql.run(source, "create table talma_projection (name text primary key, applied bigint)");
+    Sql.run(source, "insert into talma_projection values ('order:sales', 0)");
+    Projection sales = Projection.sql("sales", type, String.class, source, (_, _) -> {});
+    requireStandby();
+
+    // the system does not run the projection, so only this call can wait
+    try (var system =
+        ActorSystem.create("shop", s -> s.withStore(new MemoryStore()).withTypes(type))) {
+      assertNeverAnswered("the position", () -> sales.skip(system, 1));
     }
   }
 

@@ -168,7 +168,7 @@ class PostgresBadDaysTest {
         Statement statement = dump.createStatement()) {
       Cluster older = nodes.get(0);
       Set<String> _ = expect(1, older, DURABLE);
-      run(source, "delete from talma_migration where number = 5");
+      run(source, "delete from talma_migration where number >= 5");
       statement.execute(
           "set application_name = pg_dump; begin; lock talma_entry in access share mode");
       Cluster newer = nodes.join(UnaryOperator.identity());

@@ -6,6 +6,7 @@ import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.RecordTable;
+import dev.talma.jdbc.Standby;
 import dev.talma.store.Projection;
 import dev.talma.store.internal.memory.MemoryAdmin;
 import java.sql.Connection;
@@ -35,6 +36,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
   private final DataSource source;
   private final Projection.Sql<List<Event<E>>> sql;
   private final boolean takesPages;
+  private final Standby standby = new Standby();
   private volatile boolean isSqlite;
 
   /// @param takesPages whether the code gets all events of a page in one call
@@ -83,12 +85,22 @@ public final class SqlTarget<E> implements ProjectionTarget {
     return isSqlite;
   }
 
+  /// The position lets the retention delete events, so it has to survive a failover.
   @Override
   public Bookmark bookmark(ActorSystem system) throws Exception {
     String key = key(system);
+    var hasStandby = new AtomicBoolean();
     Map<String, Long> rows =
         RecordTable.PROJECTION.read(
-            OwnTransaction.Manager.JDBC, source, connection -> read(connection, key));
+            OwnTransaction.Manager.JDBC,
+            source,
+            connection -> {
+              hasStandby.set(Standby.isAwaited(connection));
+              return read(connection, key);
+            });
+    if (hasStandby.get() && !rows.isEmpty()) {
+      standby.await(source, RecordTable.PROJECTION);
+    }
     long position = rows.getOrDefault(key, 0L);
     return new Bookmark(
         position,

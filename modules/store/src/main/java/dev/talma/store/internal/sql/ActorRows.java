@@ -61,6 +61,11 @@ public final class ActorRows {
       select t.type, t.name, t.key, t.due, t.period, t.message
       from $rows as r join talma_timer as t on t.type = $type and t.name = r.name\
       """;
+
+  /// With a plain name, the server could plan to read the messages of all senders to this receiver.
+  private static final String TO_RECEIVER =
+      " and m.target_type || '' = ? and m.target_name || '' = ?";
+
   private static final String LAST =
       "select number from talma_message where type = ? and name = ? order by number desc limit 1";
   private static final String OWNERS =
@@ -179,7 +184,7 @@ public final class ActorRows {
     receiver.ifPresent(to -> parameters.addAll(List.of(to.type(), Texts.write(to.name()))));
     String rest =
         " from talma_message as m where m.type = ? and m.name = ?"
-            + (receiver.isPresent() ? " and m.target_type = ? and m.target_name = ?" : "")
+            + (receiver.isPresent() ? TO_RECEIVER : "")
             + " and m.number between ? and ? order by m.number limit ?";
     parameters.addAll(List.of(first, last, limit));
     List<Long> sizes = new ArrayList<>();

@@ -39,7 +39,7 @@ public final class AdminRows {
   private static final String PARKED =
       """
       select target_type, count(*) from talma_failure
-      where status in ('PARKED', 'PARTLY_DONE') and $own group by target_type\
+      where type = ? and status in ('PARKED', 'PARTLY_DONE') group by target_type\
       """;
 
   /// A reminder that waits for its next attempt has an old `due`, but its actor has a later `wake`.
@@ -142,10 +142,9 @@ public final class AdminRows {
       Session session, OldSnapshots snapshots, Set<String> types, Instant overdue)
       throws SQLException {
     var backlog = new Backlog(new HashMap<>(), new HashMap<>(), new HashMap<>());
-    session.read(
-        PARKED,
-        row -> put(backlog.parked(), row.getString(1), row.getLong(2)),
-        "," + String.join(",", types) + ",");
+    for (String type : types) {
+      session.read(PARKED, row -> put(backlog.parked(), row.getString(1), row.getLong(2)), type);
+    }
     Rows rows = new Rows("type text", "since timestamptz", "overdue timestamptz", "label text");
     types.forEach(
         type ->
@@ -162,7 +161,7 @@ public final class AdminRows {
 
   private static void put(Map<String, Long> counts, String type, long count) {
     if (count > 0) {
-      counts.put(type, count);
+      counts.merge(type, count, Long::sum);
     }
   }
 }

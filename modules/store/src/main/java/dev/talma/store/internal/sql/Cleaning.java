@@ -5,6 +5,7 @@ import dev.talma.durable.Store;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,9 +19,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /// index finds expired states and empty rows. Format 1 has written empty rows without a lease; a
 /// slow *sweep* through all names gives them one.
 final class Cleaning {
-  /// The greatest number of rows that one statement deletes.
-  private static final int CLEANED = 10_000;
-
   /// The number of rows that one step of the sweep reads, after a step that has found rows.
   private static final int SWEPT = 50_000;
 
@@ -39,14 +37,14 @@ final class Cleaning {
       """
       with old as materialized
         (select type, name, request from talma_reply
-        where message is null and at < ? and $own order by at limit ? $skip)
+        where message is null and at >= ? and at < ? and $own order by at limit ? $skip)
       delete from talma_reply where (type, name, request) in (select type, name, request from old)\
       """;
   private static final String CLEAN_HANDLED =
       """
       with old as materialized
         (select r.type, r.name, r.request from talma_reply as r
-        where r.message is not null and r.at < ? and $own
+        where r.message is not null and r.at >= ? and r.at < ? and $own
           and not exists (select 1 from talma_message as m
             where m.type = r.sender_type and m.name = r.sender_name and m.number = r.message)
           and not exists (select 1 from talma_failure as f
@@ -55,7 +53,7 @@ final class Cleaning {
       delete from talma_reply where (type, name, request) in (select type, name, request from old)\
       """;
   private static final String EXPIRED =
-      "select type, name from talma_state where expires <= ? and $own order by expires limit ? $skip";
+      "select type, name from talma_state where expires >= ? and expires < ? and $own order by expires limit ? $skip";
   private static final String CLEAN_STATES =
       "with old as materialized ("
           + EXPIRED
@@ -120,6 +118,10 @@ final class Cleaning {
 
   private final Sessions sessions;
   private final Map<String, Sweep> sweeps = new ConcurrentHashMap<>();
+  private final OldRows replies = new OldRows("talma_reply where message is null", "at");
+  private final OldRows handled = new OldRows("talma_reply where message is not null", "at");
+  private final OldRows expired = new OldRows("talma_state where expires is not null", "expires");
+  private final OldRows empty = new OldRows("talma_state where expires is not null", "expires");
 
   Cleaning(Sessions sessions) {
     this.sessions = sessions;
@@ -127,15 +129,26 @@ final class Cleaning {
 
   /// See [Store#clean].
   boolean clean(Set<String> types, Instant repliesBefore, Instant messagesBefore, Instant now) {
-    String own = listed(types);
-    return delete("old replies", CLEAN_REPLIES, repliesBefore, own)
-            + delete("the ids of old messages", CLEAN_HANDLED, messagesBefore, own)
-            + delete("expired states", CLEAN_STATES, now, own)
-        >= CLEANED;
+    boolean more = delete("old replies", replies, CLEAN_REPLIES, repliesBefore, types);
+    more |= delete("the ids of old messages", handled, CLEAN_HANDLED, messagesBefore, types);
+    more |= delete("expired states", expired, CLEAN_STATES, after(now), types);
+    return more;
   }
 
-  private int delete(String what, String sql, Instant before, String own) {
-    return sessions.write("delete " + what, session -> session.write(sql, before, own, CLEANED));
+  private boolean delete(String what, OldRows old, String sql, Instant before, Set<String> types) {
+    return sessions.write(
+        "delete " + what,
+        session ->
+            old.clean(
+                session,
+                types,
+                before,
+                (from, to) -> session.write(sql, from, to, listed(types), OldRows.MOST)));
+  }
+
+  /// {@return the next time that a column can hold}
+  private static Instant after(Instant time) {
+    return Texts.kept(time).plus(1, ChronoUnit.MICROS);
   }
 
   /// {@return the parameter of `$own`} The name of a type has no comma.
@@ -157,25 +170,34 @@ final class Cleaning {
   /// See [Store#deleteEmpty].
   boolean deleteEmpty(Set<String> types, Instant now) {
     boolean more =
-        sessions.write("delete empty rows", session -> deleteEmpty(session, listed(types), now));
+        sessions.write(
+            "delete empty rows",
+            session ->
+                empty.clean(
+                    session,
+                    types,
+                    after(now),
+                    (from, to) -> deleteEmpty(session, listed(types), from, to, now)));
     for (String type : types) {
       more |= sweep(type, now);
     }
     return more;
   }
 
-  private static boolean deleteEmpty(Session session, String own, Instant now) throws SQLException {
+  private static int deleteEmpty(
+      Session session, String own, Instant from, Instant before, Instant now) throws SQLException {
     Rows rows = new Rows("type text", "name text", "lease timestamptz", "kept timestamptz");
     Instant lease = now.plus(Store.LEASE);
     Instant kept = now.plus(KEPT);
     session.read(
         EXPIRED,
         row -> rows.add(row.getString(1), row.getString(2), lease, kept),
-        now,
+        from,
+        before,
         own,
-        CLEANED);
+        OldRows.MOST);
     if (rows.values.isEmpty()) {
-      return false;
+      return 0;
     }
     // After a rollback of Talma, a new row would give a message a number that is still remembered.
     boolean revisionsMatter =
@@ -184,7 +206,7 @@ final class Cleaning {
     session.write(DELETE_EMPTY, rows, now.minus(Store.LEASE), revisionsMatter ? 0 : Long.MAX_VALUE);
     IndexRows.forget(session, rows);
     session.write(LOOK_AGAIN, rows);
-    return rows.values.size() == CLEANED;
+    return rows.values.size();
   }
 
   /// Takes one step of a sweep. {@return whether it has found rows, and has not reached the end}

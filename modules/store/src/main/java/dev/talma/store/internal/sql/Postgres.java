@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.jdbc.PoolBypass;
+import dev.talma.jdbc.Standby;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

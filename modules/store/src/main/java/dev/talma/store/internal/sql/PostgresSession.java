@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.jdbc.CommitWarnings;
+import dev.talma.jdbc.Standby;
 import dev.talma.jdbc.WriteLimit;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

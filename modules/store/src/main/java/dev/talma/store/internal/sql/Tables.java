@@ -178,9 +178,20 @@ public final class Tables {
 
   private static final String ENTRY_TIMES = "alter table talma_entry add $column times text";
 
+  /// These two tables hold only open work, so the indexes are soon built.
+  private static final String OPEN_WORK =
+      """
+      create index if not exists talma_message_target on talma_message (target_name, target_type);
+      create index if not exists talma_failure_target on talma_failure (target_name, target_type);
+      create index if not exists talma_failure_parked on talma_failure (type, target_type)
+        where status in ('PARKED', 'PARTLY_DONE');
+      create index if not exists talma_failure_parked_at on talma_failure (at, id)
+        where status in ('PARKED', 'PARTLY_DONE')\
+      """;
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES);
+      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK);
 
   private static final String BEGIN =
       """
