@@ -107,6 +107,7 @@
     <micrometer.version>1.18.0</micrometer.version>
     <prometheus.version>1.10.0</prometheus.version>
     <spring-boot.version>4.2.0</spring-boot.version>
+    <spring-framework.version>7.1.0</spring-framework.version>
     <sqlite.version>3.54.1.0</sqlite.version>
     <picocli.version>4.7.7</picocli.version>
     <selenium.version>4.35.0</selenium.version>

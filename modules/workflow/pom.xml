@@ -20,6 +20,19 @@
       <groupId>dev.talma</groupId>
       <artifactId>talma-core</artifactId>
     </dependency>
+    <!-- For the annotation that keeps the stored names of classes. A store brings this module. -->
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-codec</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- For a function that runs inside a transaction of Spring. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jdbc</artifactId>
+      <version>${spring-framework.version}</version>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

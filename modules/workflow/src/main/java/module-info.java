@@ -1,13 +1,28 @@
 /// Workflows: blocking functions that survive crashes.
-@SuppressWarnings("module") // the compiler does not know the codec module
+@SuppressWarnings({
+  "module",
+  "requires-automatic"
+}) // the testkit is unknown here; Spring has no descriptors
 module dev.talma.workflow {
   requires transitive dev.talma;
   requires transitive java.sql;
   requires org.slf4j;
+  requires static dev.talma.codec;
   requires static org.jspecify;
+  requires static spring.beans;
+  requires static spring.core;
+  requires static spring.jdbc;
+  requires static spring.tx;
 
   exports dev.talma.workflow;
+  exports dev.talma.workflow.inspect to
+      dev.talma.testkit;
 
+  // the codec writes the states and messages
   opens dev.talma.workflow to
-      dev.talma.codec; // which writes the states and messages
+      dev.talma.codec;
+  opens dev.talma.workflow.internal.limit to
+      dev.talma.codec;
+  opens dev.talma.workflow.internal.model to
+      dev.talma.codec;
 }

@@ -3,6 +3,7 @@ package dev.talma.durable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
@@ -29,6 +30,12 @@ public interface Companion {
   ///   timeout][dev.talma.SystemSettings#withShutdownTimeout] that the program has set
   /// @return completes when no work runs; at the latest after the timeout
   CompletableFuture<?> drain(Duration timeout);
+
+  /// {@return how long an actor stays after it has [marked its end][Journal#markEnded]} The default
+  /// is empty: for ever.
+  default Optional<Duration> retention() {
+    return Optional.empty();
+  }
 
   /// {@return whether a rehearsal has to read the journal of an actor} The default is false.
   ///

@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,4 +50,11 @@ public interface Journal {
   ///
   /// @param hasWork whether the actor has to run even if it gets no message
   void markWork(boolean hasWork);
+
+  /// Lets the store delete the state and the journal, when the [retention][Companion#retention()]
+  /// of the type has passed since a time. The mark holds while the label stays as this step leaves
+  /// it. A store without [Store#ended()] ignores it.
+  ///
+  /// @param time when the work of this actor has ended
+  void markEnded(Instant time);
 }

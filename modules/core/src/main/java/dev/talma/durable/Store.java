@@ -163,6 +163,12 @@ public interface Store extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// {@return the actors that have marked their end; empty by default} Such a store also stores
+  /// [JournalChange#ended()]. Without it, each ended workflow has a reminder for its deletion.
+  default Optional<EndedActors> ended() {
+    return Optional.empty();
+  }
+
   /// {@return which data the store can keep: 1 to 4} The default is 1. The runtime calls the
   /// methods of a format only if the result is at least its number.
   default int format() {

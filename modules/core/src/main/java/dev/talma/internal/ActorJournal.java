@@ -2,7 +2,9 @@ package dev.talma.internal;
 
 import dev.talma.durable.Journal;
 import dev.talma.durable.JournalEntry;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -43,5 +45,10 @@ record ActorJournal(ActorRuntime<?> cell, Supplier<Journal> loaded) implements J
   @Override
   public void markWork(boolean hasWork) {
     stored().markWork(hasWork);
+  }
+
+  @Override
+  public void markEnded(Instant time) {
+    stored().markEnded(Objects.requireNonNull(time, "time"));
   }
 }

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /// changes: the labels of their phases, and the names of their requests and answers.
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-  private static final String WORKFLOWS = "dev.talma.workflow";
+  private static final String WORKFLOWS = "dev.talma.workflow.internal.model";
   private static final String PROJECTIONS = "dev.talma.store.internal.projection";
   private static final Set<String> OPEN = Set.of("RUNNING", "WAITING", StoreAdmin.STUCK);
   private static final Pattern REFUSAL = Pattern.compile("\"refusal\":\"(.*)\"", Pattern.DOTALL);

@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.TargetStoppedException;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Companion;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
 import dev.talma.internal.dispatch.Dispatcher;
@@ -15,6 +16,8 @@ import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.Threads;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// An actor system as its `DurableSystem` sees it.
@@ -73,6 +76,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public void searchWithCompanion(ActorType<?> type, boolean hasNewActors) {
     system.companions.of(type).ifPresent(companion -> companion.search(hasNewActors));
+  }
+
+  @Override
+  public Optional<Duration> retention(ActorType<?> type) {
+    return system.companions.of(type).flatMap(Companion::retention);
   }
 
   private void start(ActorId actor, Runnable starting) {

@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
+import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.IndexStore;
@@ -291,6 +292,11 @@ public final class MemoryStore implements Store {
           entries.values().removeIf(entry -> !entry.exists() && entry.replies.isEmpty());
           return false;
         });
+  }
+
+  @Override
+  public Optional<EndedActors> ended() {
+    return Optional.of((type, latest) -> call(() -> erasure.deleteEnded(type, latest)));
   }
 
   @Override

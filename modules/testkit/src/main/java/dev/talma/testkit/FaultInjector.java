@@ -1,11 +1,16 @@
 package dev.talma.testkit;
 
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Done;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.References;
+import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.durable.Translator;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +35,7 @@ final class FaultInjector {
 
   private final FaultPlan plan;
   private final TrialClock clock;
+  private final Map<ActorType<?>, Translator> translators = new ConcurrentHashMap<>();
   private final AtomicInteger turn = new AtomicInteger();
   private final AtomicInteger answersToLose = new AtomicInteger();
 
@@ -98,14 +104,20 @@ final class FaultInjector {
     }
   }
 
+  private OpenWork openWork(ActorSystem system) {
+    Store real = FaultyStore.of(system).real;
+    References references = Storage.of(system).references();
+    return new OpenWork(
+        real,
+        system.settings().types(),
+        type -> translators.computeIfAbsent(type, _ -> real.translator(type, references)),
+        clock.now());
+  }
+
   /// {@return the stored work; empty while a fault keeps the trial from reading it}
   Optional<OpenWork> openWork() {
     try {
-      return first()
-          .map(
-              system ->
-                  new OpenWork(
-                      FaultyStore.of(system).real, system.settings().types(), clock.now()));
+      return first().map(this::openWork);
     } catch (StoreException _) {
       return Optional.empty();
     }

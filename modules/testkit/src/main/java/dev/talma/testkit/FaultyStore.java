@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
+import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.IndexStore;
@@ -87,6 +88,9 @@ final class FaultyStore implements InvocationHandler {
     Proxies.Call call = () -> Proxies.forward(proxy, real, method, arguments);
     if (PARTS.contains(method.getReturnType())) {
       return part(method.getReturnType(), Objects.requireNonNull(call.run()));
+    }
+    if (method.getName().equals("ended")) {
+      return real.ended().map(it -> part(EndedActors.class, it));
     }
     if (arguments == null || method.getDeclaringClass() == Object.class) {
       return method.getName().equals("close") && !closesStore ? null : call.run();

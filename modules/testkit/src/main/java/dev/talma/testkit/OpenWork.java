@@ -10,6 +10,8 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
+import dev.talma.durable.Translator;
+import dev.talma.workflow.inspect.StoredWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// What the store of a trial still has to do. Idle actors do not show this: after a crash, the work
@@ -34,12 +36,8 @@ final class OpenWork {
   /// Two periods of the search for due actors.
   private static final Duration SEARCHES = Duration.ofSeconds(10);
 
-  private static final Pattern DETAIL = Pattern.compile("\"detail\":\"((?:[^\"\\\\]++|\\\\.)*+)\"");
-
-  /// Matches the state of a limit that has a backlog, or has offered a permit.
-  private static final Pattern BACKLOG = Pattern.compile("\"waiting\":[1-9]|\"isOffer\":true");
-
   private final Instant now;
+  private final Function<ActorType<?>, Translator> translators;
   private final List<ActorId> busyLimits = new ArrayList<>();
   private final List<String> running = new ArrayList<>();
   private final Map<ActorId, Instant> sleeping = new HashMap<>();
@@ -47,7 +45,13 @@ final class OpenWork {
   private final List<StoredFailure> parked;
   private Instant nextReminder;
 
-  OpenWork(Store store, List<ActorType<?>> types, Instant now) {
+  /// @param translators read the states of a type, and meet no fault
+  OpenWork(
+      Store store,
+      List<ActorType<?>> types,
+      Function<ActorType<?>, Translator> translators,
+      Instant now) {
+    this.translators = translators;
     this.now = now;
     this.nextReminder = now.plus(FAR);
     this.parked = store.format() < 2 ? List.of() : store.parkedAfter(Instant.MIN, "", ALL);
@@ -63,11 +67,13 @@ final class OpenWork {
   private void read(Store store, ActorType<?> type) {
     labelled(store, type, "RUNNING").forEach(workflow -> running.add(workflow + " runs"));
     for (ActorId workflow : labelled(store, type, StoreAdmin.STUCK)) {
-      var detail = DETAIL.matcher(state(store, workflow));
-      stuck.put(workflow, detail.find() ? detail.group(1).replace("\\\"", "\"") : "see the log");
+      Optional<String> why =
+          state(store, type, workflow).flatMap(it -> StoredWork.status(it)).map(it -> it.detail());
+      stuck.put(workflow, why.orElse("see the log"));
     }
     labelled(store, type, "LIMIT").stream()
-        .filter(limit -> BACKLOG.matcher(state(store, limit)).find())
+        .filter(
+            limit -> state(store, type, limit).filter(it -> StoredWork.hasBacklog(it)).isPresent())
         .forEach(busyLimits::add);
     Set<ActorId> waiting = labelled(store, type, "WAITING");
     for (ActorId actor : store.due(type.name(), now.plus(FAR), ALL)) {
@@ -90,8 +96,13 @@ final class OpenWork {
     }
   }
 
-  private static String state(Store store, ActorId actor) {
-    return store.read(actor).flatMap(Loaded::state).orElse("");
+  /// {@return the state of an actor of the workflow module; empty for any other actor}
+  private Optional<Object> state(Store store, ActorType<?> type, ActorId actor) {
+    return store
+        .read(actor)
+        .filter(_ -> type.protocol().getName().startsWith("dev.talma.workflow."))
+        .flatMap(Loaded::state)
+        .map(text -> translators.apply(type).readState(text));
   }
 
   private static Set<ActorId> labelled(Store store, ActorType<?> type, String label) {

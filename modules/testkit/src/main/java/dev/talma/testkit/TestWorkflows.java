@@ -7,6 +7,7 @@ import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.inspect.StoredWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -139,7 +140,7 @@ public final class TestWorkflows {
       TestSystem system, WorkflowStatus own, WorkflowHandle<?, ?>... awaited) {
     List<Instant> deadlines = new ArrayList<>();
     own.until().ifPresent(deadlines::add);
-    if (own.detail().startsWith("a permit of the limit")) { // a rate needs the clock
+    if (StoredWork.awaitsPermit(own)) { // a rate needs the clock
       deadlines.add(system.time().now().plusSeconds(1));
     }
     for (WorkflowHandle<?, ?> other : awaited) {

@@ -2,6 +2,11 @@ package dev.talma.workflow;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.workflow.internal.limit.LimitActor;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.LimitCommand;
+import dev.talma.workflow.internal.model.LimitRules;
+import dev.talma.workflow.internal.model.LimitUse;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +26,9 @@ import java.util.Optional;
 /// *Threading*: immutable.
 public final class Limit {
   private final ActorType<LimitCommand> actors;
-  final LimitRules rules;
-  final String key;
-  final int priority;
+  private final LimitRules rules;
+  private final String key;
+  private final int priority;
 
   /// Where a limit stands.
   ///
@@ -141,5 +146,9 @@ public final class Limit {
   @Override
   public String toString() {
     return "Limit " + name() + ": " + rules;
+  }
+
+  LimitUse use() {
+    return new LimitUse(name(), rules, key, priority);
   }
 }

@@ -1,5 +1,8 @@
 package dev.talma.workflow;
 
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Failure;
+
 /// A step has failed for good. The exception is made from the journal, so it is the same in each
 /// replay, and has no cause. If the function does not catch it, the workflow fails.
 public final class StepFailedException extends WorkflowFailedException {

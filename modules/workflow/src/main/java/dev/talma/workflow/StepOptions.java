@@ -1,5 +1,6 @@
 package dev.talma.workflow;
 
+import dev.talma.workflow.internal.model.StepRules;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -20,13 +21,13 @@ public final class StepOptions<T> {
   private final Optional<Workflow.Undo<T>> undo;
 
   /// Empty if the type of the workflow decides.
-  final Optional<Boolean> waitsForHelp;
+  private final Optional<Boolean> waitsForHelp;
 
-  final Optional<Limit> limit;
-  final boolean isInterruptible;
+  private final Optional<Limit> limit;
+  private final boolean isInterruptible;
 
   /// Empty if the program has not said which undos take the step back.
-  final Optional<Set<String>> undoneBy;
+  private final Optional<Set<String>> undoneBy;
 
   private StepOptions(
       Retry retry,
@@ -138,11 +139,8 @@ public final class StepOptions<T> {
         retry, undo, waitsForHelp, limit, isInterruptible, Optional.of(Set.copyOf(List.of(undos))));
   }
 
-  Retry attempts() {
-    return retry;
-  }
-
-  Optional<Workflow.Undo<T>> tiedUndo() {
-    return undo;
+  StepRules<T> rules() {
+    return new StepRules<>(
+        retry, undo, waitsForHelp, limit.map(Limit::use), isInterruptible, undoneBy);
   }
 }

@@ -1,6 +1,7 @@
 package dev.talma.workflow;
 
 import dev.talma.TalmaException;
+import dev.talma.workflow.internal.model.Call;
 
 /// Tells the function that its workflow was [cancelled][WorkflowHandle#cancel()]. If the function
 /// does not catch it, the workflow ends after its undos. If the function catches it, later steps

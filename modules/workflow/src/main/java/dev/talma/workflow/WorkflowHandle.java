@@ -1,21 +1,16 @@
 package dev.talma.workflow;
 
-import dev.talma.ActorRef;
-import dev.talma.ActorSystem;
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
-import dev.talma.ExitReason;
-import dev.talma.NoProcessException;
-import dev.talma.NodeLostException;
-import dev.talma.Request;
-import dev.talma.TargetStoppedException;
-import dev.talma.durable.ActorId;
 import dev.talma.durable.ReusedIdException;
-import dev.talma.durable.Storage;
 import dev.talma.durable.Transactions;
-import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
-import dev.talma.spi.PlainText;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.type.Codecs;
+import dev.talma.workflow.internal.type.WorkflowRef;
 import java.sql.Connection;
 import java.time.Duration;
 import java.util.Objects;
@@ -23,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /// One workflow, found by its type and name. [WorkflowType#on] makes a handle, whether or not the
 /// workflow exists. In a cluster, it works on each node.
@@ -37,26 +31,19 @@ import java.util.function.Supplier;
 /// @param <I> the type of the input
 /// @param <R> the type of the result
 public final class WorkflowHandle<I, R> {
-  private static final Duration PAUSE = Duration.ofMillis(20);
 
-  private final WorkflowType<I, R> type;
-  private final ActorSystem system;
-  private final String name;
-  private final Codecs codecs;
+  private final WorkflowRef<I, R> workflow;
 
   /// Whether this handle has put a start into a transaction. The start may still be on its way.
   private volatile boolean expectsStart;
 
-  WorkflowHandle(WorkflowType<I, R> type, ActorSystem system, String name) {
-    this.type = type;
-    this.system = system;
-    this.name = name;
-    this.codecs = new Codecs(Storage.of(system), type.actors());
+  WorkflowHandle(WorkflowRef<I, R> workflow) {
+    this.workflow = workflow;
   }
 
   /// {@return the name of the workflow}
   public String name() {
-    return name;
+    return workflow.name();
   }
 
   /// Starts the workflow, unless it was started with an equal input. Does not wait for its end.
@@ -67,7 +54,7 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalStateException if the workflow was started with another input. Its cause is a
   ///   [ReusedIdException]
   public WorkflowHandle<I, R> start(I input) {
-    Optional<String> refusal = tryStart(input, Optional.empty());
+    Optional<String> refusal = workflow.tryStart(input, Optional.empty());
     if (refusal.isPresent()) {
       throw new IllegalStateException(refusal.get(), new ReusedIdException(refusal.get()));
     }
@@ -82,18 +69,23 @@ public final class WorkflowHandle<I, R> {
   /// @param input the input
   /// @return this handle
   public WorkflowHandle<I, R> start(Connection connection, I input) {
-    Transactions transactions = codecs.storage().transactions();
+    Transactions transactions = workflow.codecs().storage().transactions();
     Encoded encoded =
-        encodedInput(
+        workflow.encodedInput(
             input,
             () -> {
-              var _ = transactions.codec(type.actors(), type.result());
+              var _ = transactions.codec(workflow.type().actors(), workflow.type().result());
               return Codecs.checked(
-                  type.input().name(),
-                  transactions.codec(type.actors(), type.input()).write(input));
+                  workflow.type().input().name(),
+                  transactions
+                      .codec(workflow.type().actors(), workflow.type().input())
+                      .write(input));
             });
     transactions.send(
-        connection, type.keepers(), name, new Command.Launch(encoded, Optional.empty()));
+        connection,
+        workflow.type().actors(),
+        workflow.name(),
+        new Command.Launch(encoded, Optional.empty()));
     expectsStart = true;
     return this;
   }
@@ -108,13 +100,10 @@ public final class WorkflowHandle<I, R> {
   ///   inbox][Workflow#tryCloseInbox()], or has a full journal
   public void deliver(String id, Object message) {
     String _ = Call.checked("The id of a message", Objects.requireNonNull(id, "id"));
-    Class<?> declared = type.classOf(Objects.requireNonNull(message, "message"));
-    var deliver = new Command.Deliver(id, declared.getSimpleName(), encoded(declared, message));
-    require(ask(deliver, "the message \"" + id + "\"").refusal());
-  }
-
-  <M> Encoded encoded(Class<M> declared, Object message) {
-    return codecs.write(ValueType.of(declared), Codecs.boxed(declared).cast(message));
+    Class<?> declared = workflow.type().classOf(Objects.requireNonNull(message, "message"));
+    var deliver =
+        new Command.Deliver(id, declared.getSimpleName(), workflow.encoded(declared, message));
+    require(workflow.ask(deliver, "the message \"" + id + "\"").refusal());
   }
 
   /// Cancels the workflow: its present wait or next step throws a [WorkflowCancelledException]. A
@@ -127,7 +116,7 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalStateException if the workflow was not started, or has passed its [point of no
   ///   return][Workflow#pivot], or a child has refused an earlier cancellation
   public void cancel() {
-    require(ask(new Command.Cancel(), "the cancellation").refusal());
+    require(workflow.ask(new Command.Cancel(), "the cancellation").refusal());
   }
 
   /// As [#cancel()], and waits for the end of the workflow. A repeated call gives the present
@@ -138,7 +127,7 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalStateException if the workflow was not started
   public Cancellation cancel(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");
-    Optional<String> refusal = ask(new Command.Cancel(), "the cancellation").refusal();
+    Optional<String> refusal = workflow.ask(new Command.Cancel(), "the cancellation").refusal();
     if (refusal.isPresent() && status().phase() == WorkflowStatus.Phase.NOT_STARTED) {
       require(refusal);
     }
@@ -149,7 +138,7 @@ public final class WorkflowHandle<I, R> {
         // the answer says where the workflow stands
       }
     }
-    return ask(new Command.ShowCancellation(), "the cancellation");
+    return workflow.ask(new Command.ShowCancellation(), "the cancellation");
   }
 
   /// Skips the undo at which the workflow is stuck, so that its other undos run. Call this when the
@@ -161,7 +150,10 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalStateException if the workflow is not stuck at an undo with this name
   public void skipUndo(String undo) {
     String _ = Call.checked("The name of an undo", Objects.requireNonNull(undo, "undo"));
-    require(ask(new Command.SkipUndo(undo, UUID.randomUUID().toString()), "the skip").refusal());
+    require(
+        workflow
+            .ask(new Command.SkipUndo(undo, UUID.randomUUID().toString()), "the skip")
+            .refusal());
   }
 
   /// Lets a stuck workflow try again now. A step that waits for help, or for its next attempt,
@@ -169,7 +161,7 @@ public final class WorkflowHandle<I, R> {
   ///
   /// @throws IllegalStateException if the workflow was not started, or has ended
   public void retry() {
-    require(ask(new Command.RetryNow(), "the retry").refusal());
+    require(workflow.ask(new Command.RetryNow(), "the retry").refusal());
   }
 
   /// Runs the workflow again from its beginning, with its input, its messages and its
@@ -180,7 +172,10 @@ public final class WorkflowHandle<I, R> {
   ///   of no return, or has not finished its undos. Also if Talma cannot know whether the effect of
   ///   a step stands: the message names these steps, for [#restart(Set, Set)]
   public void restart() {
-    require(ask(new Command.RestartNow(UUID.randomUUID().toString()), "the restart").refusal());
+    require(
+        workflow
+            .ask(new Command.RestartNow(UUID.randomUUID().toString()), "the restart")
+            .refusal());
   }
 
   /// As [#restart()], with what you know of the steps. A name means all steps with this name, and
@@ -196,7 +191,7 @@ public final class WorkflowHandle<I, R> {
   private void rerun(
       Optional<Command.ForkAs> fork, Set<String> undone, Set<String> standing, String what) {
     String id = UUID.randomUUID().toString();
-    require(ask(new Command.Rerun(id, fork, undone, standing, false), what).refusal());
+    require(workflow.ask(new Command.Rerun(id, fork, undone, standing, false), what).refusal());
   }
 
   /// Lets a new workflow go on in the place of this one. It keeps the results before a step, and
@@ -212,9 +207,11 @@ public final class WorkflowHandle<I, R> {
   ///   another fork, or has not finished its undos, and if Talma cannot know whether the effect of a
   ///   step stands
   public WorkflowHandle<I, R> fork(String fork, String step) {
-    WorkflowHandle<I, R> other = type.on(system, fork);
+    WorkflowHandle<I, R> other = new WorkflowHandle<>(workflow.type().on(workflow.system(), fork));
     require(
-        ask(new Command.ForkAs(fork, Objects.requireNonNull(step, "step")), "the fork").refusal());
+        workflow
+            .ask(new Command.ForkAs(fork, Objects.requireNonNull(step, "step")), "the fork")
+            .refusal());
     return other;
   }
 
@@ -227,7 +224,7 @@ public final class WorkflowHandle<I, R> {
   /// @return the new workflow
   public WorkflowHandle<I, R> fork(
       String fork, String step, Set<String> undone, Set<String> standing) {
-    WorkflowHandle<I, R> other = type.on(system, fork);
+    WorkflowHandle<I, R> other = new WorkflowHandle<>(workflow.type().on(workflow.system(), fork));
     var request = new Command.ForkAs(fork, Objects.requireNonNull(step, "step"));
     rerun(Optional.of(request), undone, standing, "the fork");
     return other;
@@ -236,7 +233,8 @@ public final class WorkflowHandle<I, R> {
   /// {@return the last failure of a step or undo that waits for help or for its next attempt; empty
   /// if there is none}
   public Optional<StepFailedException> cause() {
-    return ask(new Command.ShowCause(), "its status")
+    return workflow
+        .ask(new Command.ShowCause(), "its status")
         .map(it -> new StepFailedException(it.toCall(), it.failure().orElseThrow()));
   }
 
@@ -247,9 +245,10 @@ public final class WorkflowHandle<I, R> {
   /// @param <P> the type of the progress
   /// @throws IllegalArgumentException if the type has no such progress
   public <P> Optional<P> progress(Class<P> declared) {
-    ValueType<?> stored = ValueType.of(type.progressClass(declared));
-    return ask(new Command.ShowValue(Optional.empty()), "its progress")
-        .map(it -> Codecs.boxed(declared).cast(codecs.read(stored, it)));
+    ValueType<?> stored = ValueType.of(workflow.type().progressClass(declared));
+    return workflow
+        .ask(new Command.ShowValue(Optional.empty()), "its progress")
+        .map(it -> Codecs.boxed(declared).cast(workflow.codecs().read(stored, it)));
   }
 
   /// Ends the workflow at once, even if it is stuck. A running step is interrupted, and no further
@@ -257,12 +256,12 @@ public final class WorkflowHandle<I, R> {
   ///
   /// @throws IllegalStateException if the workflow was not started
   public void abandon() {
-    require(ask(new Command.Abandon(), "its end").refusal());
+    require(workflow.ask(new Command.Abandon(), "its end").refusal());
   }
 
   /// {@return where the workflow stands} A slow step does not delay the answer, also during a move.
   public WorkflowStatus status() {
-    return ask(new Command.Show(), "its status");
+    return workflow.ask(new Command.Show(), "its status");
   }
 
   /// Waits for the end of the workflow. If this handle has [started][#start(Connection, Object)] it
@@ -279,10 +278,11 @@ public final class WorkflowHandle<I, R> {
     try {
       end = awaitEnd(timeout);
     } catch (AskTimeoutException late) {
-      throw timedOut("has not ended within " + timeout + "; it goes on. See its status()", late);
+      throw workflow.timedOut(
+          "has not ended within " + timeout + "; it goes on. See its status()", late);
     }
     if (end.result().isPresent()) {
-      return codecs.read(type.result(), end.result().get());
+      return workflow.codecs().read(workflow.type().result(), end.result().get());
     }
     throw end.status().phase().isEnded()
         ? new WorkflowFailedException(end.explain(this))
@@ -296,14 +296,14 @@ public final class WorkflowHandle<I, R> {
     Duration left = timeout;
     Optional<End> former = Optional.empty();
     while (true) {
-      End end = ask(new Command.AwaitEnd(), left);
-      left = timeout.minusNanos(System.nanoTime() - begin).minus(PAUSE);
+      End end = workflow.ask(new Command.AwaitEnd(), left);
+      left = timeout.minusNanos(System.nanoTime() - begin).minus(WorkflowRef.PAUSE);
       WorkflowStatus.Phase phase = end.status().phase();
       if (phase == WorkflowStatus.Phase.ABANDONED && !former.equals(Optional.of(end))) {
         former = Optional.of(end);
         left = left.isPositive() ? left : timeout;
       } else if (expectsStart && phase == WorkflowStatus.Phase.NOT_STARTED && left.isPositive()) {
-        LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
+        LockSupport.parkNanos(WorkflowRef.PAUSE.toNanos()); // an interrupt ends the next ask
       } else {
         return end;
       }
@@ -313,140 +313,12 @@ public final class WorkflowHandle<I, R> {
   /// {@return the name of the type and the name of the workflow, with a colon between them}
   @Override
   public String toString() {
-    return type.name() + ":" + PlainText.of(name);
+    return workflow.toString();
   }
 
   private static void require(Optional<String> refusal) {
     if (refusal.isPresent()) {
       throw new IllegalStateException(refusal.get());
     }
-  }
-
-  <T> T ask(Request<Command, T> request, String what) {
-    try {
-      return ask(request, system.settings().askTimeout());
-    } catch (AskTimeoutException late) {
-      throw timedOut(
-          "has not confirmed " + what + " in time. Check the store, and repeat the call", late);
-    }
-  }
-
-  private AskTimeoutException timedOut(String text, AskTimeoutException cause) {
-    var explained = new AskTimeoutException("The workflow " + this + " " + text);
-    explained.addSuppressed(cause);
-    return explained;
-  }
-
-  /// Repeats the request if the workflow's actor has ended before its reply.
-  private <T> T ask(Request<Command, T> request, Duration timeout) {
-    long begin = System.nanoTime();
-    Duration left = timeout;
-    while (true) {
-      try {
-        return actor().ask(request, left);
-      } catch (AskException failure) {
-        left = timeout.minusNanos(System.nanoTime() - begin).minus(PAUSE);
-        if (!isWorthAnotherTry(failure) || !left.isPositive() || codecs.storage().isClosing()) {
-          throw failure;
-        }
-        LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
-      }
-    }
-  }
-
-  private static boolean isWorthAnotherTry(AskException failure) {
-    return switch (failure) {
-      case NodeLostException _ -> true;
-      case TargetStoppedException stopped -> !(stopped.reason() instanceof ExitReason.Crashed);
-      case NoProcessException none -> !(none.reason() instanceof ExitReason.Crashed);
-      default -> false;
-    };
-  }
-
-  // --- for the keeper and the runner
-
-  WorkflowType<I, R> type() {
-    return type;
-  }
-
-  ActorSystem system() {
-    return system;
-  }
-
-  Codecs codecs() {
-    return codecs;
-  }
-
-  ActorId id() {
-    return new ActorId(type.name(), name);
-  }
-
-  /// A handle keeps no reference, because a reference keeps its last actor in memory.
-  ActorRef<Command> actor() {
-    return system.actor(type.keepers(), name);
-  }
-
-  /// {@return the actor of another workflow}
-  ///
-  /// @param workflow the text of its handle
-  @SuppressWarnings("unchecked") // all workflows have this protocol
-  ActorRef<Command> actorOf(String workflow) {
-    String[] parts = workflow.split(":", 2);
-    return (ActorRef<Command>) codecs.storage().references().refer(new ActorId(parts[0], parts[1]));
-  }
-
-  /// {@return the refusal}
-  ///
-  /// @param id see [Command.Start#id()]
-  Optional<String> tryStart(I input, Optional<String> id) {
-    return ask(new Command.Start(encodedInput(input), id), "its start").refusal();
-  }
-
-  Encoded encodedInput(I input) {
-    return encodedInput(
-        input,
-        () -> {
-          var _ = codecs.of(type.result()); // before the workflow has an effect
-          return codecs.write(type.input(), input);
-        });
-  }
-
-  private Encoded encodedInput(I input, Supplier<Encoded> encode) {
-    Objects.requireNonNull(input, "input");
-    try {
-      return encode.get();
-    } catch (IllegalArgumentException unstorable) {
-      throw new IllegalArgumentException(
-          "The workflow " + this + " was not started. " + unstorable.getMessage(), unstorable);
-    }
-  }
-
-  /// Equal inputs can have different texts, for example by the order of a set.
-  boolean isSameInput(Encoded first, Encoded second) {
-    try {
-      return first.equals(second)
-          || Objects.deepEquals(
-              codecs.read(type.input(), first), codecs.read(type.input(), second));
-    } catch (UnreadableStateException _) {
-      return false;
-    }
-  }
-
-  void tell(Recipient recipient, End end) {
-    recipient.tell(codecs, type, name, end);
-  }
-
-  /// Makes a dead letter of an unread message; of its JSON if the classes cannot read it.
-  void discard(Entry message) {
-    Object letter = message.value().json();
-    Optional<Class<?>> declared = type.messageClass(message.messageClass());
-    try {
-      if (declared.isPresent()) {
-        letter = codecs.read(ValueType.of(declared.get()), message.value());
-      }
-    } catch (UnreadableStateException | IllegalArgumentException _) {
-      // the text stands for the message
-    }
-    system.<Object>via(toString(), Optional::empty).send(letter);
   }
 }

@@ -39,10 +39,6 @@ public record WorkflowStatus(Phase phase, String detail, Optional<Instant> until
     }
   }
 
-  static WorkflowStatus of(Phase phase, String detail) {
-    return new WorkflowStatus(phase, detail, Optional.empty());
-  }
-
   /// {@return the phase and the detail}
   @Override
   public String toString() {

@@ -5,10 +5,23 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Companion;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
 import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.actor.WorkflowActor;
+import dev.talma.workflow.internal.actor.WorkflowCompanion;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.LimitUse;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.run.ApiAccess;
+import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.Outcomes;
+import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// A type of *workflows*: a blocking function that survives crashes. See [Workflow] for its rules.
 ///
@@ -33,15 +45,19 @@ public final class WorkflowType<I, R> {
   /// How long the actor of a waiting or ended workflow stays in memory.
   private static final Duration IDLE = Duration.ofSeconds(1);
 
-  /// How much longer than its runner a keeper may take to stop: it stores the last result.
+  /// How much longer than its runner the actor of a workflow may take to stop: it stores the last result.
   private static final Duration LAST_COMMIT = Duration.ofSeconds(5);
+
+  static {
+    ApiAccess.install(new PackageAccess());
+  }
 
   private final String name;
   private final ValueType<I> input;
   private final ValueType<R> result;
   private final Workflow.Body<I, R> body;
   private final Options<I> options;
-  private final ActorType<Command> keepers;
+  private final Definition<I, R> definition;
 
   private WorkflowType(
       String name,
@@ -55,27 +71,42 @@ public final class WorkflowType<I, R> {
     this.body = Objects.requireNonNull(body, "the function");
     this.options = options;
     ActorType<Command> anywhere =
-        ActorType.<Command>of(name, Command.class, this::keeper)
+        ActorType.<Command>of(name, Command.class, this::actor)
             .withState(Progress.class)
             .withConstantInitialState()
             .withIdleTimeout(IDLE)
             .durable()
             .withJournal()
             .withCompanion(this::beginIn);
-    this.keepers = options.role.map(anywhere::withRole).orElse(anywhere);
+    this.definition =
+        new Definition<>(
+            options.role.map(anywhere::withRole).orElse(anywhere),
+            input,
+            result,
+            body,
+            options.messages,
+            options.progress,
+            options.limit,
+            options.maxRunning,
+            options.maxEntries,
+            options.waitsForHelp,
+            options.deadline,
+            options.retention,
+            options.stopTimeout,
+            options.interceptor);
   }
 
-  private LocalRuns beginIn(ActorSystem system) {
+  private Companion beginIn(ActorSystem system) {
     String of = " of the workflow type \"" + name + "\"";
     ClassCheck.report(input.type(), "the input" + of);
     ClassCheck.report(result.type(), "the result" + of);
     options.messages.values().forEach(it -> ClassCheck.report(it, "a message" + of));
     options.progress.ifPresent(it -> ClassCheck.report(it, "the progress" + of));
-    return new LocalRuns(this, system);
+    return new WorkflowCompanion(definition, system);
   }
 
-  private Actor<Command> keeper(String workflow) {
-    return Actor.handler(Command.class, () -> Keeper.handler(this, workflow))
+  private Actor<Command> actor(String workflow) {
+    return Actor.handler(Command.class, () -> WorkflowActor.handler(definition, workflow))
         .stopTimeout(options.stopTimeout.plus(LAST_COMMIT));
   }
 
@@ -158,7 +189,7 @@ public final class WorkflowType<I, R> {
   /// @param value a positive duration
   public WorkflowType<I, R> withDeadline(Duration value) {
     requirePositive(value.isPositive(), "deadline", value);
-    return with(copy -> copy.deadline = Optional.of(Calls.bounded(value)));
+    return with(copy -> copy.deadline = Optional.of(Durations.bounded(value)));
   }
 
   /// {@return a copy of this type whose workflows each need a permit} A workflow holds it from the
@@ -167,7 +198,11 @@ public final class WorkflowType<I, R> {
   /// @param ofInput returns the limit for an input, as in `order -> IMPORTS.key(order.tenant())`
   public WorkflowType<I, R> withLimit(Function<? super I, Limit> ofInput) {
     Objects.requireNonNull(ofInput, "the limit");
-    return with(copy -> copy.limit = Optional.of(ofInput));
+    Function<I, LimitUse> use =
+        it ->
+            Objects.requireNonNull(ofInput.apply(it), "The function of withLimit has returned null")
+                .use();
+    return with(copy -> copy.limit = Optional.of(use));
   }
 
   /// {@return a copy of this type whose workflows can publish their [progress][Workflow#progress]}
@@ -188,7 +223,8 @@ public final class WorkflowType<I, R> {
   }
 
   /// {@return a copy of this type that keeps ended workflows for another time} Then their rows are
-  /// deleted, and their names are free. The default is 30 days.
+  /// deleted, and their names are free. The default is 30 days. A changed time also holds for the
+  /// workflows that have ended before the change.
   ///
   /// @param value a positive duration
   public WorkflowType<I, R> withRetention(Duration value) {
@@ -205,7 +241,7 @@ public final class WorkflowType<I, R> {
   /// @param value a positive duration
   public WorkflowType<I, R> withStopTimeout(Duration value) {
     requirePositive(value.isPositive(), "stop timeout", value);
-    return with(copy -> copy.stopTimeout = Calls.bounded(value));
+    return with(copy -> copy.stopTimeout = Durations.bounded(value));
   }
 
   /// {@return a copy of this type whose workflows run only on nodes with this role}
@@ -247,7 +283,7 @@ public final class WorkflowType<I, R> {
 
   /// {@return the type of the actors that run these workflows, for `withTypes`}
   public ActorType<?> actors() {
-    return keepers;
+    return definition.actors();
   }
 
   /// {@return the handle of a workflow} Nothing starts.
@@ -257,8 +293,7 @@ public final class WorkflowType<I, R> {
   /// @throws IllegalArgumentException if the name is empty or too long
   /// @throws IllegalStateException if the system has no store
   public WorkflowHandle<I, R> on(ActorSystem system, String workflow) {
-    Objects.requireNonNull(workflow, "the name of the workflow");
-    return new WorkflowHandle<>(this, system, Call.checked("The name of a workflow", workflow));
+    return new WorkflowHandle<>(definition.on(system, workflow));
   }
 
   /// Starts a workflow as a part of a durable actor's commit: if the actor's step is stored, the
@@ -271,7 +306,7 @@ public final class WorkflowType<I, R> {
   /// @throws IllegalArgumentException if the input cannot be stored
   /// @throws IllegalStateException if the actor is not durable
   public void start(Context<?> ctx, String workflow, I value) {
-    WorkflowHandle<I, R> handle = startedBy(ctx, workflow);
+    WorkflowRef<I, R> handle = startedBy(ctx, workflow);
     var launch = new Command.Launch(handle.encodedInput(value), Optional.empty());
     handle.actor().send(launch);
   }
@@ -290,15 +325,15 @@ public final class WorkflowType<I, R> {
   /// @throws IllegalStateException if the actor is not durable
   public <M> void start(
       Context<M> ctx, String workflow, I value, Function<Outcome<R>, ? extends M> toMessage) {
-    WorkflowHandle<I, R> handle = startedBy(ctx, workflow);
+    WorkflowRef<I, R> handle = startedBy(ctx, workflow);
     Encoded encoded = handle.encodedInput(value);
     ActorId actor = handle.codecs().storage().references().identify(ctx.self());
-    var starter = Recipient.Starter.of(actor, handle.codecs(), this, workflow, toMessage);
+    Recipient starter = new Outcomes<>(handle).starter(actor, toMessage);
     handle.actor().send(new Command.Launch(encoded, Optional.of(starter)));
   }
 
-  private WorkflowHandle<I, R> startedBy(Context<?> ctx, String workflow) {
-    WorkflowHandle<I, R> handle = on(ctx.system(), workflow);
+  private WorkflowRef<I, R> startedBy(Context<?> ctx, String workflow) {
+    WorkflowRef<I, R> handle = definition.on(ctx.system(), workflow);
     try {
       var _ = ctx.reminder(name); // only a durable actor has reminders
     } catch (IllegalStateException notDurable) {
@@ -318,7 +353,7 @@ public final class WorkflowType<I, R> {
   /// @param limit the greatest number of names; positive
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
   public List<String> list(ActorSystem system, Phase phase, String after, int limit) {
-    return Storage.of(system).labelled(keepers, phase.name(), after, limit);
+    return Storage.of(system).labelled(definition.actors(), phase.name(), after, limit);
   }
 
   /// {@return the name of the type, and the types of the input and the result}
@@ -327,112 +362,15 @@ public final class WorkflowType<I, R> {
     return "WorkflowType " + name + " from " + input + " to " + result;
   }
 
-  // --- for the keeper and the runner
-
-  ActorType<Command> keepers() {
-    return keepers;
-  }
-
-  ValueType<I> input() {
-    return input;
-  }
-
-  ValueType<R> result() {
-    return result;
-  }
-
-  ValueType<Outcome<R>> outcome() {
-    return ValueType.generic(Outcome.class, result);
-  }
-
-  Workflow.Body<I, R> body() {
-    return body;
-  }
-
-  StepInterceptor interceptor() {
-    return options.interceptor;
-  }
-
-  Duration retention() {
-    return options.retention;
-  }
-
-  Duration stopTimeout() {
-    return options.stopTimeout;
-  }
-
-  int maxEntries() {
-    return options.maxEntries;
-  }
-
-  String journalIsFull(Object workflow) {
-    return "The journal of the workflow %s has reached its limit of %d entries. Raise withMaxEntries, and let an actor do endless work"
-        .formatted(workflow, options.maxEntries);
-  }
-
-  Optional<Class<?>> messageClass(String simpleName) {
-    return Optional.ofNullable(options.messages.get(simpleName));
-  }
-
-  /// {@return the declared class of a message}
-  Class<?> classOf(Object message) {
-    for (Class<?> declared : options.messages.values()) {
-      if (Codecs.boxed(declared).isInstance(message)) {
-        return declared;
-      }
-    }
-    throw new IllegalArgumentException(
-        "The workflow type %s receives %s, and no %s; nothing was delivered. Name the class in withMessages"
-            .formatted(name, options.messages.keySet(), message.getClass().getName()));
-  }
-
-  /// {@return the classes of the messages and of the progress}
-  List<Class<?>> declaredClasses() {
-    return Stream.concat(options.messages.values().stream(), options.progress.stream()).toList();
-  }
-
-  Optional<Class<?>> declaredProgress() {
-    return options.progress;
-  }
-
-  boolean waitsForHelp() {
-    return options.waitsForHelp;
-  }
-
-  Optional<Duration> deadline() {
-    return options.deadline;
-  }
-
-  boolean hasLimit() {
-    return options.limit.isPresent();
-  }
-
-  Limit limitOf(I value) {
-    return Objects.requireNonNull(
-        options.limit.orElseThrow().apply(value), "The function of withLimit has returned null");
-  }
-
-  /// {@return the declared class of a progress}
-  Class<?> progressClass(Class<?> given) {
-    return options
-        .progress
-        .filter(it -> Codecs.boxed(it).isAssignableFrom(Codecs.boxed(given)))
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "The workflow type %s has no progress of %s. Name the class in withProgress"
-                        .formatted(name, given.getName())));
-  }
-
-  Optional<Integer> maxRunning() {
-    return options.maxRunning;
+  Definition<I, R> definition() {
+    return definition;
   }
 
   /// The optional settings of a type. The fields do not change after the type has been created.
   private static final class Options<I> {
     private boolean waitsForHelp;
     private Optional<Duration> deadline = Optional.empty();
-    private Optional<Function<? super I, Limit>> limit = Optional.empty();
+    private Optional<Function<I, LimitUse>> limit = Optional.empty();
     private Optional<Class<?>> progress = Optional.empty();
     private Map<String, Class<?>> messages = Map.of();
     private Optional<Integer> maxRunning = Optional.empty();

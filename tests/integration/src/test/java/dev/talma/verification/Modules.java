@@ -24,7 +24,7 @@ final class Modules {
           entry("codec", Set.of("core")),
           entry("store", Set.of("core", "codec")),
           entry("otp", Set.of("core")),
-          entry("workflow", Set.of("core")),
+          entry("workflow", Set.of("core", "codec")),
           entry("cron", Set.of("core")),
           entry("testkit", Set.of("core", "workflow")),
           entry("testkit.junit", Set.of("core", "testkit")),

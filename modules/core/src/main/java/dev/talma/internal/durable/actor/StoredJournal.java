@@ -7,6 +7,7 @@ import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
 import dev.talma.internal.durable.io.StoreReader;
 import dev.talma.spi.PlainText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +32,7 @@ public final class StoredJournal implements Journal, StepPart {
   private boolean clears;
   private Optional<String> label;
   private boolean hasWork;
+  private Optional<Instant> ended = Optional.empty();
 
   public StoredJournal(ActorId id, StoreReader reader, JournalHead loaded) {
     this.id = id;
@@ -100,6 +102,11 @@ public final class StoredJournal implements Journal, StepPart {
     hasWork = value;
   }
 
+  @Override
+  public void markEnded(Instant time) {
+    ended = Optional.of(time);
+  }
+
   /// Whether the last step has left the mark.
   boolean hasWork() {
     return head.hasWork();
@@ -109,9 +116,13 @@ public final class StoredJournal implements Journal, StepPart {
   public void endStep(End end) {
 
     boolean changes =
-        clears || !appended.isEmpty() || hasWork != head.hasWork() || !label.equals(head.label());
+        clears
+            || ended.isPresent()
+            || !appended.isEmpty()
+            || hasWork != head.hasWork()
+            || !label.equals(head.label());
     if (changes) {
-      end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
+      end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork, ended);
       head = new JournalHead(size(), label, hasWork);
       discardStep();
     }
@@ -123,5 +134,6 @@ public final class StoredJournal implements Journal, StepPart {
     clears = false;
     label = head.label();
     hasWork = head.hasWork();
+    ended = Optional.empty();
   }
 }

@@ -160,7 +160,10 @@ public final class Step {
             earlier.clears(),
             Stream.concat(earlier.entries().stream(), later.entries().stream()).toList(),
             later.label(),
-            later.hasWork());
+            later.hasWork(),
+            later
+                .ended()
+                .or(() -> earlier.ended().filter(_ -> earlier.label().equals(later.label()))));
   }
 
   /// {@return one change with the effects of two}

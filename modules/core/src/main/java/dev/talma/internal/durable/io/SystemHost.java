@@ -7,6 +7,8 @@ import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// What the packages of durability need of an actor system.
@@ -34,6 +36,9 @@ public interface SystemHost {
 
   /// Calls [dev.talma.durable.Companion#search], if the type has a companion. May block.
   void searchWithCompanion(ActorType<?> type, boolean hasNewActors);
+
+  /// {@return how long the actors of a type stay after their end; empty for ever}
+  Optional<Duration> retention(ActorType<?> type);
 
   /// Lets an actor call `DurableActor.retry`, and waits. {@return the result of that call}
   boolean retry(ActorId owner, String id);

@@ -12,12 +12,14 @@ import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.observation.Problem;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Lets the store delete old data, until none is left. Its calls take turns with those of the
 /// actors. Before that, it renews the [leases][Store#LEASE] of the running actors.
@@ -35,6 +37,7 @@ final class CleanUp {
   private final DurableLog log;
   private final Outboxes outboxes;
   private final Set<String> types;
+  private final Map<String, EndedSweep> sweeps = new HashMap<>();
   private Instant next = Instant.MIN;
   private Instant nextRenewal = Instant.MIN;
   private boolean hasFailed;
@@ -51,14 +54,17 @@ final class CleanUp {
     this.types = types;
   }
 
-  /// Does nothing if the last clean-up was a short time ago.
+  /// Each part does nothing if its last run was a short time ago.
   void run() {
-    Instant now = host.time().now();
-    if (now.isBefore(next)) {
-      return;
-    }
-    next = now.plus(PAUSE);
     try {
+      for (ActorType<?> type : knownTypes().filter(it -> it.companion().isPresent()).toList()) {
+        sweeps.computeIfAbsent(type.name(), _ -> new EndedSweep(type, writer, host)).run();
+      }
+      Instant now = host.time().now();
+      if (now.isBefore(next)) {
+        return;
+      }
+      next = now.plus(PAUSE);
       while (step(host.time().now()) && !host.isClosing()) {
         // more is left
       }
@@ -160,9 +166,11 @@ final class CleanUp {
 
   /// {@return the types that want their old events deleted}
   private List<ActorType<?>> typesWithEventRetention() {
+    return knownTypes().filter(type -> type.eventRetention().isPresent()).toList();
+  }
+
+  private Stream<ActorType<?>> knownTypes() {
     return types.stream()
-        .flatMap(name -> Optional.<ActorType<?>>ofNullable(host.type(name)).stream())
-        .filter(type -> type.eventRetention().isPresent())
-        .toList();
+        .flatMap(name -> Optional.<ActorType<?>>ofNullable(host.type(name)).stream());
   }
 }

@@ -1,6 +1,7 @@
 package dev.talma.store.internal.memory;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredFailure;
@@ -13,6 +14,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Erases an actor from a [MemoryStore], as [ErasedRows] does from a database. The caller has the
@@ -64,6 +67,19 @@ public record MemoryErasure(
     events.apply(actor, new EventChange(events.lastNumbers(List.of(actor)).getFirst(), List.of()));
     entries.put(actor, empty);
     return hadData;
+  }
+
+  /// See [EndedActors#deleteUntil]. {@return false: nothing more is left}
+  public boolean deleteEnded(String type, Instant latest) {
+    Set<ActorId> failing =
+        failures.values().stream().map(StoredFailure::owner).collect(Collectors.toSet());
+    entries.forEach(
+        (actor, rows) -> {
+          if (actor.type().equals(type) && !failing.contains(actor)) {
+            rows.deleteIfEnded(latest);
+          }
+        });
+    return false;
   }
 
   /// {@return whether a failure is that of an erased message}

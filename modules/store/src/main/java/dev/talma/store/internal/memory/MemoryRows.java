@@ -42,6 +42,7 @@ public final class MemoryRows {
   public final List<JournalEntry> journal = new ArrayList<>();
   public Optional<String> label = Optional.empty();
   private boolean hasWork;
+  private Optional<Instant> ended = Optional.empty();
   final Map<String, MemoryIndexes.Keys> keys = new HashMap<>();
 
   Optional<MemoryIndexes.Keys> keys(String index) {
@@ -109,6 +110,17 @@ public final class MemoryRows {
     }
   }
 
+  /// Forgets an actor that has ended by a time, unless it has to run. Its replies stay.
+  public void deleteIfEnded(Instant latest) {
+    if (wake == null && ended.filter(it -> !it.isAfter(latest)).isPresent()) {
+      apply(new JournalChange(true, List.of(), Optional.empty(), false));
+      ended = Optional.empty();
+      state = null;
+      epoch = 0;
+      revision = 0;
+    }
+  }
+
   /// Whether a database would have a row in the table of the states.
   public boolean exists() {
     return epoch != 0;
@@ -161,6 +173,8 @@ public final class MemoryRows {
       journal.clear();
     }
     journal.addAll(change.entries());
+    ended =
+        change.ended().map(Texts::kept).or(() -> ended.filter(_ -> label.equals(change.label())));
     label = change.label();
     hasWork = change.hasWork();
   }

@@ -39,6 +39,7 @@ public final class Findings {
     RENAMED_PROJECTION(
         true,
         "Keep the former name. To build it again on purpose, let the rehearsal ignore the type projection-NAME of the former one"),
+    RETENTION(false, "If they are still needed, keep the former withRetention"),
     REPLAY(
         true,
         "Mend the code, or let these workflows end first. To debug an example, use talma-cli workflows export"),

@@ -19,6 +19,7 @@ import dev.talma.store.internal.rehearsal.RehearsalRows.Journalled;
 import dev.talma.store.internal.rehearsal.RehearsalRows.Table;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -81,8 +82,22 @@ public final class RehearsalChecks implements AutoCloseable {
       if (refusal(type).isEmpty() && type.companion().isPresent()) {
         new TreeMap<>(storage.companion(type.name()).valueTypes(schemas.storedAs(type)))
             .forEach((name, values) -> compare(type, () -> storage.codec(type, name, values)));
+        storage.companion(type.name()).retention().ifPresent(time -> countExpired(type, time));
       }
     }
+  }
+
+  /// A running service deletes a little later than its retention says, so those actors do not count.
+  private void countExpired(ActorType<?> type, Duration retention) {
+    Duration late = Collections.min(List.of(retention.dividedBy(50), Duration.ofMinutes(2)));
+    String cause =
+        "They are older than the retention of " + retention + ", so the deploy deletes them";
+    rows.endedLongerAgo(
+        type.name(),
+        retention.toDays() > 36_500 ? retention : retention.plus(late),
+        name ->
+            findings.addExactly(
+                Sort.RETENTION, "ended workflows", new ActorId(type.name(), name), cause));
   }
 
   private Optional<RuntimeException> refusal(ActorType<?> type) {

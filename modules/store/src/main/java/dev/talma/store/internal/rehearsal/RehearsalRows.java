@@ -5,6 +5,7 @@ import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreException;
 import dev.talma.store.internal.sql.ActorRows;
 import dev.talma.store.internal.sql.Database;
+import dev.talma.store.internal.sql.EndedRows;
 import dev.talma.store.internal.sql.JournalRows;
 import dev.talma.store.internal.sql.Marks;
 import dev.talma.store.internal.sql.Schemas;
@@ -14,6 +15,7 @@ import dev.talma.store.internal.sql.Tables;
 import dev.talma.store.internal.sql.Texts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -161,6 +163,19 @@ public final class RehearsalRows {
     return sessions
         .read("read its projections", session -> Marks.READER.all(session, type))
         .keySet();
+  }
+
+  /// Gives a reader the name of each actor that has ended longer ago than a time.
+  void endedLongerAgo(String type, Duration time, Consumer<String> names) {
+    if (time.compareTo(Duration.between(Instant.EPOCH, now)) < 0) {
+      boolean _ =
+          sessions.read(
+              "read its ended workflows",
+              session -> {
+                EndedRows.list(session, type, now.minus(time), names);
+                return true;
+              });
+    }
   }
 
   /// {@return the types that own rows of a table}

@@ -50,15 +50,17 @@ final class ChangeRows {
       timers as (insert into talma_timer (type, name, key, due, period, message)
         select * from $rows as t where ((t.type, t.name) in (select type, name from changed)) is true
         on conflict (type, name, key) do update set
-          due = excluded.due, period = excluded.period, message = excluded.message)
-      select type, name from changed\
+          due = excluded.due, period = excluded.period, message = excluded.message),
+          ended as (%s)
+          select type, name from changed\
       """
               .formatted(
                   UPDATE.formatted(
                       """
                   label = case when r.has_work is null then talma_state.label else r.label end,
                   has_work = coalesce(r.has_work, talma_state.has_work),\
-                  """));
+                  """),
+                  EndedRows.MARK_CHANGED);
 
   private static final String[] COLUMNS = {
     "type text",
@@ -161,7 +163,7 @@ final class ChangeRows {
     if (hasAll) {
       session.read(
           CHANGE_WITH_JOURNALS,
-          List.of(rows, JournalRows.entries(entries), timers(entries)),
+          List.of(rows, JournalRows.entries(entries), timers(entries), EndedRows.marks(entries)),
           stored);
     } else if (session.database.writesGroupsAtOnce()) {
       session.read(CHANGE, rows, stored);
@@ -285,6 +287,7 @@ final class ChangeRows {
     session.write(REPLACE_REPLIES, lateReplies);
     FailureRows.write(session, entries.stream().map(Entry::remarks).toList());
     JournalRows.write(session, entries);
+    EndedRows.write(session, entries);
     IndexRows.write(session, entries);
     EventRows.write(session, entries);
     InboxRows.write(session, entries);

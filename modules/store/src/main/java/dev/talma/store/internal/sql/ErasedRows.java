@@ -87,6 +87,7 @@ public final class ErasedRows {
       int _ = session.write("delete from " + rows, type, name);
     }
     int _ = session.write("delete from talma_indexed" + OWN, type, name);
+    int _ = session.write("delete from talma_ended" + OWN, type, name);
     EventRows.erase(session, actor);
     return hadData;
   }

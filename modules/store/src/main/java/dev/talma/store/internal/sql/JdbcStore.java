@@ -5,6 +5,7 @@ import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
+import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.IndexStore;
@@ -56,6 +57,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   private final IndexRows indexes;
   private final EventRows events;
   private final InboxRows inbox;
+  private final EndedRows ended;
   private final OldSnapshots snapshots = new OldSnapshots();
 
   /// The types with a journal. Most of their actors are new, and load in one round trip.
@@ -68,6 +70,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
     this.cleaning = new Cleaning(sessions);
     this.indexes = new IndexRows(sessions, tables);
     this.events = new EventRows(sessions, tables);
+    this.ended = new EndedRows(sessions, tables);
     this.inbox = new InboxRows(sessions, tables, database);
   }
 
@@ -366,6 +369,11 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   @Override
   public Optional<StoreAdmin> admin() {
     return Optional.of(JdbcAdmin.ofStore(sessions, this::hasTables, snapshots));
+  }
+
+  @Override
+  public Optional<EndedActors> ended() {
+    return Optional.of(ended);
   }
 
   // --- properties

@@ -169,7 +169,7 @@ public final class Postgres implements Database {
       // a waiting change of a table blocks all other nodes
       case "brief" -> "set local lock_timeout = '200ms'";
       case "writable" ->
-          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox in row exclusive mode";
+          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_ended, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox in row exclusive mode";
       case "exists" ->
           "select 1 from pg_tables where schemaname = current_schema and tablename = ?";
       // a comparison that no index serves, so that the index of the times is used

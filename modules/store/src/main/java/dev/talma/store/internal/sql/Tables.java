@@ -189,9 +189,21 @@ public final class Tables {
         where status in ('PARKED', 'PARTLY_DONE')\
       """;
 
+  private static final String ENDED =
+      """
+      create table if not exists talma_ended (
+        type $name not null,
+        name $name not null,
+        label $name,
+        at $instant not null,
+        primary key (type, name)
+      );
+      create index if not exists talma_ended_at on talma_ended (type, at)\
+      """;
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK);
+      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, ENDED);
 
   private static final String BEGIN =
       """

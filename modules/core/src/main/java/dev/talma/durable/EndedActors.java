@@ -1,0 +1,19 @@
+package dev.talma.durable;
+
+import java.time.Instant;
+
+/// The actors of a [Store] that have [marked their end][Journal#markEnded]. The runtime deletes them
+/// after the [retention][Companion#retention()] of their type, and starts none of them for that.
+public interface EndedActors {
+  /// Deletes the states and journals of actors that have ended. One call deletes only a limited
+  /// number of them.
+  ///
+  /// An actor stays while it has a [wake-up time][Change#wake()] or failed work. If its label has
+  /// changed since its end, only its mark is deleted.
+  ///
+  /// @param type the name of the type
+  /// @param latest the latest time of an end
+  /// @return whether there is more to delete
+  /// @throws StoreException if the store cannot be reached
+  boolean deleteUntil(String type, Instant latest);
+}

@@ -1,0 +1,41 @@
+package dev.talma.workflow;
+
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.StepRules;
+import dev.talma.workflow.internal.run.ApiAccess;
+import dev.talma.workflow.internal.run.RunningAttempt;
+import dev.talma.workflow.internal.type.Definition;
+
+/// Gives the engine the members of this package that are no API.
+final class PackageAccess extends ApiAccess {
+  @Override
+  protected <I, R> Definition<I, R> definition(WorkflowType<I, R> type) {
+    return type.definition();
+  }
+
+  @Override
+  protected <T> StepRules<T> rules(StepOptions<T> options) {
+    return options.rules();
+  }
+
+  @Override
+  protected Attempt attempt(RunningAttempt attempt) {
+    return new Attempt(attempt);
+  }
+
+  @Override
+  protected StepFailedException failed(Call call, Failure why) {
+    return new StepFailedException(call, why);
+  }
+
+  @Override
+  protected WorkflowCancelledException cancelled(Call place) {
+    return new WorkflowCancelledException(place);
+  }
+
+  @Override
+  protected WorkflowStuckException stuck(Object workflow, String detail, Throwable cause) {
+    return new WorkflowStuckException(workflow, detail, cause);
+  }
+}

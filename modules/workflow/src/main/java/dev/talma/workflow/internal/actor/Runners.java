@@ -1,0 +1,220 @@
+package dev.talma.workflow.internal.actor;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.Cancellable;
+import dev.talma.Context;
+import dev.talma.SystemClosedException;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.decide.Action;
+import dev.talma.workflow.internal.decide.Event;
+import dev.talma.workflow.internal.limit.RunQueue;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.run.LocalRuns;
+import dev.talma.workflow.internal.run.ParallelCode;
+import dev.talma.workflow.internal.run.Run;
+import dev.talma.workflow.internal.run.RunStart;
+import dev.talma.workflow.internal.run.Runner;
+import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The runners of one workflow's actor, by their [slots][Event]. The system owns them, and not that
+/// actor. So a workflow can move while a step finishes.
+///
+/// *Threading*: the actor. Its end reads the slots on any thread, also after a kill.
+final class Runners {
+  private static final AtomicLong NUMBERS = new AtomicLong();
+  private static final String TIMER = "free";
+
+  /// @param number names the runner in a [Command.RunEnded]
+  private record Started(long number, Run run, ActorRef<Run.Signal> runner) {}
+
+  private final Context<Command> ctx;
+  private final WorkflowRef<?, ?> self;
+  private final RunQueue queue;
+  private final LocalRuns runs;
+  private final Consumer<Event> answers;
+  private final Map<Integer, Started> slots = new ConcurrentHashMap<>(2);
+
+  /// The room that the queue has granted, until a run takes it.
+  private RunQueue.@Nullable Room room;
+
+  Runners(
+      Context<Command> ctx,
+      WorkflowRef<?, ?> self,
+      WorkflowCompanion companion,
+      Consumer<Event> answers) {
+    this.ctx = ctx;
+    this.self = self;
+    this.queue = companion.queue;
+    this.runs = companion.runs;
+    this.answers = answers;
+    Cancellable _ = Cancellable.endingWithRun(() -> slots.values().forEach(it -> it.run.cutOff()));
+  }
+
+  private Optional<Run> in(int slot) {
+    return Optional.ofNullable(slots.get(slot)).map(Started::run);
+  }
+
+  /// {@return the step that the function runs now}
+  Optional<Call> step() {
+    return in(Event.FUNCTION).flatMap(Run::step);
+  }
+
+  // --- events
+
+  /// {@return the reports that wait; empty if there is none}
+  Optional<Event> reports() {
+    SortedMap<Integer, RunNews> news = new TreeMap<>();
+    slots.forEach((slot, each) -> each.run.takeReport().ifPresent(it -> news.put(slot, it)));
+    return news.isEmpty() ? Optional.empty() : Optional.of(new Event.Reported(news));
+  }
+
+  /// {@return the end of a runner; empty if its slot has forgotten it}
+  Optional<Event> ended(long number) {
+    for (Map.Entry<Integer, Started> each : slots.entrySet()) {
+      Run run = each.getValue().run;
+      if (each.getValue().number == number) {
+        run.cutOff();
+        return Optional.of(new Event.RunEnded(each.getKey(), run.take()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  Event asked(Command.NeedsPermit question) {
+    boolean isAskedFor = in(Event.FUNCTION).filter(it -> it.has(question.ticket())).isPresent();
+    return new Event.PermitAsked(
+        question, isAskedFor, !question.isOffer() && runs.usesPermit(question.ticket()));
+  }
+
+  /// Lets each running step finish, and no further one begin.
+  Event leave() {
+    SortedMap<Integer, RunNews> news = new TreeMap<>();
+    slots.forEach(
+        (slot, each) -> {
+          news.put(slot, each.run.takeLast());
+          each.run.stop(ctx.system().settings().timeSource(), self.type().stopTimeout());
+          each.run.dismiss();
+        });
+    boolean handsOff = !news.isEmpty() && !self.codecs().storage().isClosing();
+    return new Event.Leaving(
+        news, handsOff ? Optional.of(UUID.randomUUID().toString()) : Optional.empty());
+  }
+
+  // --- actions
+
+  void run(Action.OnRun action) {
+    switch (action) {
+      case Action.AskForRoom(boolean isUrgent) -> {
+        freeUnusedRoom();
+        room = queue.enter(self.name(), isUrgent).orElse(null);
+        answers.accept(new Event.Room(room != null));
+      }
+      case Action.TakeRoom() -> in(Event.FUNCTION).ifPresent(this::takeRoom);
+      case Action.StartFunction(Progress state, List<Entry> journal, Next next) -> {
+        var start = new RunStart(self, state, journal, runs);
+        start(Event.FUNCTION, next, run -> new Runner<>(self, start, run));
+      }
+      case Action.StartStep step -> startStep(step);
+      case Action.Go(int slot, List<Entry> arrivals, Cancels cancel) ->
+          go(slot, new Run.Signal(arrivals, cancel));
+      case Action.Rest() -> in(Event.FUNCTION).ifPresent(Run::rest);
+      case Action.FreeThreadAfter(Optional<Duration> time) ->
+          time.ifPresentOrElse(
+              it -> ctx.timers().start(TIMER, new Command.FreeThread(), it),
+              () -> ctx.timers().cancel(TIMER));
+      case Action.Signal signal -> in(signal.slot()).ifPresent(run -> signal(run, signal));
+      case Action.CutOff(Command request, WorkflowStatus before) -> {
+        Run run = in(Event.FUNCTION).orElseThrow();
+        run.cutOff();
+        answers.accept(new Event.CutOff(run.take(), request, before));
+      }
+      case Action.HandOff(int slot, String id) -> runs.handOff(self, in(slot).orElseThrow(), id);
+    }
+  }
+
+  private void takeRoom(Run run) {
+    run.work(Objects.requireNonNull(room)::release);
+    room = null;
+  }
+
+  void freeUnusedRoom() {
+    if (room != null) {
+      room.release();
+      room = null;
+    }
+  }
+
+  private void startStep(Action.StartStep step) {
+    var start = new RunStart(self, step.state(), List.of(), runs);
+    var code = (ParallelCode) step.code();
+    start(
+        step.slot(), step.next(), run -> code.runner(start, run, step.label(), step.isPastPivot()));
+    in(step.slot()).ifPresent(run -> run.work(() -> {})); // a parallel step needs no room
+  }
+
+  private void start(int slot, Next next, Function<Run, Actor<Run.Signal>> work) {
+    ActorSystem system = ctx.system();
+    long number = NUMBERS.incrementAndGet();
+    var run = new Run(self, ctx.self(), next);
+    Actor<Run.Signal> code = work.apply(run).stopTimeout(self.type().stopTimeout());
+    try {
+      ActorRef<Run.Signal> runner =
+          Instruments.untraced(system, () -> system.spawn(nameOf(number), code));
+      run.startedBy(runner);
+      runs.add(run);
+      slots.put(slot, new Started(number, run, runner));
+      Cancellable _ =
+          Instruments.untraced(
+              system, () -> ctx.monitor(runner, _ -> new Command.RunEnded(number)));
+    } catch (SystemClosedException _) {
+      answers.accept(new Event.NotStarted(slot));
+    }
+  }
+
+  /// {@return a name that shows the workflow in logs and in the observer}
+  private String nameOf(long number) {
+    String name = self.type().name() + "-" + self.name();
+    String run = "-run-" + number;
+    return name.substring(0, Math.min(name.length(), Call.LONGEST_NAME - run.length())) + run;
+  }
+
+  /// As all output of a durable actor, the message leaves after the commit.
+  private void go(int slot, Run.Signal signal) {
+    Started started = slots.get(slot);
+    if (started != null) { // its mailbox has no bound
+      boolean _ = Instruments.untraced(ctx.system(), () -> started.runner.trySend(signal));
+    }
+  }
+
+  private void signal(Run run, Action.Signal signal) {
+    switch (signal.kind()) {
+      case CANCEL -> run.cancel();
+      case INTERRUPT -> run.interrupt();
+      case DISMISS -> run.dismiss();
+      case KILL -> run.cutOff();
+      case FORGET -> slots.remove(signal.slot());
+    }
+  }
+}

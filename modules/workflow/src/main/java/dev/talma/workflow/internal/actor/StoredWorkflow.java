@@ -1,0 +1,139 @@
+package dev.talma.workflow.internal.actor;
+
+import dev.talma.Context;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Store;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.decide.Action;
+import dev.talma.workflow.internal.decide.History;
+import dev.talma.workflow.internal.decide.Reminder;
+import dev.talma.workflow.internal.decide.Rules;
+import dev.talma.workflow.internal.decide.WorkflowMachine;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The state, the journal and the reminders of one workflow in its durable actor.
+///
+/// *Threading*: the actor.
+final class StoredWorkflow implements Rules.Values {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int PAGE = 1_000;
+  private static final int WARN_AT = 10_000;
+
+  private final Context<Command> ctx;
+  private final WorkflowRef<?, ?> self;
+
+  StoredWorkflow(Context<Command> ctx, WorkflowRef<?, ?> self) {
+    this.ctx = ctx;
+    this.self = self;
+  }
+
+  /// {@return a machine that begins with the stored data}
+  WorkflowMachine machine() {
+    Definition<?, ?> type = self.type();
+    boolean isSwept = ctx.system().settings().store().flatMap(Store::ended).isPresent();
+    var rules =
+        new Rules(
+            self.id(),
+            type.maxEntries(),
+            type.deadline(),
+            type.retention(),
+            isSwept,
+            type.stopTimeout(),
+            this);
+    Map<Reminder, Instant> reminders = new EnumMap<>(Reminder.class);
+    for (Reminder each : Reminder.values()) {
+      ctx.reminder(each.key()).ifPresent(it -> reminders.put(each, it.due()));
+    }
+    var history = new History(Math.toIntExact(ctx.journal().size()), this::read);
+    return new WorkflowMachine(
+        rules, ctx.saved(Progress.class).orElse(Progress.NONE), history, reminders);
+  }
+
+  private List<Entry> read(int count) {
+    List<Entry> entries = new ArrayList<>(count);
+    while (entries.size() < count) {
+      List<JournalEntry> page =
+          ctx.journal().read(entries.size(), Math.min(PAGE, count - entries.size()));
+      if (page.isEmpty() || page.getLast().number() != entries.size() + page.size()) {
+        throw new IllegalStateException(
+            "The journal of the workflow %s lacks entries after number %d. Restore its rows in talma_entry"
+                .formatted(self, entries.size()));
+      }
+      page.forEach(stored -> entries.add(Entry.of(stored)));
+    }
+    return entries;
+  }
+
+  void run(Action.OnStore action) {
+    switch (action) {
+      case Action.Save(Progress state) -> save(state);
+      case Action.MarkWork(boolean hasWork) -> ctx.journal().markWork(hasWork);
+      case Action.MarkEnded(Instant time) -> ctx.journal().markEnded(time);
+      case Action.Append(Entry entry) -> append(entry);
+      case Action.ClearJournal() -> ctx.journal().clear();
+      case Action.Remind(Reminder reminder, Instant due) ->
+          ctx.remind(
+              reminder.key(),
+              Durations.bounded(Duration.between(ctx.now(), due)),
+              reminder.message());
+      case Action.CancelReminder(Reminder reminder) -> ctx.cancelReminder(reminder.key());
+    }
+  }
+
+  private void save(Progress state) {
+    if (state.equals(Progress.NONE)) {
+      ctx.deleteState();
+    } else {
+      ctx.save(state);
+    }
+    ctx.journal()
+        .label(Optional.of(state.phase()).filter(it -> it != Phase.NOT_STARTED).map(Phase::name));
+  }
+
+  private void append(Entry entry) {
+    if (ctx.journal().append(entry.tag(), entry.value().json()).number() == WARN_AT) {
+      LOG.warn(
+          "The journal of the workflow {} has {} entries, and each replay reads them all. Let an actor do endless work, and start a workflow for each part",
+          self,
+          WARN_AT);
+    }
+  }
+
+  // --- values
+
+  @Override
+  public boolean isSameInput(Encoded first, Encoded second) {
+    return self.isSameInput(first, second);
+  }
+
+  @Override
+  public Encoded write(Failure failure) {
+    return self.codecs().write(failure);
+  }
+
+  @Override
+  public Failure failure(Encoded value) {
+    return self.codecs().failure(value);
+  }
+
+  @Override
+  public Encoded skipped(String request) {
+    return self.codecs().skipped(request);
+  }
+}

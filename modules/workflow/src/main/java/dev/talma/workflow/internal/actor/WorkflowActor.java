@@ -1,0 +1,214 @@
+package dev.talma.workflow.internal.actor;
+
+import dev.talma.ActorRef;
+import dev.talma.AskException;
+import dev.talma.Context;
+import dev.talma.ExitReason;
+import dev.talma.Handler;
+import dev.talma.ReplyTo;
+import dev.talma.spi.BehaviourContext;
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.decide.Action;
+import dev.talma.workflow.internal.decide.Conditions;
+import dev.talma.workflow.internal.decide.Event;
+import dev.talma.workflow.internal.decide.WorkflowMachine;
+import dev.talma.workflow.internal.limit.LimitClient;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Permit;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.Outcomes;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The durable actor of one workflow. It turns messages into events of its [WorkflowMachine], and
+/// runs the actions. It runs no code of the function, so it answers while a step is slow.
+///
+/// *Threading*: the actor.
+public final class WorkflowActor {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  private final Context<Command> ctx;
+  private final WorkflowRef<?, ?> self;
+  private final WorkflowCompanion companion;
+  private final StoredWorkflow stored;
+  private final Runners runners;
+  private final WorkflowMachine machine;
+  private final List<ReplyTo<End>> askers = new ArrayList<>(1);
+
+  /// The events that the machine has not taken yet.
+  private final Deque<Event> events = new ArrayDeque<>(2);
+
+  private WorkflowActor(Context<Command> ctx, WorkflowRef<?, ?> self) {
+    this.ctx = ctx;
+    this.self = self;
+    this.companion = (WorkflowCompanion) self.codecs().storage().companion(self.type().name());
+    this.stored = new StoredWorkflow(ctx, self);
+    this.runners = new Runners(ctx, self, companion, events::add);
+    this.machine = stored.machine();
+  }
+
+  /// {@return the handler of a workflow's actor}
+  public static Handler<Command> handler(Definition<?, ?> type, String name) {
+    return new Handler<>() {
+      private @Nullable WorkflowActor actor;
+
+      @Override
+      public void init(Context<Command> ctx) {
+        actor = new WorkflowActor(ctx, type.on(ctx.system(), name));
+        actor.decide(new Event.Loaded());
+      }
+
+      @Override
+      public void handle(Command message, Context<Command> ctx) {
+        Objects.requireNonNull(actor).handle(message);
+      }
+
+      @Override
+      public void terminate(ExitReason reason, Context<Command> ctx) {
+        if (!(reason instanceof ExitReason.Crashed)) {
+          WorkflowActor leaving = Objects.requireNonNull(actor);
+          leaving.decide(leaving.runners.leave());
+        }
+      }
+    };
+  }
+
+  private void handle(Command message) {
+    runners.reports().ifPresent(this::decide); // first, so that an answer knows their steps
+    switch (message) {
+      case Command.TakeReport() -> {}
+      case Command.RunEnded(long number) -> runners.ended(number).ifPresent(this::decide);
+      case Command.NeedsPermit question -> decide(runners.asked(question));
+      default ->
+          decide(
+              WorkflowMachine.mayBegin(message)
+                  ? new Event.MayBegin(
+                      message, UUID.randomUUID().toString(), Instruments.currentTrace(ctx.system()))
+                  : new Event.Received(message));
+    }
+  }
+
+  /// Gives the machine an event, and then the answers to its actions.
+  private void decide(Event first) {
+    try {
+      for (Event event = first; event != null; event = events.poll()) {
+        var conditions =
+            new Conditions(
+                ctx.now(),
+                companion.runs.isDraining(),
+                companion.runs.beginsWithStep(),
+                runners.step());
+        machine.on(event, conditions).forEach(this::run);
+      }
+    } finally {
+      runners.freeUnusedRoom();
+    }
+  }
+
+  private void run(Action action) {
+    switch (action) {
+      case Action.OnStore change -> stored.run(change);
+      case Action.OnRun order -> runners.run(order);
+      case Action.Notice notice -> log(notice);
+      case Action.Reply<?> reply -> reply(reply);
+      case Action.Defer(Command.AwaitEnd request) -> {
+        askers.removeIf(asker -> !asker.isOpen());
+        askers.add(ctx.deferReply(request));
+      }
+      case Action.AnswerWaiting(End end) -> {
+        askers.forEach(asker -> asker.reply(end));
+        askers.clear();
+      }
+      case Action.Send(String workflow, Command message) -> self.actorOf(workflow).send(message);
+      case Action.Forward(Command message, String fork) -> ctx.forward(message, actorOf(fork));
+      case Action.Tell(Recipient recipient, End end) -> tell(recipient, end);
+      case Action.Refuse(Recipient recipient, End end) -> new Outcomes<>(self).tell(recipient, end);
+      case Action.Discard(Entry message) -> new Outcomes<>(self).discard(message);
+      case Action.ReleasePermit(Permit permit) -> new LimitClient(self).release(permit);
+      case Action.SearchDeadlock() -> companion.deadlocks.check(self);
+      case Action.ReserveFork(String fork, Command request) ->
+          events.add(new Event.ForkReserved(request, reserve(fork)));
+      case Action.AwaitFork(String fork) -> awaitStart(fork);
+      case Action.Count(String event, String cause) ->
+          BehaviourContext.of(ctx)
+              .record(metrics -> metrics.workflow(self.type().name(), event, cause));
+    }
+  }
+
+  private <T> void reply(Action.Reply<T> reply) {
+    ctx.reply(reply.request(), reply.value());
+  }
+
+  private void tell(Recipient recipient, End end) {
+    try {
+      new Outcomes<>(self).tell(recipient, end);
+    } catch (RuntimeException refused) {
+      LOG.error(
+          "The outcome of the workflow {} cannot be sent to {}, and is tried again each minute",
+          self,
+          PlainText.of(recipient.actor().toString()),
+          refused);
+      events.add(new Event.NotTold(recipient));
+    }
+  }
+
+  // --- forks
+
+  private ActorRef<Command> actorOf(String fork) {
+    return self.type().on(ctx.system(), fork).actor();
+  }
+
+  private Optional<String> reserve(String fork) {
+    try {
+      return actorOf(fork).ask(new Command.Reserve(self.name())).refusal();
+    } catch (AskException | IllegalArgumentException failure) {
+      return Optional.of(String.valueOf(failure.getMessage()));
+    }
+  }
+
+  private void awaitStart(String fork) {
+    try {
+      WorkflowStatus _ = actorOf(fork).ask(new Command.Show());
+    } catch (AskException _) {
+      // the stored messages still arrive
+    }
+  }
+
+  private void log(Action.Notice notice) {
+    switch (notice) {
+      case Action.Notice.BacksOff(int runs, Duration delay) ->
+          LOG.warn(
+              "The workflow {} was cut off {} times without progress, and waits {} s. Check whether its next step ends the process",
+              self,
+              runs,
+              delay.toSeconds());
+      case Action.Notice.Deadlocked(String advice) ->
+          LOG.error("The workflow {} is stuck in {}", self, advice);
+      case Action.Notice.NotLaunched(String refusal) ->
+          LOG.error("A durable actor or a transaction could not start a workflow. {}", refusal);
+      case Action.Notice.UndoSkipped(Call undo) ->
+          LOG.warn("The {} of the workflow {} is skipped", undo, self);
+      case Action.Notice.Restarted(WorkflowStatus before) ->
+          LOG.info(
+              "The workflow {} is restarted. It was {}", self, PlainText.of(before.toString()));
+      case Action.Notice.Forked(String fork, int entry) ->
+          LOG.info("The workflow {} is forked as {}, from its entry {}", self, fork, entry);
+    }
+  }
+}

@@ -1,0 +1,208 @@
+package dev.talma.workflow.internal.actor;
+
+import dev.talma.ActorSystem;
+import dev.talma.TalmaException;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Companion;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.Storage;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.ValueType;
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.limit.Deadlocks;
+import dev.talma.workflow.internal.limit.RetiredLimits;
+import dev.talma.workflow.internal.limit.RunQueue;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.GuardedBy;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.run.DryRun;
+import dev.talma.workflow.internal.run.LocalRuns;
+import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.StoredTypes;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What one system keeps for a workflow type: its runs, and the queue in front of them. It also
+/// finds the queued workflows in the store, and serves rehearsals.
+///
+/// *Threading*: any thread.
+public final class WorkflowCompanion implements Companion, RunQueue.Effects {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int MOST_REMEMBERED = 10_000;
+
+  /// The pause after a workflow has not answered.
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /// How long the search pauses for each page that the last search has read.
+  private static final Duration PAUSE_FOR_PAGE = Duration.ofMillis(100);
+
+  final LocalRuns runs;
+  final RunQueue queue;
+  final Deadlocks deadlocks;
+
+  private final Definition<?, ?> type;
+  private final ActorSystem system;
+  private final Storage storage;
+  private final TimeSource time;
+
+  /// Whether a queued workflow may be neither in the memory of the queue, nor in its search.
+  private volatile boolean hasMissed;
+
+  /// Whether a workflow may still wait for one of the [RetiredLimits].
+  private volatile boolean hasMissedLimits;
+
+  @GuardedBy("this")
+  private long nextSearch;
+
+  public WorkflowCompanion(Definition<?, ?> type, ActorSystem system) {
+    this.type = type;
+    this.system = system;
+    this.storage = Storage.of(system);
+    this.time = system.settings().timeSource();
+    this.runs = new LocalRuns(type.name(), system);
+    this.queue = new RunQueue(type.maxRunning().orElse(Integer.MAX_VALUE), MOST_REMEMBERED, this);
+    this.deadlocks = new Deadlocks(runs::inActor);
+    this.nextSearch = time.nanoTime();
+  }
+
+  @Override
+  public Duration stopTimeout() {
+    return type.stopTimeout();
+  }
+
+  @Override
+  public CompletableFuture<?> drain(Duration timeout) {
+    return runs.drain(timeout);
+  }
+
+  @Override
+  public Optional<Duration> retention() {
+    return Optional.of(type.retention());
+  }
+
+  // --- the queue
+
+  /// In a cluster, the store also has the queues of the other nodes. So an idle node pauses longer
+  /// after a long search.
+  @Override
+  public void search(boolean hasNewActors) {
+    boolean isDue;
+    synchronized (this) {
+      isDue = type.maxRunning().isPresent() && time.nanoTime() - nextSearch >= 0;
+    }
+    if (hasNewActors || hasMissed || (isDue && queue.isIdle())) {
+      hasMissed = false;
+      queue.search();
+    }
+    if (hasNewActors || hasMissedLimits) {
+      hasMissedLimits = true; // until the search has succeeded
+      wakeForRetiredLimits();
+    }
+  }
+
+  private void wakeForRetiredLimits() {
+    var retired = new RetiredLimits(type, system, system.settings().store().orElseThrow());
+    try {
+      List<String> names = retired.names();
+      hasMissedLimits = false;
+      if (!names.isEmpty()) {
+        runs.inActor(() -> names.forEach(name -> wake(retired, name)));
+      }
+    } catch (StoreException outage) { // the system reports it
+      LOG.debug("The search for retired limits has failed", outage);
+    }
+  }
+
+  private void wake(RetiredLimits retired, String limit) {
+    try {
+      retired.wake(limit);
+    } catch (TalmaException | CompletionException failure) {
+      LOG.debug("The workflows of the retired limit {} were not all woken", limit, failure);
+      hasMissedLimits = true;
+    }
+  }
+
+  @Override
+  public void read(String after) {
+    Thread _ = Thread.ofVirtual().name("talma-queue").start(() -> readPage(after));
+  }
+
+  private void readPage(String after) {
+    try {
+      List<String> page =
+          runs.isDraining()
+              ? List.of()
+              : storage.labelled(type.actors(), Phase.RUNNING.name(), after, RunQueue.PAGE);
+      synchronized (this) {
+        nextSearch = (after.isEmpty() ? time.nanoTime() : nextSearch) + PAUSE_FOR_PAGE.toNanos();
+      }
+      queue.found(
+          page.stream().filter(name -> storage.isLocal(new ActorId(type.name(), name))).toList(),
+          page.size() < RunQueue.PAGE ? Optional.empty() : Optional.of(page.getLast()));
+    } catch (RuntimeException outage) { // the system reports it
+      LOG.debug("The search for queued workflows has failed", outage);
+      queue.notFound();
+      hasMissed = true;
+    }
+  }
+
+  @Override
+  public void admit(String workflow) {
+    if (!runs.isDraining()) {
+      runs.inActor(
+          () -> {
+            try {
+              var _ =
+                  type.on(system, workflow).ask(new Command.Admit(), "its turn"); // outlasts a kill
+            } catch (TalmaException _) {
+              hasMissed = true;
+              LockSupport.parkNanos(PAUSE.toNanos()); // or an outage would empty the queue at once
+            } finally {
+              queue.admitted(workflow);
+            }
+          });
+    }
+  }
+
+  // --- rehearsals
+
+  @Override
+  public boolean needsJournal(Object state) {
+    return ((Progress) state).isOpen();
+  }
+
+  @Override
+  public void rehearse(String name, Object state, List<JournalEntry> journal) throws Exception {
+    new DryRun<>(type.on(system, name), runs).check((Progress) state, journal);
+  }
+
+  @Override
+  public Map<String, ValueType<?>> valueTypes(Set<String> stored) {
+    Map<String, ValueType<?>> types = new HashMap<>();
+    StoredTypes present = StoredTypes.of(type);
+    stored.forEach(name -> present.find(name).ifPresent(it -> types.put(name, it)));
+    Stream.<ValueType<?>>concat(
+            Stream.of(type.input(), type.result()),
+            type.declaredClasses().stream().map(ValueType::of))
+        .forEach(it -> types.put(it.name(), it));
+    return types;
+  }
+
+  @Override
+  public void rehearseMessage(Object message) {
+    if (message instanceof Command.Launch launch) {
+      Object _ = type.codecs(system).read(type.input(), launch.input());
+    }
+  }
+}

@@ -1,0 +1,103 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Progress;
+import java.util.Optional;
+
+/// Decides on the cancellations of a caller, a parent and the deadline.
+record Cancellations(
+    WorkflowState state,
+    FunctionScheduler function,
+    ParallelScheduler parallel,
+    Lifecycle lifecycle) {
+  /// {@return the refusal}
+  Optional<String> byCaller() {
+    if (state.phase() == Phase.NOT_STARTED) {
+      return Optional.of(state.explainEnd());
+    }
+    return state.isOpen() ? cancel(false) : Optional.empty();
+  }
+
+  /// Called when a parent's undos wait for this workflow. A restart may have dropped the parent's
+  /// cancellation since it came.
+  void byWaitingParent() {
+    if (state.isOpen() && !state.progress().isCancelled()) {
+      Optional<String> _ = cancel(false); // the parent hears of a pivot in its answer
+    }
+  }
+
+  void byDeadline() {
+    if (state.isOpen() && !state.history.hasEnding() && !state.history.has(Encoded.OVERDUE)) {
+      Optional<String> _ = cancel(true); // after the point of no return, the workflow goes on
+    }
+  }
+
+  private Optional<String> cancel(boolean isDeadline) {
+    Cancels before = state.cancels();
+    if (isDeadline) {
+      Entry _ = state.append(Entry.note(Encoded.OVERDUE, "deadline"));
+    }
+    Optional<String> refusal = pivot();
+    Cancels after =
+        refusal.isPresent() ? before : before.and(isDeadline, state.history.cancellations());
+    if (before.isCancelled() && (isDeadline || !after.equals(before))) {
+      state.changeExtras(it -> it.withCancels(Optional.of(after.forced(false))));
+    }
+    boolean isStuck = state.phase() == Phase.STUCK;
+    if (refusal.isEmpty() && (isStuck || !after.equals(before))) {
+      state.change(Progress::cancelled);
+      if (isStuck) {
+        state.changeFrontier(Frontier::cancelledStuck);
+      }
+      bringToFunction();
+    }
+    return refusal.map(why -> "The workflow " + state.rules.name() + " was not cancelled: " + why);
+  }
+
+  /// {@return the pivot that refuses a cancellation, in words} A pivot holds (law 4).
+  private Optional<String> pivot() {
+    return state
+        .history
+        .note(Encoded.PIVOT)
+        .map(it -> "it has passed its point of no return \"%s\"".formatted(PlainText.of(it)))
+        .or(
+            () ->
+                state
+                    .history
+                    .note(Encoded.TOO_LATE)
+                    .map(
+                        it ->
+                            "its child " + PlainText.of(it) + " has passed a point of no return"));
+  }
+
+  /// Only a workflow that has no effect may end without its function (law 2).
+  private void bringToFunction() {
+    if (function.hasNotBegun()) {
+      lifecycle.finish(End.CANCELLED_IN_QUEUE);
+      return;
+    }
+    if (state.isCancelDue()) {
+      function
+          .run()
+          .ifPresent(_ -> state.emit(new Action.Signal(Event.FUNCTION, Action.Signal.Kind.CANCEL)));
+      parallel.cancel();
+    }
+    function.resume();
+  }
+
+  /// {@return what has become of a caller's cancellation}
+  Cancellation outcome() {
+    return state.isOpen()
+            && state.isCancelDue()
+            && state.cancels().byCaller() > state.history.cancellations()
+        ? Cancellation.PENDING
+        : state.history.cancellation(state.phase());
+  }
+}

@@ -1,0 +1,142 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/// What a step of a workflow may have done, in this run or an earlier one.
+///
+/// @param place its place in the journal; [#UNREACHED] if only an earlier run has made it
+/// @param words its kind and name
+/// @param firstKey its key in a first run
+record Effect(
+    int place, Optional<Call> call, String words, String firstKey, String key, Outcome outcome) {
+  static final int UNREACHED = Integer.MAX_VALUE;
+  private static final Set<Kind> STEPS = Set.of(Kind.STEP, Kind.ASK, Kind.ASYNC, Kind.START);
+
+  enum Outcome {
+    /// The step has not begun, or only stores a time.
+    NONE,
+    /// Its key could only repeat the refusal.
+    REFUSED,
+    /// It has failed, or was cut off.
+    UNKNOWN,
+    SUCCEEDED
+  }
+
+  /// {@return the steps of a journal in their order, and then those that only earlier runs have}
+  ///
+  /// @param isRefusal takes a stored failure
+  static List<Effect> of(
+      List<Entry> journal, Progress progress, Lineage lineage, Predicate<Encoded> isRefusal) {
+    Map<String, Entry> ends = new HashMap<>();
+    journal.stream()
+        .filter(it -> it.call().kind() == Kind.ENDED && !it.isNote())
+        .forEach(it -> ends.putIfAbsent(it.call().name(), it));
+    List<Effect> effects = new ArrayList<>();
+    Map<Call, Integer> occurrences = new HashMap<>();
+    Map<Call, Integer> starts = new HashMap<>();
+    int branches = 0;
+    for (int i = 0; i < journal.size(); i++) {
+      Entry entry = journal.get(i);
+      Call call = entry.call();
+      if (STEPS.contains(call.kind())) {
+        Outcome outcome;
+        if (entry.isAsync()) {
+          Entry end = ends.get(Branch.label(++branches, call.name()));
+          outcome = end == null ? Outcome.UNKNOWN : outcomeOf(end.value(), true, isRefusal);
+        } else if (entry.isStart()) {
+          int number = starts.merge(call, 1, Integer::sum);
+          Entry end = ends.get(Recipient.Parent.keyOfStart(progress.id(), call, number));
+          outcome = end != null && end.value().isMark() ? Outcome.UNKNOWN : Outcome.SUCCEEDED;
+        } else {
+          boolean hasAttempts = entry.timing().filter(it -> it.attempts() == 0).isEmpty();
+          outcome = outcomeOf(entry.value(), hasAttempts, isRefusal);
+        }
+        int occurrence = occurrences.merge(call, 1, Integer::sum);
+        effects.add(of(i, call, Call.key(progress.id(), call, occurrence), outcome, lineage));
+      }
+    }
+    Optional<Call> pending =
+        progress.openCall(Entry.callsIn(journal)).filter(it -> STEPS.contains(it.kind()));
+    if (pending.isPresent()) {
+      int occurrence = occurrences.getOrDefault(pending.get(), 0) + 1;
+      String key = Call.key(progress.id(), pending.get(), occurrence);
+      effects.add(of(journal.size(), pending.get(), key, Outcome.UNKNOWN, lineage));
+    }
+    effects.addAll(unreached(effects, lineage));
+    return effects;
+  }
+
+  /// A stored time is a step without attempts.
+  private static Outcome outcomeOf(
+      Encoded value, boolean hasAttempts, Predicate<Encoded> isRefusal) {
+    if (value.isFailure()) {
+      return isRefusal.test(value) ? Outcome.REFUSED : Outcome.UNKNOWN;
+    }
+    if (value.equals(Encoded.CANCELLED_BEFORE)
+        || !(hasAttempts || value.equals(Encoded.CANCELLED_AFTER))) {
+      return Outcome.NONE;
+    }
+    return value.isMark() ? Outcome.UNKNOWN : Outcome.SUCCEEDED;
+  }
+
+  /// A run has the key of the earlier runs, so it cannot take away what they have done.
+  private static Effect of(int place, Call call, String first, Outcome now, Lineage lineage) {
+    String key = lineage.keys().getOrDefault(first, first);
+    Outcome outcome = now;
+    if (lineage.hasSucceeded(key)) {
+      outcome = Outcome.SUCCEEDED;
+    } else if (now == Outcome.NONE && lineage.effects().containsKey(key)) {
+      outcome = Outcome.UNKNOWN;
+    }
+    return new Effect(place, Optional.of(call), "the " + call, first, key, outcome);
+  }
+
+  private static List<Effect> unreached(List<Effect> reached, Lineage lineage) {
+    Map<String, String> left = new HashMap<>(lineage.effects());
+    reached.forEach(it -> left.remove(it.key));
+    Map<String, String> firstKeys = new HashMap<>();
+    lineage.keys().forEach((first, key) -> firstKeys.put(key, first));
+    return left.entrySet().stream()
+        .filter(it -> STEPS.stream().anyMatch(kind -> kind.begins(it.getValue())))
+        .sorted(Map.Entry.comparingByValue())
+        .map(
+            it ->
+                new Effect(
+                    UNREACHED,
+                    Optional.empty(),
+                    it.getValue(),
+                    firstKeys.getOrDefault(it.getKey(), it.getKey()),
+                    it.getKey(),
+                    lineage.hasSucceeded(it.getKey()) ? Outcome.SUCCEEDED : Outcome.UNKNOWN))
+        .toList();
+  }
+
+  boolean mayStand() {
+    return outcome == Outcome.UNKNOWN || outcome == Outcome.SUCCEEDED;
+  }
+
+  boolean isStart() {
+    return Kind.START.begins(words);
+  }
+
+  /// Whether an operator means this step with a name or a key.
+  boolean isAmong(Set<String> names) {
+    return names.contains(key)
+        || names.stream().anyMatch(it -> words.endsWith(" \"" + PlainText.of(it) + "\""));
+  }
+}

@@ -1,0 +1,70 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.RunNews;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/// What happens to a [WorkflowMachine].
+///
+/// A *slot* names a run: [#FUNCTION], or the number of a parallel step. Each slot has at most one
+/// run at a time.
+public sealed interface Event {
+  int FUNCTION = 0;
+
+  /// The actor has loaded its state. This is always the first event.
+  record Loaded() implements Event {}
+
+  /// A message has come that needs no further input.
+  record Received(Command message) implements Event {}
+
+  /// A message has come that may begin the function: a start, a restart or a fork.
+  ///
+  /// @param id a new [id][Workflow#id()]
+  /// @param trace the trace of the message
+  record MayBegin(Command message, String id, Map<String, String> trace) implements Event {}
+
+  /// A limit asks whether the workflow needs a permit.
+  ///
+  /// @param isAskedFor whether the run of the function has this ticket
+  /// @param isInUse whether an attempt on this node has the permit, also one that was cut off
+  record PermitAsked(Command.NeedsPermit question, boolean isAskedFor, boolean isInUse)
+      implements Event {}
+
+  /// Runs have left reports.
+  ///
+  /// @param news by their slots
+  record Reported(SortedMap<Integer, RunNews> news) implements Event {}
+
+  /// A runner has ended without a report: its step has a result, or it was stopped or killed.
+  record RunEnded(int slot, RunNews news) implements Event {}
+
+  /// The actor ends in order. This is always the last event.
+  ///
+  /// @param news the last news of each run, by their slots
+  /// @param handoff a new name for the steps that finish on this node; empty if the system closes
+  record Leaving(SortedMap<Integer, RunNews> news, Optional<String> handoff) implements Event {}
+
+  // --- the answers to actions
+
+  /// See [Action.AskForRoom].
+  record Room(boolean isGranted) implements Event {}
+
+  /// See [Action.CutOff].
+  record CutOff(RunNews news, Command request, WorkflowStatus before) implements Event {}
+
+  /// See [Action.ReserveFork].
+  ///
+  /// @param refusal empty if the name is reserved
+  record ForkReserved(Command request, Optional<String> refusal) implements Event {}
+
+  /// The system closes, and has refused the runner of a slot.
+  record NotStarted(int slot) implements Event {}
+
+  /// See [Action.Tell].
+  record NotTold(Recipient recipient) implements Event {}
+}

@@ -1,0 +1,314 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Progress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Decides when the function runs, and what ends each of its pauses.
+///
+/// Nothing waits in silence (law 6). After each commit, something continues an open workflow:
+///
+/// | activity | what continues it |
+/// |---|---|
+/// | `Running` | the mark "has work" |
+/// | `Queued` | the search of the node's queue |
+/// | `BackingOff`, `Finishing` | the reminder |
+/// | `AwaitingPermit` | its ticket in the backlog of the limit |
+/// | `AwaitingChild` | the child, or the reminder if the child has not answered |
+/// | `Waiting` | the reminder if the wait has an end, and the arrival for which it waits |
+/// | `Stuck` | the reminder, or an operator if it waits for help |
+final class FunctionScheduler {
+  /// The time for the result of a step to come from another node.
+  private static final Duration TRAVEL = Duration.ofSeconds(2);
+
+  /// The reminder of a queued workflow serves only a version of Talma that searches for none.
+  private static final Duration LONGEST_QUEUE = Duration.ofDays(1);
+
+  private final WorkflowState state;
+  private @Nullable LiveRun run;
+
+  /// How far the last run of this actor has come. The store may know less.
+  private Optional<Next> next = Optional.empty();
+
+  /// Whether the function has a reason to go on, which [#settle()] has not looked at.
+  private boolean isDue;
+
+  /// Whether an [Action.AskForRoom] has no answer yet.
+  private boolean awaitsRoom;
+
+  FunctionScheduler(WorkflowState state) {
+    this.state = state;
+  }
+
+  Optional<LiveRun> run() {
+    return Optional.ofNullable(run);
+  }
+
+  /// {@return the status that callers see}
+  WorkflowStatus status() {
+    Optional<Call> step = state.conditions().runningStep();
+    return run != null && step.isPresent() && state.phase() == Phase.RUNNING
+        ? new Activity.Running(step).status()
+        : state.status();
+  }
+
+  /// Whether the function runs, here or on its former node.
+  boolean isRunning() {
+    return (run != null && !run.isWaiting) || finishing().isPresent();
+  }
+
+  boolean isQueued() {
+    return state.activity() instanceof Activity.Queued;
+  }
+
+  /// Whether no code of the function has had an effect, also in an earlier run.
+  boolean hasNotBegun() {
+    return run == null
+        && isQueued()
+        && state.progress().pending().isEmpty()
+        && state.history.calls() == 0
+        && state.extras().lineage().effects().isEmpty()
+        && state.frontier().next() == Next.NOT_BEGUN;
+  }
+
+  /// Whether nothing else brings the next replay: no queue, and no reminder of a stuck function.
+  boolean canReplay() {
+    return !isQueued()
+        && state.extras().bug().isEmpty()
+        && !(state.activity() instanceof Activity.BackingOff);
+  }
+
+  /// {@return the step that still runs on the former node}
+  Optional<Frontier.Finishing> finishing() {
+    return state.activity() instanceof Activity.Finishing
+        ? state.frontier().finishing()
+        : Optional.empty();
+  }
+
+  // --- reasons to go on
+
+  /// Lets the function go on at the end of this event, unless it runs.
+  void resume() {
+    isDue = true;
+  }
+
+  /// Called at the start of the workflow. The actor may have served an earlier one of this name.
+  void start() {
+    next = Optional.empty();
+    state.changeFrontier(it -> it.with(Next.NOT_BEGUN));
+    resume();
+  }
+
+  /// Called at the start of the actor.
+  void load() {
+    boolean wasRunning = state.status().phase() == Phase.RUNNING && finishing().isEmpty();
+    boolean wasTrying =
+        state.phase() == Phase.STUCK && state.reminder(Reminder.WAKE).isEmpty() && !waitsForHelp();
+    if (isQueued()) {
+      resume();
+    } else if (wasRunning || wasTrying) {
+      recover();
+    }
+  }
+
+  private boolean waitsForHelp() {
+    return state.progress().pending().filter(Pending::waitsForHelp).isPresent()
+        && state.extras().bug().isEmpty()
+        && !state.progress().isCancelled();
+  }
+
+  /// Continues a workflow whose run was cut off.
+  void recover() {
+    Progress.Restarts restarts = state.progress().restarts().next(state.history.size());
+    state.change(it -> it.with(restarts));
+    if (restarts.delay().isZero()) {
+      resume();
+    } else {
+      state.emit(new Action.Notice.BacksOff(restarts.count(), restarts.delay()));
+      pause(new Activity.BackingOff(restarts.count(), state.now().plus(restarts.delay())));
+    }
+  }
+
+  /// Called for the reminder.
+  void wake() {
+    Optional<Frontier.Finishing> awaited = finishing();
+    if (isQueued()) {
+      state.remind(Reminder.WAKE, state.now().plus(LONGEST_QUEUE));
+    } else if (awaited.isPresent() && !awaited.get().isExtended()) {
+      // An outage holds up both this reminder and the result, which should come first.
+      awaitFinishing(new Frontier.Finishing(awaited.get().id(), state.now().plus(TRAVEL), true));
+    } else if (awaited.isPresent()) {
+      state.changeFrontier(it -> it.withFinishing(Optional.empty()));
+    }
+    resume();
+  }
+
+  /// Stores an entry that is no call of the function.
+  void arrive(Entry arrival) {
+    Entry entry = state.append(arrival);
+    run().ifPresent(it -> it.arrived(entry));
+    if (state.phase() == Phase.WAITING && state.isAt(Kind.JOIN)) {
+      resume();
+    }
+  }
+
+  /// Called when a cancelled child has ended, or has passed a pivot.
+  void childHasNews() {
+    if (state.isOpen() && state.history.hasEnding() && state.progress().pending().isEmpty()) {
+      run().ifPresent(it -> it.hasOffer = true);
+      resume();
+    }
+  }
+
+  /// Lets a failed call make its next attempt now.
+  void retry() {
+    freeThread();
+    if (run != null) {
+      run.hasRetry = true;
+    } else if (finishing().isEmpty() && !isQueued()) {
+      Frontier frontier = state.frontier(); // the phase is a part of an implied one
+      Optional<Pending> due =
+          state
+              .progress()
+              .pending()
+              .map(it -> it.failure().isPresent() ? it.with(Optional.of(state.now())) : it);
+      state.change(it -> it.withPending(due).with(frontier));
+      state.become(Activity.RUNNING);
+      resume();
+    }
+  }
+
+  // --- the begin of a run
+
+  /// Called at the end of each event.
+  void settle() {
+    boolean goesOn = isDue && !awaitsRoom && canGoOn();
+    isDue = false;
+    if (goesOn && state.isDraining()) {
+      leaveToSuccessor();
+    } else if (goesOn) {
+      awaitsRoom = true;
+      state.emit(new Action.AskForRoom(state.cancels().isCancelled()));
+    }
+  }
+
+  private boolean canGoOn() {
+    return state.isOpen() && !isRunning();
+  }
+
+  void room(boolean isGranted) {
+    awaitsRoom = false;
+    if (canGoOn() && isGranted) {
+      go();
+    } else if (canGoOn()) {
+      queue();
+    }
+  }
+
+  private void go() {
+    Next known = next.orElse(state.frontier().next());
+    Cancels cancels = state.cancels();
+    markRunning();
+    if (run == null) {
+      if (state.history.calls() == 0
+          && known == Next.NOT_BEGUN
+          && state.conditions().beginsWithStep()) {
+        state.changeFrontier(it -> it.with(Next.BEGUN));
+      }
+      run = new LiveRun();
+      state.emit(
+          new Action.StartFunction(state.progress(), List.copyOf(state.history.entries()), known));
+    } else {
+      state.emit(new Action.FreeThreadAfter(Optional.empty()));
+    }
+    state.emit(new Action.TakeRoom());
+    state.emit(run.go(cancels));
+  }
+
+  /// A stuck workflow stays so until it makes progress.
+  private void markRunning() {
+    if (state.phase() != Phase.STUCK) {
+      state.become(Activity.RUNNING);
+    }
+    state.cancel(Reminder.WAKE);
+    state.markWork(true);
+  }
+
+  private void leaveToSuccessor() {
+    freeThread();
+    if (!isQueued()) {
+      markRunning();
+    }
+  }
+
+  private void queue() {
+    freeThread();
+    if (state.activity() instanceof Activity.Stuck(String why, _)) {
+      stuck(why);
+    } else if (!isQueued()) {
+      pause(Activity.QUEUED);
+      state.remind(Reminder.WAKE, state.now().plus(LONGEST_QUEUE));
+    }
+  }
+
+  // --- pauses
+
+  void pause(Activity activity) {
+    state.become(activity);
+    state.markWork(false);
+    activity.until().ifPresent(due -> state.remind(Reminder.WAKE, due));
+  }
+
+  void stuck(String why) {
+    pause(new Activity.Stuck(why, Optional.of(state.now().plus(RetryRule.WHILE_STUCK))));
+  }
+
+  void awaitFinishing(Frontier.Finishing step) {
+    state.changeFrontier(it -> it.withFinishing(Optional.of(step)));
+    state.remind(Reminder.WAKE, step.until());
+  }
+
+  // --- the end of a run
+
+  /// Called with each news of a run.
+  void reached(Next place) {
+    next = Optional.of(place);
+  }
+
+  /// Stores whether the next step has begun, after a run that has ended in order.
+  void recordStop() {
+    state.change(it -> it.with(Progress.Restarts.NONE));
+    next.ifPresent(known -> state.changeFrontier(it -> it.with(known)));
+  }
+
+  void freeThread() {
+    if (run != null && run.isWaiting) {
+      state.emit(new Action.Signal(Event.FUNCTION, Action.Signal.Kind.DISMISS));
+      forgetRun();
+    }
+  }
+
+  void forgetRun() {
+    run = null;
+    state.emit(new Action.Signal(Event.FUNCTION, Action.Signal.Kind.FORGET));
+  }
+
+  /// Ends the run for a request, which goes on with the run's last news.
+  void cutOff(Command request) {
+    state.emit(new Action.CutOff(request, status()));
+    forgetRun();
+  }
+}

@@ -1,0 +1,291 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.decide.Effect.Outcome;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Lineage.Undone;
+import dev.talma.workflow.internal.model.Progress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Decides with which idempotency key each step runs again in a restart or a fork. It has no
+/// effects.
+///
+/// A step whose effect may stand keeps its key, so that it cannot pay twice. A step that was taken
+/// back gets a new key, because the old one would do nothing. If neither the journal nor the options
+/// of a step say which is true, the operator has to.
+final class Keys {
+  private static final int MOST_SHOWN = 200;
+
+  private final Fork fork;
+  private final Lineage lineage;
+  private final Command.Rerun request;
+  private final int pivot;
+  private final boolean hasUndone;
+
+  /// Whether the undos with each name have all run, or one was skipped.
+  private final Map<String, Undone> undos = new HashMap<>();
+
+  /// What has become of the undos without a step. They may have taken back any step.
+  private final Set<Undone> freeUndos = new HashSet<>();
+
+  private final List<Choice> choices = new ArrayList<>();
+
+  private enum Key {
+    SAME,
+    NEW,
+    OPEN
+  }
+
+  /// @param isTakenBack whether an undo or the operator has dealt with the step
+  private record Choice(Effect effect, Key key, boolean isTakenBack, String why) {
+    @Override
+    public String toString() {
+      return switch (key) {
+        case SAME -> "same key %s: %s %s".formatted(effect.key(), effect.words(), why);
+        case NEW -> "new key %s: %s %s".formatted(nextKey(), effect.words(), why);
+        case OPEN -> "open question %s: %s %s".formatted(effect.key(), effect.words(), why);
+      };
+    }
+
+    String nextKey() {
+      return Call.key(effect.key(), effect.call().orElseGet(() -> new Call(Kind.STEP, "")), 0);
+    }
+  }
+
+  /// @param hasUndone whether the workflow has run its undos
+  Keys(Fork fork, List<Effect> effects, Lineage lineage, Command.Rerun request, boolean hasUndone) {
+    this.fork = fork;
+    this.lineage = lineage;
+    this.request = request;
+    this.pivot = fork.pivot();
+    this.hasUndone = hasUndone;
+    for (Entry entry : fork.journal()) {
+      if (entry.call().kind() == Kind.UNDO) {
+        undos.merge(entry.call().name(), Undone.of(entry.value()), Undone::and);
+      }
+    }
+    names(Kind.ADD_UNDO).stream()
+        .filter(undos::containsKey)
+        .map(undos::get)
+        .forEach(freeUndos::add);
+    Optional<Effect> firstUndone = Optional.empty();
+    for (Effect effect : effects) {
+      if (effect.place() > pivot) {
+        Choice choice = choose(effect, firstUndone);
+        choices.add(choice);
+        if (firstUndone.isEmpty() && choice.isTakenBack && effect.mayStand()) {
+          firstUndone = Optional.of(effect);
+        }
+      }
+    }
+  }
+
+  private Set<String> names(Kind kind) {
+    return fork.journal().stream()
+        .map(Entry::call)
+        .filter(it -> it.kind() == kind)
+        .map(Call::name)
+        .collect(Collectors.toSet());
+  }
+
+  private Undone undone(Effect effect) {
+    return Optional.ofNullable(lineage.undone().get(effect.key()))
+        .or(() -> effect.call().filter(_ -> !effect.isStart()).map(it -> undos.get(it.name())))
+        .orElse(Undone.UNDECLARED);
+  }
+
+  /// @param base the first step before this one that was taken back
+  private Choice choose(Effect effect, Optional<Effect> base) {
+    Undone undone = undone(effect);
+    if (effect.isAmong(request.undone())) {
+      return new Choice(effect, Key.NEW, true, "was taken back, as you say");
+    } else if (effect.outcome() == Outcome.REFUSED) {
+      return new Choice(effect, Key.NEW, undone == Undone.YES, "was refused");
+    } else if (effect.isAmong(request.standing())) {
+      return new Choice(effect, Key.SAME, false, "stands, as you say");
+    } else if (undone == Undone.YES) {
+      return new Choice(effect, Key.NEW, true, "was undone");
+    } else if (!effect.mayStand()) {
+      return new Choice(effect, Key.SAME, false, "has had no effect");
+    } else if (undone == Undone.SKIPPED) {
+      return new Choice(effect, Key.OPEN, true, "has an undo that was skipped");
+    } else if (undone == Undone.NO) {
+      return new Choice(effect, Key.SAME, false, "stands, as its options say");
+    }
+    return undeclared(effect, base);
+  }
+
+  private Choice undeclared(Effect effect, Optional<Effect> base) {
+    boolean hasSucceeded = effect.outcome() == Outcome.SUCCEEDED;
+    if (hasUndone && effect.place() == Effect.UNREACHED && !effect.isStart()) {
+      return new Choice(effect, Key.OPEN, false, "of an earlier run was left to an operator");
+    } else if (!freeUndos.isEmpty() && !effect.isStart()) {
+      return hasSucceeded && !freeUndos.contains(Undone.SKIPPED)
+          ? new Choice(effect, Key.NEW, true, "counts as undone, because a flow.undo has run")
+          : new Choice(
+              effect,
+              Key.OPEN,
+              false,
+              "may have had an effect, which a flow.undo may have taken back. So neither its key nor a new one is safe");
+    } else if (!freeUndos.isEmpty() && hasSucceeded) {
+      return new Choice(
+          effect, Key.OPEN, false, "keeps its result, which a flow.undo may have taken back");
+    } else if (hasSucceeded && base.isPresent()) {
+      String why =
+          "has succeeded after " + base.get().words() + ", whose undo may have taken it back, too";
+      return new Choice(effect, Key.OPEN, false, why);
+    }
+    return new Choice(
+        effect, Key.SAME, false, hasSucceeded ? "has succeeded" : "may have had an effect");
+  }
+
+  /// {@return why the entries before a place cannot be kept, or the other steps cannot run again}
+  Optional<String> refusal(int place) {
+    return wrongAnswer().or(() -> keptButUndone(place)).or(() -> questions(place));
+  }
+
+  private Optional<String> wrongAnswer() {
+    Optional<String> unknown =
+        Stream.concat(request.undone().stream(), request.standing().stream())
+            .filter(name -> choices.stream().noneMatch(it -> it.effect.isAmong(Set.of(name))))
+            .findFirst()
+            .map(name -> "no step \"%s\" of it can run again".formatted(PlainText.of(name)));
+    return unknown.or(
+        () ->
+            choices.stream()
+                .map(Choice::effect)
+                .filter(it -> it.isAmong(request.undone()))
+                .filter(it -> it.isStart() || it.isAmong(request.standing()))
+                .findFirst()
+                .map(
+                    it ->
+                        it.isStart()
+                            ? it.words()
+                                + " cannot have its effect again, because the name of that workflow stays. Start a new workflow"
+                            : it.words() + " cannot be both undone and standing"));
+  }
+
+  private Optional<String> keptButUndone(int place) {
+    return choices.stream()
+        .filter(it -> it.effect.place() < place && it.key == Key.NEW && it.isTakenBack)
+        .findFirst()
+        .map(
+            it ->
+                "%s was undone. Fork it from that step (#%d), or restart it"
+                    .formatted(it.effect.words(), it.effect.place() + 1));
+  }
+
+  /// A kept step needs an answer only if the function will use its result.
+  private Stream<Choice> concerned(int place) {
+    return choices.stream()
+        .filter(
+            it ->
+                it.effect.place() >= place
+                    || (it.key == Key.OPEN && it.effect.outcome() == Outcome.SUCCEEDED));
+  }
+
+  private Optional<String> questions(int place) {
+    List<Choice> open = concerned(place).filter(it -> it.key == Key.OPEN).toList();
+    return Optional.of(
+            "Talma cannot know whether the effects of these steps stand: %s. Check that, and name each step as undone or as standing. StepOptions.undoneBy and neverUndone answer this in the code"
+                .formatted(
+                    open.stream()
+                        .map(it -> it.effect.words() + " " + it.why)
+                        .distinct()
+                        .limit(20)
+                        .collect(Collectors.joining("; "))))
+        .filter(_ -> !open.isEmpty());
+  }
+
+  /// {@return a line for each step that runs again, with its key}
+  List<String> preview(int place) {
+    List<Choice> shown =
+        concerned(place).filter(it -> it.effect.outcome() != Outcome.NONE).toList();
+    List<String> lines =
+        new ArrayList<>(shown.stream().limit(MOST_SHOWN).map(Choice::toString).toList());
+    if (shown.size() > MOST_SHOWN) {
+      lines.add("and " + (shown.size() - MOST_SHOWN) + " more steps");
+    }
+    return lines;
+  }
+
+  /// {@return the steps that no tied undo has taken back, in words}
+  List<String> standing() {
+    List<String> all =
+        choices.stream()
+            .map(Choice::effect)
+            .filter(it -> it.mayStand() && undone(it) != Undone.YES)
+            .map(Effect::words)
+            .distinct()
+            .toList();
+    return all.size() <= 10
+        ? all
+        : Stream.concat(all.stream().limit(10), Stream.of((all.size() - 10) + " more")).toList();
+  }
+
+  /// {@return the lineage of the new run}
+  ///
+  /// @param name the name of the workflow
+  /// @param hasBegunNext whether the call after the journal may have begun
+  Lineage lineage(String name, Progress progress, boolean hasBegunNext) {
+    Lineage.Past earlier =
+        lineage.past().orElse(new Lineage.Past(name, 0, Set.of(), Map.of(), Set.of()));
+    Map<String, String> keys = new HashMap<>(lineage.keys());
+    Map<String, String> effects = new HashMap<>(hasUndone ? Map.of() : earlier.effects());
+    Set<String> succeeded = new HashSet<>();
+    for (Choice each : choices) {
+      Effect effect = each.effect;
+      if (each.key == Key.NEW) {
+        keys.put(effect.firstKey(), each.nextKey());
+        effects.remove(effect.key());
+      } else if (effect.mayStand() && (!hasUndone || undone(effect) == Undone.SKIPPED)) {
+        effects.put(effect.key(), effect.words());
+      }
+      if (effects.containsKey(effect.key()) && effect.outcome() == Outcome.SUCCEEDED) {
+        succeeded.add(effect.key());
+      }
+    }
+    Map<Call, Integer> occurrences = new HashMap<>();
+    for (int i = 0; i < fork.journal().size(); i++) {
+      Call call = fork.journal().get(i).call();
+      if (call.kind() == Kind.UNDO || call.kind() == Kind.ADD_UNDO) {
+        int occurrence = occurrences.merge(call, 1, Integer::sum);
+        String key = lineage.key(progress.id(), call, occurrence);
+        if (call.kind() == Kind.UNDO) {
+          keys.put(Call.key(progress.id(), call, occurrence), Call.key(key, call, 0));
+        } else if (!hasUndone && i > pivot) {
+          effects.put(key, "the " + call);
+        }
+      }
+    }
+    long calls = Entry.callsIn(fork.journal().subList(0, fork.ending()));
+    if (hasBegunNext && !fork.hasEnding()) {
+      calls++;
+      if (progress.openCall(calls - 1).isEmpty()
+          && (progress.isOpen() || progress.phase() == WorkflowStatus.Phase.ABANDONED)) {
+        effects.put(
+            Lineage.keyOfUnnamed(calls), "its call number " + calls + ", which may have begun");
+      }
+    }
+    Set<String> changes = new HashSet<>(names(Kind.CHANGED));
+    changes.addAll(earlier.changes());
+    var past =
+        new Lineage.Past(
+            earlier.name(), Math.max(calls, earlier.calls()), changes, effects, succeeded);
+    return new Lineage(
+        keys, Optional.of(past), lineage.origin(), Optional.empty(), Optional.empty(), Map.of());
+  }
+}

@@ -1,0 +1,173 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Extras;
+import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides on the start of a workflow, its end, and its deletion.
+final class Lifecycle {
+  private final WorkflowState state;
+  private final Rules rules;
+  private final FunctionScheduler function;
+  private final ParallelScheduler parallel;
+  private final Recipients recipients;
+
+  Lifecycle(
+      WorkflowState state,
+      FunctionScheduler function,
+      ParallelScheduler parallel,
+      Recipients recipients) {
+    this.state = state;
+    this.rules = state.rules;
+    this.function = function;
+    this.parallel = parallel;
+    this.recipients = recipients;
+  }
+
+  // --- the start
+
+  /// {@return the refusal} A repeated start changes nothing.
+  ///
+  /// @param id see [Command.Start#id()]
+  Optional<String> start(Encoded input, Optional<String> id, Event.MayBegin event) {
+    if (state.phase() == Phase.NOT_STARTED && state.extras().lineage().origin().isPresent()) {
+      return Optional.of(
+          "The name of the workflow " + rules.name() + " is reserved for a fork. Use another name");
+    }
+    if (state.phase() == Phase.NOT_STARTED) {
+      Entry _ = state.append(new Entry(new Call(Kind.INPUT, "input"), input));
+      begin(id.orElse(event.id()), event.trace(), List.of(), Lineage.NONE);
+      return Optional.empty();
+    }
+    if (!rules.values().isSameInput(state.history.entries().getFirst().value(), input)) {
+      return Optional.of(
+          "The workflow %s was started with another input, and stays as it is. Use another name"
+              .formatted(rules.name()));
+    }
+    return id.filter(wanted -> !wanted.equals(state.progress().id()))
+        .map(
+            _ ->
+                "The workflow %s has run for an earlier start, and its retention keeps its name. Use another name for each start"
+                    .formatted(rules.name()));
+  }
+
+  void launch(Command.Launch launch, Event.MayBegin event) {
+    Optional<String> refusal = start(launch.input(), Optional.empty(), event);
+    if (refusal.isEmpty()) {
+      launch.starter().ifPresent(recipients::add);
+    } else if (launch.starter().isPresent()) {
+      state.emit(
+          new Action.Refuse(launch.starter().get(), End.without(Phase.FAILED, refusal.get())));
+    } else {
+      state.emit(new Action.Notice.NotLaunched(refusal.get()));
+    }
+  }
+
+  /// Begins the function with the present journal: at the start, a restart or a fork. While a
+  /// parent waits for the end of its cancelled child, each run of that child is cancelled (law 2).
+  void begin(String id, Map<String, String> trace, List<Recipient> waiting, Lineage lineage) {
+    Extras extras = Extras.NONE.withLineage(lineage).withPermit(state.extras().permit());
+    state.change(_ -> Progress.of(id, trace, Activity.RUNNING).with(waiting).with(extras));
+    state.become(Activity.RUNNING);
+    if (waiting.stream().anyMatch(Recipients::hasCancelled)) {
+      state.change(Progress::cancelled);
+    }
+    state.emit(new Action.Count("started", "none"));
+    state.cancel(Reminder.EXPIRE);
+    rules.deadline().ifPresent(time -> state.remind(Reminder.DEADLINE, state.now().plus(time)));
+    parallel.reset();
+    function.start();
+  }
+
+  // --- the end
+
+  void await(Command.AwaitEnd request) {
+    if (state.isOpen()) {
+      state.emit(new Action.Defer(request));
+    } else {
+      state.reply(request, state.progress().end());
+    }
+  }
+
+  void finish(End reached) {
+    End end = explained(reached);
+    parallel.reset();
+    state.markWork(false);
+    state.cancel(Reminder.WAKE);
+    state.cancel(Reminder.DEADLINE);
+    state.extras().permit().ifPresent(permit -> state.emit(new Action.ReleasePermit(permit)));
+    state.become(new Activity.Ended(end.status()));
+    state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isSwept())));
+    if (rules.isSwept()) {
+      state.emit(new Action.MarkEnded(state.now()));
+    } else {
+      state.remind(Reminder.EXPIRE, state.now().plus(Durations.bounded(rules.retention())));
+    }
+    if (state.extras().lineage().fork().isEmpty()) {
+      Inbox.unread(state.history.entries()).forEach(it -> state.emit(new Action.Discard(it)));
+    }
+    state.emit(new Action.AnswerWaiting(end));
+    recipients.tell();
+    state.emit(new Action.Count(end.status().phase().name().toLowerCase(Locale.ROOT), "none"));
+  }
+
+  /// {@return the end, with the reason why a cancelled workflow is done}
+  private End explained(End end) {
+    if (end.status().phase() == Phase.CANCELLED && state.history.has(Encoded.OVERDUE)) {
+      return End.without(Phase.CANCELLED, "Its deadline has passed. " + end.status().detail());
+    }
+    if (end.status().phase() != Phase.DONE || !state.progress().isCancelled()) {
+      return end;
+    }
+    String why =
+        state.history.cancellation(Phase.DONE) == Cancellation.SWALLOWED
+            ? "the function has caught its cancellation"
+            : "the cancellation came too late";
+    return new End(new WorkflowStatus(Phase.DONE, why, Optional.empty()), end.result());
+  }
+
+  // --- the deletion
+
+  /// Deletes a workflow that the sweep of the store would delete, so that no answer depends on when
+  /// that sweep runs. An older node that ends a workflow again leaves the earlier time in the
+  /// state, and sets the reminder.
+  void expireIfDue() {
+    Progress progress = state.progress();
+    if (progress.phase().isEnded()
+        && progress.recipients().isEmpty()
+        && state.reminder(Reminder.EXPIRE).isEmpty()
+        && progress
+            .ended()
+            .filter(it -> Duration.between(it, state.now()).compareTo(rules.retention()) >= 0)
+            .isPresent()) {
+      state.delete();
+    }
+  }
+
+  /// Called for the reminder.
+  void expire() {
+    if (state.progress().recipients().isEmpty()) {
+      state.delete();
+    } else {
+      state.remind(Reminder.EXPIRE, state.now().plus(Duration.ofDays(1)));
+    }
+  }
+}

@@ -1,0 +1,332 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Permit;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunNews;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides when parallel steps run. Each attempt is a run of its own, so the function needs no
+/// thread meanwhile. A replay of the function brings the code of the steps.
+final class ParallelScheduler {
+  private static final List<Phase> URGENT_FIRST =
+      List.of(Phase.STUCK, Phase.RUNNING, Phase.WAITING);
+
+  /// Callers see the status of the first step.
+  private static final Comparator<ParallelStep> URGENCY =
+      Comparator.<ParallelStep>comparingInt(it -> URGENT_FIRST.indexOf(it.activity.phase()))
+          .thenComparing(it -> it.activity.until().orElse(Instant.MAX));
+
+  private final WorkflowState state;
+  private final FunctionScheduler function;
+
+  /// The open steps, by their labels.
+  private final Map<String, ParallelStep> open = new LinkedHashMap<>();
+
+  private final Map<Integer, RunNews.StepCode> codes = new HashMap<>();
+  private final Map<Call, Integer> occurrences = new HashMap<>();
+
+  /// How many entries, and how many starts of parallel steps among them, this object has seen.
+  private int seen;
+
+  private int started;
+
+  /// The steps in so many first entries may have begun elsewhere.
+  private int inherited;
+
+  private boolean hasAskedForCode;
+
+  ParallelScheduler(WorkflowState state, FunctionScheduler function) {
+    this.state = state;
+    this.function = function;
+    this.inherited = state.history.size();
+  }
+
+  List<ParallelStep> all() {
+    return List.copyOf(open.values());
+  }
+
+  Optional<ParallelStep> withKey(String key) {
+    return open.values().stream().filter(it -> it.pending.key().equals(key)).findFirst();
+  }
+
+  /// Whether an attempt runs here, or is due.
+  boolean hasWork() {
+    return open.values().stream().anyMatch(ParallelStep::isActive);
+  }
+
+  /// Whether an attempt runs, here or on the former node.
+  boolean isRunning() {
+    return open.values().stream().anyMatch(it -> it.hasRun || it.finishing.isPresent());
+  }
+
+  /// Whether no attempt may begin: the undos are near, or the function may still catch its
+  /// cancellation.
+  boolean isHeld() {
+    return state.isCancelDue() || state.history.hasEnding();
+  }
+
+  Optional<Pending> failing() {
+    return open.values().stream()
+        .filter(it -> it.pending.failure().isPresent())
+        .min(URGENCY)
+        .map(it -> it.pending);
+  }
+
+  void add(Map<Integer, RunNews.StepCode> offered) {
+    codes.putAll(offered);
+  }
+
+  // --- after each event
+
+  /// Brings the steps, their status and their reminder up to date.
+  void settle() {
+    if (isUnused()) {
+      return;
+    }
+    readJournal();
+    boolean isHeld = isHeld();
+    Instant now = state.now();
+    for (ParallelStep each : all()) {
+      if (each.until().filter(time -> !time.isAfter(now)).isPresent()) {
+        each.wake(now);
+      }
+      if (!each.hasRun && each.isCancelled && each.finishing.isEmpty()) {
+        end(each, List.of(each.cancelled(now)));
+      } else if (!each.hasRun && each.isActive() && !isHeld) {
+        launch(each);
+      }
+    }
+    save();
+  }
+
+  private boolean isUnused() {
+    return codes.isEmpty() && !state.hasParallelSteps();
+  }
+
+  private void readJournal() {
+    for (List<Entry> entries = state.history.entries(); seen < entries.size(); seen++) {
+      Entry entry = entries.get(seen);
+      Call call = entry.call();
+      ParallelStep named = open.get(call.name());
+      if (call.kind() == Kind.ASYNC) {
+        open(entry, occurrences.merge(call, 1, Integer::sum));
+      } else if (named != null && call.kind() == Kind.ENDED && !entry.isNote()) {
+        open.remove(named.label);
+      } else if (named != null && call.kind() == Kind.CANCEL) {
+        named.isCancelled = true;
+        if (entry.value().equals(Encoded.plain(true))) {
+          signal(named, Action.Signal.Kind.INTERRUPT);
+        }
+      }
+    }
+    if (open.isEmpty()) {
+      codes.keySet().removeIf(number -> number <= started);
+    }
+  }
+
+  private void open(Entry start, int occurrence) {
+    if (!start.isAsync()) {
+      return;
+    }
+    Lineage lineage = state.extras().lineage();
+    String key = lineage.key(state.progress().id(), start.call(), occurrence);
+    Instant since =
+        start.timing().map(it -> Instant.ofEpochMilli(it.begin())).orElseGet(state::now);
+    var implied =
+        new Branch.Stored(
+            Pending.of(new Call(Kind.STEP, start.call().name()), key, since, Optional.empty()),
+            (seen < inherited || lineage.effects().containsKey(key)) ? Next.BEGUN : Next.NOT_BEGUN,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
+    ParallelStep step = StoredSteps.read(state.extras().branches(), ++started, implied);
+    open.put(step.label, step);
+  }
+
+  private void launch(ParallelStep step) {
+    RunNews.StepCode code = codes.get(step.number);
+    if (code == null && !hasAskedForCode) {
+      hasAskedForCode = true;
+      if (function.canReplay()) {
+        function.resume();
+      }
+    }
+    if (code != null && !state.isDraining()) {
+      Progress own =
+          Progress.of(state.progress().id(), state.progress().trace(), Activity.RUNNING)
+              .withPending(Optional.of(step.pending))
+              .with(state.extras());
+      step.hasRun = true;
+      step.hasOffer = false;
+      state.emit(
+          new Action.StartStep(
+              step.number, step.label, code, own, step.next, state.history.has(Encoded.PIVOT)));
+      state.emit(new Action.Go(step.number, List.of(), Cancels.NONE));
+    }
+  }
+
+  private void save() {
+    List<ParallelStep> all = all();
+    state.changeParallel(
+        StoredSteps.write(all),
+        all.stream().min(URGENCY).map(it -> it.activity.status()),
+        all.stream().anyMatch(it -> it.isActive() && (it.hasRun || function.canReplay())));
+    Optional<Instant> first =
+        all.stream().flatMap(each -> each.until().stream()).min(Comparator.naturalOrder());
+    if (!first.equals(state.reminder(Reminder.PARALLEL))) {
+      first.ifPresentOrElse(
+          due -> state.remind(Reminder.PARALLEL, due), () -> state.cancel(Reminder.PARALLEL));
+    }
+  }
+
+  // --- the end of an attempt
+
+  /// Called with the report of a run, or at its end.
+  void ended(int slot, RunNews news) {
+    inSlot(slot).ifPresent(step -> ended(step, news));
+  }
+
+  private Optional<ParallelStep> inSlot(int slot) {
+    return open.values().stream().filter(it -> it.number == slot && it.hasRun).findFirst();
+  }
+
+  private void ended(ParallelStep step, RunNews news) {
+    news.report().ifPresent(report -> pause(step, report));
+    forgetRun(step);
+    step.next = news.next();
+    end(step, news.entries());
+  }
+
+  private void pause(ParallelStep step, Report report) {
+    switch (report) {
+      case Report.Waiting(Pending pending, boolean needsHelp) -> {
+        signal(step, Action.Signal.Kind.DISMISS);
+        pause(step, pending, needsHelp);
+      }
+      case Report.Stuck(_, _, Failure why) -> {
+        Optional<Instant> nextTry = Optional.of(state.now().plus(RetryRule.WHILE_STUCK));
+        pause(step, step.pending.failed(why, step.pending.attempts(), nextTry), true);
+      }
+      case Report.Queued(Permit.Queue queue, Activity.AwaitingPermit pause) -> {
+        if (!step.hasOffer) {
+          step.activity = pause;
+          step.wanted = Optional.of(queue.wanted());
+        }
+      }
+      default -> throw new IllegalStateException("a parallel step has reported " + report);
+    }
+  }
+
+  private void pause(ParallelStep step, Pending pending, boolean needsHelp) {
+    step.pending = pending;
+    step.activity = Activity.of(pending, needsHelp);
+    if (needsHelp) {
+      state.emit(new Action.Count("stuck", "step"));
+    }
+  }
+
+  /// @param result empty if the attempt has left none
+  private void end(ParallelStep step, List<Entry> result) {
+    if (!result.isEmpty()) {
+      open.remove(step.label);
+      codes.remove(step.number);
+      result.forEach(function::arrive);
+      state.changeExtras(it -> it.withoutCheckpoints(step.pending.key()::equals));
+    }
+  }
+
+  /// Called when a step has ended on the node from which the workflow has moved.
+  void endedElsewhere(Command.StepEnded ended) {
+    for (ParallelStep each : all()) {
+      if (each.finishing.filter(it -> it.id().equals(ended.id())).isPresent()) {
+        each.wake(state.now());
+        end(each, ended.entries());
+      }
+    }
+  }
+
+  void notStarted(int slot) {
+    inSlot(slot).ifPresent(this::forgetRun);
+  }
+
+  private void forgetRun(ParallelStep step) {
+    signal(step, Action.Signal.Kind.FORGET);
+    step.hasRun = false;
+  }
+
+  private void signal(ParallelStep step, Action.Signal.Kind kind) {
+    if (step.hasRun) {
+      state.emit(new Action.Signal(step.number, kind));
+    }
+  }
+
+  // --- all steps
+
+  void cancel() {
+    open.values().forEach(it -> signal(it, Action.Signal.Kind.CANCEL));
+  }
+
+  void retry() {
+    open.values().stream()
+        .filter(it -> !it.isActive() && it.finishing.isEmpty())
+        .forEach(it -> it.wake(state.now()));
+  }
+
+  /// Called at the end of the workflow, and at its start with a new journal.
+  void reset() {
+    for (ParallelStep each : open.values()) {
+      signal(each, Action.Signal.Kind.KILL);
+      forgetRun(each);
+    }
+    open.clear();
+    codes.clear();
+    occurrences.clear();
+    seen = 0;
+    started = 0;
+    inherited = state.history.size();
+    if (state.hasParallelSteps()) {
+      save();
+    }
+  }
+
+  /// Called when the actor ends in order. The results of running steps follow the workflow.
+  void leave(Event.Leaving leaving) {
+    if (isUnused()) {
+      return;
+    }
+    readJournal();
+    for (ParallelStep each : all()) {
+      RunNews news = leaving.news().get(each.number);
+      if (news != null) {
+        if (news.entries().isEmpty()) {
+          each.finishing = Handoffs.begin(state, leaving, each.number);
+          each.finishing.ifPresent(
+              _ -> each.activity = new Activity.Finishing(each.pending.toCall().toString()));
+        }
+        ended(each, news);
+      }
+    }
+    save();
+  }
+}

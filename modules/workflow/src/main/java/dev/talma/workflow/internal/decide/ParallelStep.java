@@ -1,0 +1,75 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.ActivityReader;
+import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Permit;
+import dev.talma.workflow.internal.model.Timing;
+import java.time.Instant;
+import java.util.Optional;
+
+/// An open parallel step.
+final class ParallelStep {
+  final int number;
+  final String label;
+  Pending pending;
+  Next next;
+  Activity activity;
+  Optional<Frontier.Finishing> finishing;
+
+  /// The limit for which the step is queued.
+  Optional<Permit.Wanted> wanted;
+
+  boolean isCancelled;
+  boolean hasRun;
+
+  /// Whether its run may have missed the offer of a permit.
+  boolean hasOffer;
+
+  ParallelStep(int number, Branch.Stored stored) {
+    this.number = number;
+    this.label = Branch.label(number, stored.pending().toCall().name());
+    this.pending = stored.pending();
+    this.next = stored.next();
+    this.activity = ActivityReader.of(stored);
+    this.finishing = stored.finishing();
+    this.wanted = stored.wanted();
+  }
+
+  /// Whether an attempt runs here, or is due.
+  boolean isActive() {
+    return activity instanceof Activity.Running;
+  }
+
+  boolean isQueued() {
+    return activity instanceof Activity.AwaitingPermit;
+  }
+
+  /// {@return when the pause ends by itself}
+  Optional<Instant> until() {
+    return finishing.map(Frontier.Finishing::until).or(activity::until);
+  }
+
+  /// Lets the next attempt begin.
+  void wake(Instant now) {
+    activity = new Activity.Running(Optional.of(pending.toCall()));
+    finishing = Optional.empty();
+    wanted = Optional.empty();
+    pending = pending.with(Optional.of(now));
+  }
+
+  /// {@return the end of a cancelled step}
+  Entry cancelled(Instant now) {
+    return new Entry(
+        new Call(Kind.ENDED, label),
+        next == Next.NOT_BEGUN ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED,
+        Optional.of(Timing.of(pending.since().orElse(now), now, pending.attempts())));
+  }
+}

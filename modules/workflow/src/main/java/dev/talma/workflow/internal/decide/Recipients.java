@@ -1,0 +1,100 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Recipient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Decides when other actors hear of a workflow's end, and asks its children for theirs.
+final class Recipients {
+  private static final Duration TELL_AGAIN = Duration.ofMinutes(1);
+
+  private final WorkflowState state;
+
+  Recipients(WorkflowState state) {
+    this.state = state;
+  }
+
+  void add(Recipient recipient) {
+    if (state.phase() == Phase.NOT_STARTED) {
+      state.emit(new Action.Refuse(recipient, state.progress().end()));
+    } else if (!state.progress().recipients().contains(recipient)) {
+      keep(recipient);
+      tell();
+    }
+  }
+
+  private void keep(Recipient recipient) {
+    state.change(
+        it -> it.with(Stream.concat(it.recipients().stream(), Stream.of(recipient)).toList()));
+  }
+
+  /// Tells all recipients of the end. A parent that has cancelled this workflow also hears of a
+  /// pivot (law 4).
+  void tell() {
+    List<Recipient> all = state.progress().recipients();
+    List<Recipient> left = new ArrayList<>();
+    for (Recipient each : all) {
+      if (state.isOpen() && !(hasCancelled(each) && state.history.isPastPivot())) {
+        left.add(each);
+      } else {
+        state.emit(new Action.Tell(each, state.progress().end()));
+      }
+    }
+    if (left.size() < all.size()) {
+      state.change(it -> it.with(List.copyOf(left)));
+    }
+  }
+
+  void notTold(Recipient recipient) {
+    keep(recipient);
+    state.remind(Reminder.TELL, state.now().plus(TELL_AGAIN));
+  }
+
+  /// Whether a recipient is a parent whose undos wait for this workflow.
+  static boolean hasCancelled(Recipient recipient) {
+    return recipient instanceof Recipient.Parent parent && Recipient.Parent.isOfPivot(parent.key());
+  }
+
+  /// Answers a parent that asks whether this workflow could refuse a cancellation.
+  Command.Standing standing(Optional<Recipient.Parent> parent) {
+    boolean isPastPivot = state.phase() != Phase.ABANDONED && state.history.isPastPivot();
+    if (!state.isOpen() || isPastPivot) {
+      return new Command.Standing(state.isOpen(), isPastPivot, List.of());
+    }
+    parent.ifPresent(this::add);
+    return new Command.Standing(
+        true,
+        false,
+        parent.isPresent() ? List.of() : state.history.openChildren(state.progress().id()));
+  }
+
+  /// Asks a workflow that this one has started for its end. It may be deleted before it is awaited.
+  /// Or cancels that workflow.
+  ///
+  /// @param entry the last entry of the journal
+  void tellChild(Entry entry) {
+    Call call = entry.call();
+    if (call.kind() == Kind.CANCEL && !Branch.isLabel(call.name())) {
+      state.emit(new Action.Send(call.name(), new Command.Cancel()));
+    } else if (entry.isStart()) {
+      watch(
+          call.name(),
+          Recipient.Parent.keyOfStart(state.progress().id(), call, state.history.starts(call)));
+    }
+  }
+
+  /// Asks another workflow for a [Command.Ended] with a key.
+  void watch(String other, String key) {
+    var parent = new Recipient.Parent(state.rules.workflow(), key);
+    state.emit(new Action.Send(other, new Command.Watch(parent)));
+  }
+}

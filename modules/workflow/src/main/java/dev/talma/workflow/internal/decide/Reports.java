@@ -1,0 +1,252 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Extras;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Permit;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunNews;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Stores what the runs of the function have done, and decides what follows. A run goes on only
+/// after that commit, so each step is stored before the next begins.
+final class Reports {
+  /// How long a waiting function keeps its thread. Without that, each message would replay the
+  /// whole journal.
+  private static final Duration SHORT_WAIT = Duration.ofSeconds(2);
+
+  /// A journal up to this size is replayed in microseconds, so its function keeps no thread.
+  private static final int SHORT_JOURNAL = 20;
+
+  private final WorkflowState state;
+  private final FunctionScheduler function;
+  private final ParallelScheduler parallel;
+  private final Recipients recipients;
+  private final Lifecycle lifecycle;
+
+  Reports(
+      WorkflowState state,
+      FunctionScheduler function,
+      ParallelScheduler parallel,
+      Recipients recipients,
+      Lifecycle lifecycle) {
+    this.state = state;
+    this.function = function;
+    this.parallel = parallel;
+    this.recipients = recipients;
+    this.lifecycle = lifecycle;
+  }
+
+  void reported(RunNews news) {
+    LiveRun run = function.run().orElseThrow();
+    Report report = news.report().orElseThrow();
+    store(news);
+    parallel.add(news.codes());
+    if (!(report instanceof Report.Stepped)) {
+      state.changeExtras(Extras::withoutWait);
+    }
+    switch (report) {
+      case Report.Stepped(Optional<Call> step) -> go(run, step);
+      case Report.Closing() -> {
+        if (!run.hasArrivals()) {
+          function.arrive(Entry.note(Encoded.CLOSED, "inbox"));
+        }
+        go(run, Optional.empty());
+      }
+      case Report.Admitted(Permit permit) -> {
+        state.extras().permit().ifPresent(former -> state.emit(new Action.ReleasePermit(former)));
+        state.changeExtras(it -> it.withPermit(Optional.of(permit)));
+        state.emit(run.go(state.cancels()));
+      }
+      case Report.Waiting waiting -> await(run, waiting, news.isCutOff());
+      case Report.Queued(Permit.Queue queue, Activity.AwaitingPermit pause) -> {
+        state.changeExtras(it -> it.withTicket(Optional.of(queue)));
+        rest(run, pause);
+      }
+      case Report.AwaitsChild(Activity.AwaitingChild pause) -> {
+        state.changeExtras(it -> it.withChild(Optional.of(pause.child())));
+        rest(run, pause);
+      }
+      case Report.Stuck stuck -> stuck(run, stuck);
+      case Report.Finished(End end, Map<String, Lineage.Undone> undone) -> {
+        function.forgetRun();
+        if (!undone.isEmpty()) {
+          state.changeExtras(it -> it.withLineage(it.lineage().withUndone(undone)));
+        }
+        lifecycle.finish(end);
+      }
+    }
+  }
+
+  private void go(LiveRun run, Optional<Call> step) {
+    state.changeFrontier(it -> it.reached(step));
+    state.emit(run.go(state.cancels()));
+  }
+
+  /// Called for a run that has ended, and goes on at the message of another actor.
+  private void rest(LiveRun ended, Activity pause) {
+    function.forgetRun();
+    function.pause(pause);
+    function.recordStop();
+    if (ended.hasOffer || !ended.knows(state.cancels())) {
+      function.resume();
+    }
+  }
+
+  /// A misuse undoes nothing, but a cancellation still can (law 7).
+  private void stuck(LiveRun ended, Report.Stuck stuck) {
+    function.forgetRun();
+    state.changeExtras(it -> it.withBug(Optional.of(stuck.failure())));
+    function.stuck(stuck.detail());
+    function.recordStop();
+    state.emit(new Action.Count("stuck", stuck.cause()));
+    if (!ended.knows(state.cancels())) {
+      function.resume();
+    }
+  }
+
+  private void await(LiveRun run, Report.Waiting waiting, boolean isCutOff) {
+    Pending pending = waiting.pending();
+    Kind kind = pending.toCall().kind();
+    boolean isKnown = state.progress().pending().equals(Optional.of(pending));
+    boolean owesAttempt = run.hasRetry && isKnown && pending.failure().isPresent();
+    if (!isKnown && kind == Kind.AWAIT) {
+      recipients.watch(pending.toCall().name(), pending.key());
+    }
+    if (!isKnown && waiting.needsHelp()) {
+      state.emit(new Action.Count("stuck", kind == Kind.UNDO ? "undo" : "step"));
+    }
+    state.change(it -> it.withPending(Optional.of(pending)));
+    if (!parallel.hasWork()) { // a parallel step may end the process, too
+      state.change(it -> it.with(Progress.Restarts.NONE));
+    }
+    function.pause(Activity.of(pending, waiting.needsHelp()));
+    run.hasRetry = false;
+    run.isWaiting = true;
+    state.emit(new Action.Rest());
+    if (isCutOff) {
+      function.forgetRun();
+    }
+    boolean isLong =
+        kind != Kind.RECEIVE
+            && kind != Kind.JOIN
+            && pending.until().filter(state.now().plus(SHORT_WAIT)::isBefore).isPresent();
+    if (owesAttempt) {
+      function.retry();
+    } else if (run.hasArrivals() || !run.knows(state.cancels())) {
+      function.resume();
+    } else if (isLong || state.history.size() <= SHORT_JOURNAL) {
+      function.freeThread();
+    } else {
+      state.emit(new Action.FreeThreadAfter(Optional.of(SHORT_WAIT)));
+    }
+  }
+
+  // --- entries
+
+  /// Stores the news of a run, apart from its report.
+  void store(RunNews news) {
+    function.reached(news.next());
+    publish(news.published());
+    append(news.entries());
+    if (!news.tied().isEmpty()) {
+      state.change(it -> it.withTiedUndos(news.tied()));
+    }
+    if (news.begun().isPresent()) { // the commit of a start has no name of its step
+      state.changeFrontier(it -> it.reached(news.begun()));
+    }
+  }
+
+  private void publish(Optional<Encoded> progress) {
+    if (progress.isPresent()) {
+      state.changeExtras(it -> it.withPublished(progress));
+    }
+  }
+
+  /// Stores calls of the function.
+  void append(List<Entry> entries) {
+    long before = state.history.calls();
+    for (Entry entry : entries) {
+      recipients.tellChild(state.append(entry));
+      if (entry.isNote()) {
+        recipients.tell();
+      }
+    }
+    if (state.history.calls() == before) {
+      return;
+    }
+    if (state.progress().extras().isPresent()) {
+      state.changeExtras(
+          it -> it.withoutWait().withoutCheckpoints(key -> parallel.withKey(key).isEmpty()));
+    }
+    if (state.progress().pending().isPresent() || state.phase() == Phase.STUCK) {
+      state.change(it -> it.withPending(Optional.empty()));
+      state.become(Activity.RUNNING);
+    }
+  }
+
+  // --- runs that end without a report
+
+  /// Called when the runner was stopped or killed.
+  void runEnded(RunNews news) {
+    boolean wasWaiting = function.run().orElseThrow().isWaiting;
+    function.forgetRun();
+    store(news);
+    if (!wasWaiting && state.isDraining()) {
+      function.recordStop();
+    } else if (!wasWaiting) {
+      function.recover();
+    }
+  }
+
+  /// Called when the actor ends in order. A running step goes on, and its result follows the
+  /// workflow to its next actor.
+  void leave(Event.Leaving leaving) {
+    state.leave();
+    RunNews news = leaving.news().get(Event.FUNCTION);
+    if (news != null) {
+      Optional<Frontier.Finishing> finishing = Handoffs.begin(state, leaving, Event.FUNCTION);
+      function.forgetRun();
+      store(news);
+      function.recordStop();
+      if (finishing.isPresent()) {
+        function.pause(new Activity.Finishing(news.step().orElseThrow().toString()));
+        function.awaitFinishing(finishing.get());
+      }
+    }
+    if (parallel.isRunning()) {
+      state.change(it -> it.with(Progress.Restarts.NONE));
+    }
+    parallel.leave(leaving);
+  }
+
+  /// Called when a step has ended on the node from which the workflow has moved.
+  void endedElsewhere(Command.StepEnded ended) {
+    parallel.endedElsewhere(ended);
+    if (function.finishing().filter(step -> step.id().equals(ended.id())).isEmpty()) {
+      return;
+    }
+    long before = state.history.calls();
+    state.changeFrontier(it -> it.withFinishing(Optional.empty()));
+    append(ended.entries());
+    publish(ended.published());
+    if (state.history.calls() > before) {
+      state.changeFrontier(it -> it.with(Next.NOT_BEGUN));
+    }
+    function.resume();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.Retry;
+import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.StepRules;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Decides what follows a failed attempt of one call. It has no effects.
+public record RetryRule(Kind kind, Retry retry, Last last) {
+  /// The time between the tries of a stuck workflow.
+  static final Duration WHILE_STUCK = Duration.ofMinutes(1);
+
+  /// The number of attempts of a step that must get no further one.
+  public static final int FINAL = Integer.MAX_VALUE;
+
+  /// What follows the last attempt.
+  enum Last {
+    FAIL,
+    TRY_EACH_MINUTE,
+    WAIT_FOR_HELP
+  }
+
+  /// @param typeWaits see [WorkflowType#withWaitingForHelp()]
+  public static RetryRule of(
+      Kind kind, StepRules<?> options, boolean isPastPivot, boolean typeWaits) {
+    boolean mustSucceed = kind == Kind.UNDO || (isPastPivot && options.waitsForHelp().isEmpty());
+    Last chosen = options.waitsForHelp().orElse(typeWaits) ? Last.WAIT_FOR_HELP : Last.FAIL;
+    return new RetryRule(kind, options.retry(), mustSucceed ? Last.TRY_EACH_MINUTE : chosen);
+  }
+
+  public boolean isExhausted(Pending call) {
+    return call.attempts() >= retry.attempts();
+  }
+
+  /// Whether the call has failed for good.
+  public boolean isOver(Pending call) {
+    return call.attempts() == FINAL || (last == Last.FAIL && isExhausted(call));
+  }
+
+  /// Whether the next attempt begins now. A deploy can take away the reason to wait for help.
+  public boolean isDue(Pending call, Instant now) {
+    return call.failure().isEmpty()
+        || call.isDue(now)
+        || (call.waitsForHelp() && !(last == Last.WAIT_FOR_HELP && isExhausted(call)));
+  }
+
+  public boolean isStuck(Pending call) {
+    return isExhausted(call) && !isOver(call);
+  }
+
+  /// {@return the call after a further failed attempt}
+  public Pending failed(
+      Pending before, Verdict verdict, Failure why, Instant now, RandomGenerator random) {
+    int attempts =
+        switch (verdict) {
+          case LAST ->
+              kind == Kind.UNDO ? Math.max(before.attempts() + 1, retry.attempts()) : FINAL;
+          case UNKNOWN -> before.attempts();
+          case FAILED, STUCK -> before.attempts() + 1;
+        };
+    if (attempts == FINAL) {
+      return before.failed(why.asFinal(), attempts, Optional.of(now));
+    }
+    Optional<Duration> delay =
+        attempts < retry.attempts()
+            ? Optional.of(retry.delays().delay(before.attempts(), random))
+            : switch (last) {
+              case FAIL -> Optional.of(Duration.ZERO);
+              case TRY_EACH_MINUTE -> Optional.of(WHILE_STUCK);
+              case WAIT_FOR_HELP -> Optional.empty();
+            };
+    return before.failed(why, attempts, delay.map(Durations::bounded).map(now::plus));
+  }
+}

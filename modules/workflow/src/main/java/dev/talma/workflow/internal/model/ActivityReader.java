@@ -1,0 +1,72 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.workflow.WorkflowStatus;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads the [Activity] from a stored state of any version. These states have a status for people,
+/// so this is the only class that looks into such a text.
+public final class ActivityReader {
+  private static final Pattern BACKING_OFF = Pattern.compile("the next run, after (\\d{1,9}) .*");
+  private static final Pattern PERMIT =
+      Pattern.compile("a permit of the limit \"(.*?)\" for (.*)", Pattern.DOTALL);
+
+  private ActivityReader() {}
+
+  /// {@return the activity of the function}
+  public static Activity of(Progress stored) {
+    Progress own = stored.ofFunction();
+    WorkflowStatus status = own.status();
+    return switch (status.phase()) {
+      case NOT_STARTED -> Activity.NOT_STARTED;
+      case RUNNING ->
+          status.equals(Activity.QUEUED.status())
+              ? Activity.QUEUED
+              : running(status, own.frontier().flatMap(Frontier::finishing));
+      case WAITING ->
+          pauseWithoutCall(status)
+              .or(() -> own.pending().map(Activity.Waiting::new))
+              .orElseGet(
+                  () -> new Activity.AwaitingChild(own.parts().child().orElse(""), status.until()));
+      case STUCK -> new Activity.Stuck(status.detail(), status.until());
+      case DONE, FAILED, CANCELLED, ABANDONED -> new Activity.Ended(status);
+    };
+  }
+
+  /// {@return the activity of a parallel step}
+  public static Activity of(Branch.Stored step) {
+    WorkflowStatus pause = step.pause().orElse(null);
+    if (pause == null) {
+      return new Activity.Running(Optional.of(step.pending().toCall()));
+    }
+    return switch (pause.phase()) {
+      case STUCK -> new Activity.Stuck(pause.detail(), pause.until());
+      case WAITING -> pauseWithoutCall(pause).orElseGet(() -> new Activity.Waiting(step.pending()));
+      default -> running(pause, step.finishing());
+    };
+  }
+
+  /// {@return whether a status says that the function or a parallel step waits for a permit}
+  public static boolean awaitsPermit(WorkflowStatus shown) {
+    return pauseWithoutCall(shown).filter(Activity.AwaitingPermit.class::isInstance).isPresent();
+  }
+
+  private static Activity running(WorkflowStatus status, Optional<Frontier.Finishing> elsewhere) {
+    return elsewhere.isPresent()
+        ? new Activity.Finishing(status.detail().replaceFirst("^the ", ""))
+        : Activity.RUNNING;
+  }
+
+  private static Optional<Activity> pauseWithoutCall(WorkflowStatus status) {
+    Matcher permit = PERMIT.matcher(status.detail());
+    if (permit.matches()) {
+      return Optional.of(new Activity.AwaitingPermit(permit.group(1), permit.group(2)));
+    }
+    Matcher runs = BACKING_OFF.matcher(status.detail());
+    return status
+        .until()
+        .filter(_ -> runs.matches())
+        .map(next -> new Activity.BackingOff(Integer.parseInt(runs.group(1)), next));
+  }
+}

@@ -1,0 +1,192 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.Done;
+import dev.talma.Request;
+import dev.talma.codec.KnownAs;
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.WorkflowStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// The messages of a `WorkflowActor`. They are stored, and go to other nodes, so their names must stay.
+@KnownAs("dev.talma.workflow.Command")
+public sealed interface Command {
+
+  /// The reply to a request for a change.
+  ///
+  /// @param refusal why nothing has changed; empty if the request has succeeded
+  record Answer(Optional<String> refusal) {}
+
+  // --- from a handle
+
+  /// Starts the workflow.
+  ///
+  /// @param id the id of a workflow that has to be new. An existing one with another id refuses
+  record Start(Encoded input, Optional<String> id) implements Command, Request<Command, Answer> {}
+
+  /// Brings a message.
+  ///
+  /// @param messageClass the simple name of the declared class
+  record Deliver(String id, String messageClass, Encoded message)
+      implements Command, Request<Command, Answer> {}
+
+  record Cancel() implements Command, Request<Command, Answer> {}
+
+  record Abandon() implements Command, Request<Command, Answer> {}
+
+  /// Skips the undo at which the workflow is stuck.
+  ///
+  /// @param id names this request, so that a repeat skips no further undo with the same name
+  record SkipUndo(String undo, String id) implements Command, Request<Command, Answer> {}
+
+  /// Lets each failed step make its next attempt now.
+  record RetryNow() implements Command, Request<Command, Answer> {}
+
+  /// Restarts the workflow.
+  ///
+  /// @param id names this request, so that a repeat restarts nothing
+  record RestartNow(String id) implements Command, Request<Command, Answer> {}
+
+  /// Forks the workflow.
+  ///
+  /// @param name the name of the new workflow
+  /// @param step see [WorkflowHandle#fork]
+  record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
+
+  /// Restarts or forks the workflow, with what an operator knows of its steps. An older node would
+  /// ignore further fields of the two requests above, and refuses this one.
+  ///
+  /// @param id as for [RestartNow]
+  /// @param fork empty for a restart
+  /// @param undone the names or keys of the steps whose effects were taken back
+  /// @param standing those whose effects stand
+  /// @param isPreview whether nothing changes, and the refusal says what would run again
+  record Rerun(
+      String id, Optional<ForkAs> fork, Set<String> undone, Set<String> standing, boolean isPreview)
+      implements Command, Request<Command, Answer> {
+    public Rerun {
+      undone = Set.copyOf(undone);
+      standing = Set.copyOf(standing);
+    }
+
+    public static Rerun of(String id, Optional<ForkAs> fork) {
+      return new Rerun(id, fork, Set.of(), Set.of(), false);
+    }
+  }
+
+  record ShowCause() implements Command, Request<Command, Optional<Pending>> {}
+
+  /// Reads a checkpoint or the progress.
+  ///
+  /// @param step the key of the step whose checkpoint is wanted; empty for the progress
+  record ShowValue(Optional<String> step) implements Command, Request<Command, Optional<Encoded>> {}
+
+  record ShowCancellation() implements Command, Request<Command, Cancellation> {}
+
+  record Show() implements Command, Request<Command, WorkflowStatus> {}
+
+  record AwaitEnd() implements Command, Request<Command, End> {}
+
+  // --- from other workflows
+
+  /// Asks whether the workflow could refuse a cancellation.
+  ///
+  /// @param parent hears when the workflow ends or passes a pivot, if neither has happened yet
+  record ShowPivot(Optional<Recipient.Parent> parent)
+      implements Command, Request<Command, Standing> {}
+
+  /// The reply to [ShowPivot].
+  ///
+  /// @param children its open children
+  record Standing(boolean isOpen, boolean isPastPivot, List<String> children) {}
+
+  record ShowBlockers() implements Command, Request<Command, Blockers> {}
+
+  /// What a workflow waits for, if nothing else can continue it.
+  record Blockers(List<String> workflows, List<Permit.Wanted> permits) {
+    public static final Blockers NONE = new Blockers(List.of(), List.of());
+
+    public boolean isEmpty() {
+      return equals(NONE);
+    }
+  }
+
+  /// Brings the result of a search for `Deadlocks`.
+  ///
+  /// @param advice empty if the workflow is in no deadlock
+  record Deadlock(Optional<String> advice) implements Command {}
+
+  // --- stored messages from durable actors
+
+  record Launch(Encoded input, Optional<Recipient> starter) implements Command {}
+
+  record Watch(Recipient parent) implements Command {}
+
+  /// An awaited workflow has ended.
+  ///
+  /// @param key the key of the parent's wait
+  record Ended(String key, End end) implements Command {}
+
+  // --- from the origin of a fork, in this order
+
+  record Reserve(String origin) implements Command, Request<Command, Answer> {}
+
+  record Inherit(Entry entry) implements Command {}
+
+  record Forked(String id, Lineage lineage, List<Recipient> recipients) implements Command {}
+
+  // --- reminders
+
+  record WakeBranches() implements Command {}
+
+  record Overdue() implements Command {}
+
+  record Wake() implements Command {}
+
+  record TellAgain() implements Command {}
+
+  record Expire() implements Command {}
+
+  // --- about the run
+
+  /// The `RunQueue` has room for the workflow.
+  record Admit() implements Command, Request<Command, Done> {}
+
+  /// A step has ended on the node from which the workflow has moved.
+  ///
+  /// @param id see [Frontier.Finishing#id()]
+  /// @param entries its result and the calls after it; empty if it has failed or was cut off
+  /// @param published the progress after the step
+  record StepEnded(String id, List<Entry> entries, Optional<Encoded> published)
+      implements Command, Request<Command, Done> {}
+
+  /// A limit asks whether the workflow needs a permit.
+  ///
+  /// @param isOffer whether the permit has not been taken yet
+  /// @param limit empty if a node of `a6cd283a` asks
+  record NeedsPermit(String ticket, boolean isOffer, Optional<String> limit)
+      implements Command, Request<Command, Boolean> {
+
+    /// Whether this is the question of another limit than the one that a ticket waits for now.
+    public boolean isOutdated(Optional<String> present) {
+      return limit.isPresent() && present.isPresent() && !limit.equals(present);
+    }
+  }
+
+  /// Replaces a checkpoint or the progress.
+  ///
+  /// @param step as for [ShowValue]
+  record StoreValue(Optional<String> step, Encoded value)
+      implements Command, Request<Command, Done> {}
+
+  /// The present run may have a report.
+  @KnownAs("Look")
+  record TakeReport() implements Command {}
+
+  record RunEnded(long run) implements Command {}
+
+  /// A wait has turned out to be long.
+  record FreeThread() implements Command {}
+}

@@ -1,0 +1,65 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.codec.KnownAs;
+
+/// A value as JSON, or the mark of a call that has no value.
+///
+/// @param type the name of the value's type, or a mark; without spaces
+@KnownAs("dev.talma.workflow.Encoded")
+public record Encoded(String type, String json) {
+  public static final Encoded NOTHING = new Encoded("-", "null");
+  public static final Encoded TIMED_OUT = new Encoded("!timeout", "null");
+  public static final Encoded CANCELLED = new Encoded("!cancelled", "null");
+
+  /// The cancellation of a step with an undo, before its first attempt.
+  public static final Encoded CANCELLED_BEFORE = new Encoded(CANCELLED.type, "false");
+
+  /// The cancellation of a step that may have begun. It counts no attempt that a crash has cut off.
+  public static final Encoded CANCELLED_AFTER = new Encoded(CANCELLED.type, "true");
+
+  /// The value of the start of a child. `a6cd283a` has stored [#NOTHING], as for any start.
+  public static final Encoded CHILD = new Encoded(NOTHING.type, "true");
+
+  // The marks of notes: see [Entry#note].
+  public static final Encoded PIVOT = new Encoded("!pivot", "null");
+  public static final Encoded CLOSED = new Encoded("!closed", "null");
+  public static final Encoded OVERDUE = new Encoded("!overdue", "null");
+
+  /// The function has returned, and parallel steps are open.
+  public static final Encoded RETURNED = new Encoded("!returned", "null");
+
+  /// A child has passed its pivot, and so has refused a cancellation. The name is that child.
+  public static final Encoded TOO_LATE = new Encoded("!late", "null");
+
+  /// The mark of a [Failure].
+  public static final String FAILED = "!failed";
+
+  /// The mark of the [Failure] of an ask with an undo, if the request has had no effect.
+  public static final String REFUSED = "!refused";
+
+  /// The mark of an undo that an operator has skipped. The JSON is the id of that request.
+  public static final String SKIPPED = "!skipped";
+
+  /// {@return a number or a boolean that only Talma reads}
+  public static Encoded plain(Object value) {
+    return new Encoded(NOTHING.type, value.toString());
+  }
+
+  /// Whether a call has this mark instead of a result.
+  public boolean isMark() {
+    return type.startsWith("!");
+  }
+
+  public boolean isFailure() {
+    return type.equals(FAILED) || type.equals(REFUSED);
+  }
+
+  /// Whether a step with this outcome needs its undo.
+  public boolean mayHaveHadEffect() {
+    return !equals(CANCELLED_BEFORE) && !type.equals(REFUSED);
+  }
+
+  public boolean is(Encoded mark) {
+    return type.equals(mark.type);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.codec.KnownAs;
+import dev.talma.durable.JournalEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// A row of a workflow's journal. Its tag has the kind of the call, the type of the value, and the
+/// name of the call: `STEP com.example.Room hotel`. Its [Timing] follows.
+@KnownAs("dev.talma.workflow.Entry")
+public record Entry(Call call, Encoded value, Optional<Timing> timing) {
+  /// The keeper gives such an entry the time of its commit.
+  public Entry(Call call, Encoded value) {
+    this(call, value, Optional.empty());
+  }
+
+  public static Entry of(JournalEntry stored) {
+    Optional<Timing> timing = Timing.in(stored.tag());
+    int end = stored.tag().length() - timing.map(Timing::suffix).orElse("").length();
+    String[] parts = stored.tag().substring(0, end).split(" ", 3);
+    return new Entry(
+        new Call(Call.Kind.valueOf(parts[0]), parts[2]),
+        new Encoded(parts[1], stored.json()),
+        timing);
+  }
+
+  /// Whether two entries differ only in their times.
+  public boolean isLike(Entry other) {
+    return call.equals(other.call) && value.equals(other.value);
+  }
+
+  /// @param type the simple name of the message's class
+  public static Entry ofMessage(String type, String id, Encoded message) {
+    return new Entry(new Call(Call.Kind.MESSAGE, type + " " + id), message);
+  }
+
+  /// {@return an entry that is no call of the function, and no arrival} It has the kind `ENDED`,
+  /// because a node of format 2 ignores such an entry, and cannot read a new kind.
+  public static Entry note(Encoded mark, String name) {
+    return new Entry(new Call(Call.Kind.ENDED, name), mark);
+  }
+
+  /// {@return the number of the function's calls in a journal}
+  public static long callsIn(List<Entry> journal) {
+    return journal.stream().filter(entry -> entry.call.kind().isOfFunction()).count();
+  }
+
+  /// {@return the note of a pivot} New code can add it later, so its place in the journal says
+  /// little. Its [Timing] has the number of the next call, because older nodes compare its value.
+  ///
+  /// @param calls how many calls the function has made before the pivot
+  public static Entry pivot(String name, int calls, Instant now) {
+    return new Entry(
+        new Call(Call.Kind.ENDED, name),
+        Encoded.PIVOT,
+        Optional.of(Timing.of(now, now, calls + 1)));
+  }
+
+  /// {@return how many calls stand before this pivot; empty if an older version has stored it}
+  public Optional<Integer> callsBeforePivot() {
+    return timing.map(it -> it.attempts() - 1).filter(it -> it >= 0);
+  }
+
+  public boolean isNote() {
+    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED) || isNoteOfRun();
+  }
+
+  /// Whether this is a note that no fork keeps.
+  public boolean isNoteOfRun() {
+    return value.is(Encoded.OVERDUE) || value.is(Encoded.RETURNED) || value.is(Encoded.TOO_LATE);
+  }
+
+  /// Whether the function has started another workflow here.
+  public boolean isStart() {
+    return call.kind() == Call.Kind.START && value.is(Encoded.NOTHING);
+  }
+
+  /// Whether the function has started a parallel step here.
+  public boolean isAsync() {
+    return call.kind() == Call.Kind.ASYNC && value.is(Encoded.NOTHING);
+  }
+
+  /// {@return the entry with this time, unless it has one}
+  public Entry at(Instant now) {
+    return new Entry(call, value, timing.or(() -> Optional.of(Timing.of(now, now, 0))));
+  }
+
+  public String tag() {
+    return call.kind().name()
+        + " "
+        + value.type()
+        + " "
+        + call.name()
+        + timing.map(Timing::suffix).orElse("");
+  }
+
+  public String messageClass() {
+    return call.name().substring(0, call.name().indexOf(' '));
+  }
+
+  public String messageId() {
+    return call.name().substring(call.name().indexOf(' ') + 1);
+  }
+}

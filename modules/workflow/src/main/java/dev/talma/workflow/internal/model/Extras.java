@@ -1,0 +1,236 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.codec.KnownAs;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowStatus;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/// The parts of a workflow's state that most workflows lack.
+///
+/// @param own the status of the function alone; present while callers see another one
+/// @param branches the open parallel steps that have waited, by their keys
+/// @param published see [Workflow#progress]
+/// @param checkpoints the checkpoints of open steps, by their keys
+/// @param ticket the ticket with which the function waits for a limit
+/// @param permit the permit of the whole workflow
+/// @param bug the exception that has made the function stuck
+/// @param wanted the limit of the ticket; empty if `a6cd283a` has stored the ticket
+/// @param child the cancelled child for which the undos wait
+/// @param cancels present if both a caller and the deadline have cancelled the workflow
+/// @param deadlock the advice for a workflow that waits in a deadlock
+@KnownAs("dev.talma.workflow.Extras")
+public record Extras(
+    Optional<WorkflowStatus> own,
+    Map<String, Branch.Stored> branches,
+    Optional<Encoded> published,
+    Map<String, Encoded> checkpoints,
+    Optional<String> ticket,
+    Optional<Permit> permit,
+    Optional<Failure> bug,
+    Lineage lineage,
+    Optional<Permit.Wanted> wanted,
+    Optional<Cancels> cancels,
+    Optional<String> deadlock,
+    Optional<String> child) {
+  public static final Extras NONE =
+      new Extras(
+          Optional.empty(),
+          Map.of(),
+          Optional.empty(),
+          Map.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Lineage.NONE,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+
+  public Extras {
+    branches = Map.copyOf(branches);
+    checkpoints = Map.copyOf(checkpoints);
+  }
+
+  public Extras withOwn(Optional<WorkflowStatus> value) {
+    return new Extras(
+        value,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withBranches(Map<String, Branch.Stored> value) {
+    return new Extras(
+        own,
+        value,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withPublished(Optional<Encoded> value) {
+    return new Extras(
+        own,
+        branches,
+        value,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withCheckpoints(Map<String, Encoded> value) {
+    return new Extras(
+        own, branches, published, value, ticket, permit, bug, lineage, wanted, cancels, deadlock,
+        child);
+  }
+
+  public Extras withTicket(Optional<Permit.Queue> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        value.map(Permit.Queue::ticket),
+        permit,
+        bug,
+        lineage,
+        value.map(Permit.Queue::wanted),
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withPermit(Optional<Permit> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        value,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withBug(Optional<Failure> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        value,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withLineage(Lineage value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        value,
+        wanted,
+        cancels,
+        deadlock,
+        child);
+  }
+
+  public Extras withCancels(Optional<Cancels> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        value,
+        deadlock,
+        child);
+  }
+
+  public Extras withDeadlock(Optional<String> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        value,
+        child);
+  }
+
+  public Extras withChild(Optional<String> value) {
+    return new Extras(
+        own,
+        branches,
+        published,
+        checkpoints,
+        ticket,
+        permit,
+        bug,
+        lineage,
+        wanted,
+        cancels,
+        deadlock,
+        value);
+  }
+
+  /// {@return these parts, for a function that has gone on}
+  public Extras withoutWait() {
+    return withTicket(Optional.empty()).withBug(Optional.empty()).withChild(Optional.empty());
+  }
+
+  /// {@return these parts, without the checkpoints of some steps}
+  ///
+  /// @param hasEnded takes the key of a step
+  public Extras withoutCheckpoints(Predicate<String> hasEnded) {
+    Map<String, Encoded> left = new HashMap<>(checkpoints);
+    return left.keySet().removeIf(hasEnded) ? withCheckpoints(left) : this;
+  }
+}

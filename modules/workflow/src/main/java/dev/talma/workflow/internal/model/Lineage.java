@@ -1,0 +1,116 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.codec.KnownAs;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// What restarts and forks have done to a workflow.
+///
+/// @param keys the idempotency keys that replace those of [Call#key]
+/// @param past what earlier runs have seen; empty for a first run
+/// @param origin the workflow of which this one is a fork, or is about to be one
+/// @param fork the workflow that goes on in the place of this one
+/// @param restart the id of the last request for a restart
+/// @param undone what the undos of this run have done to its steps, by their keys. It has only the
+///   steps for which the names of the undos in the journal would give a wrong answer
+@KnownAs("dev.talma.workflow.Lineage")
+public record Lineage(
+    Map<String, String> keys,
+    Optional<Past> past,
+    Optional<String> origin,
+    Optional<String> fork,
+    Optional<String> restart,
+    Map<String, Undone> undone) {
+  public static final Lineage NONE =
+      new Lineage(
+          Map.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Map.of());
+
+  public Lineage {
+    keys = Map.copyOf(keys);
+    undone = Map.copyOf(undone);
+  }
+
+  /// Whether an undo has taken a step back. The names of the constants are stored.
+  public enum Undone {
+    /// The step has no undo, and its options say nothing.
+    UNDECLARED,
+    NO,
+    YES,
+    SKIPPED;
+
+    /// @param result the value of an undo in the journal
+    public static Undone of(Encoded result) {
+      return result.type().equals(Encoded.SKIPPED) ? SKIPPED : YES;
+    }
+
+    /// {@return what two undos of one step have done together}
+    public Undone and(Undone other) {
+      return compareTo(other) > 0 ? this : other;
+    }
+  }
+
+  /// What a new run must see as the earlier runs did, or it could pay in a second way.
+  ///
+  /// @param name the name of the first workflow
+  /// @param calls how many calls an earlier run has begun
+  /// @param changes the changes that were true among these calls
+  /// @param effects the steps whose undos no run has considered, in words, by their keys
+  /// @param succeeded the keys of those steps among them that have had a result
+  public record Past(
+      String name,
+      long calls,
+      Set<String> changes,
+      Map<String, String> effects,
+      Set<String> succeeded) {
+    public Past {
+      succeeded = Set.copyOf(succeeded);
+      effects = Map.copyOf(effects);
+      changes = Set.copyOf(changes);
+    }
+  }
+
+  /// See [Past#effects()].
+  public Map<String, String> effects() {
+    return past.map(Past::effects).orElse(Map.of());
+  }
+
+  public Lineage withOrigin(String value) {
+    return new Lineage(keys, past, Optional.of(value), fork, restart, undone);
+  }
+
+  public Lineage withFork(String value) {
+    return new Lineage(keys, past, origin, Optional.of(value), restart, undone);
+  }
+
+  public Lineage withRestart(String value) {
+    return new Lineage(keys, past, origin, fork, Optional.of(value), undone);
+  }
+
+  public Lineage withUndone(Map<String, Undone> value) {
+    return new Lineage(keys, past, origin, fork, restart, value);
+  }
+
+  public boolean hasSucceeded(String key) {
+    return past.filter(it -> it.succeeded.contains(key)).isPresent();
+  }
+
+  /// {@return what stands among the effects for a step that a crash has cut off} The store has only
+  /// its place, and not its name.
+  ///
+  /// @param number counts the calls of the function, from 1
+  public static String keyOfUnnamed(long number) {
+    return "#" + number;
+  }
+
+  /// {@return the idempotency key of a call}
+  public String key(String id, Call call, int occurrence) {
+    String first = Call.key(id, call, occurrence);
+    return keys.getOrDefault(first, first);
+  }
+}

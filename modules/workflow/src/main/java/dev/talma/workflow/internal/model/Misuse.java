@@ -1,0 +1,21 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.workflow.Workflow;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// A call of [Workflow] from a thread that may not make it. If it reaches the code of a step, the
+/// workflow is stuck, and the step has not failed.
+public final class Misuse extends IllegalStateException {
+  private static final long serialVersionUID = 1L;
+
+  public Misuse(String message) {
+    super(message);
+  }
+
+  public static boolean hasCaused(Throwable thrown) {
+    return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+        .limit(20)
+        .anyMatch(Misuse.class::isInstance);
+  }
+}

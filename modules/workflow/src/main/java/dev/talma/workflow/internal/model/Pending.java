@@ -1,0 +1,92 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.codec.KnownAs;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// A call that has waited, and has no result yet. It stands in the state, so that endless attempts
+/// do not let the journal grow.
+///
+/// @param key the key of the call
+/// @param until the deadline, or the time of the next attempt. A step that waits for an operator
+///   has none
+/// @param attempts how many attempts have failed
+/// @param failure the exception of the last attempt
+/// @param refusals for an undo, how often an actor has refused each of its asks
+/// @param since when the call has begun; empty if `95c412dd` has stored it
+@KnownAs("dev.talma.workflow.Pending")
+public record Pending(
+    StoredCall call,
+    String key,
+    Optional<Instant> until,
+    int attempts,
+    Optional<Failure> failure,
+    Map<String, Integer> refusals,
+    Optional<Instant> since) {
+
+  /// A [Call] with only the kinds of `95c412dd`. A node of that release refuses a store whose
+  /// states may have a further constant.
+  ///
+  /// @param isJoin whether the kind stands for [Call.Kind#JOIN]
+  record StoredCall(StoredKind kind, String name, boolean isJoin) {
+    public static StoredCall of(Call call) {
+      boolean isJoin = call.kind() == Call.Kind.JOIN;
+      return new StoredCall(
+          isJoin ? StoredKind.AWAIT : StoredKind.valueOf(call.kind().name()), call.name(), isJoin);
+    }
+
+    public Call toCall() {
+      return new Call(isJoin ? Call.Kind.JOIN : Call.Kind.valueOf(kind.name()), name);
+    }
+  }
+
+  enum StoredKind {
+    INPUT,
+    MESSAGE,
+    ENDED,
+    STEP,
+    ASK,
+    START,
+    SLEEP,
+    RECEIVE,
+    AWAIT,
+    CHANGED,
+    ADD_UNDO,
+    THROW,
+    UNDO
+  }
+
+  public Call toCall() {
+    return call.toCall();
+  }
+
+  public static Pending of(Call call, String key, Instant now, Optional<Instant> until) {
+    return new Pending(
+        StoredCall.of(call), key, until, 0, Optional.empty(), Map.of(), Optional.of(now));
+  }
+
+  public Pending failed(Failure why, int failedAttempts, Optional<Instant> next) {
+    return new Pending(call, key, next, failedAttempts, Optional.of(why), refusals, since);
+  }
+
+  public Pending with(Optional<Instant> time) {
+    return new Pending(call, key, time, attempts, failure, refusals, since);
+  }
+
+  /// Whether only an operator can cause the next attempt.
+  public boolean waitsForHelp() {
+    return failure.isPresent() && until.isEmpty();
+  }
+
+  public Pending refused(String ask) {
+    Map<String, Integer> more = new HashMap<>(refusals);
+    more.merge(ask, 1, Integer::sum);
+    return new Pending(call, key, until, attempts, failure, Map.copyOf(more), since);
+  }
+
+  public boolean isDue(Instant now) {
+    return until.filter(time -> !time.isAfter(now)).isPresent();
+  }
+}

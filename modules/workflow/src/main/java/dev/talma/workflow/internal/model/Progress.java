@@ -1,0 +1,286 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.codec.KnownAs;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// The stored state of a workflow.
+///
+/// @param id see [Workflow#id()]
+/// @param trace the trace in which the workflow was started
+/// @param status the text of an [Activity]. Only [ActivityReader] looks into its detail
+/// @param isCancelled whether a caller or the deadline has cancelled the workflow
+/// @param recipients the actors that have not been told of the end yet
+/// @param frontier what is known of the next call; it may be outdated
+/// @param extras read them with [#parts()]
+/// @param ended when the workflow has ended, if its retention counts from this time
+/// @param tied read it with [#tiedUndos()]
+@KnownAs("dev.talma.workflow.Progress")
+public record Progress(
+    String id,
+    Map<String, String> trace,
+    WorkflowStatus status,
+    Optional<Pending> pending,
+    boolean isCancelled,
+    Restarts restarts,
+    List<Recipient> recipients,
+    Optional<Encoded> result,
+    Optional<Frontier> frontier,
+    Optional<Extras> extras,
+    Optional<Instant> ended,
+    Optional<String> tied) {
+
+  public static final Progress NONE = of("", Map.of(), Activity.NOT_STARTED);
+
+  /// Counts the runs that were cut off without progress: a step may kill its process.
+  ///
+  /// @param size the size of the journal at these runs
+  public record Restarts(int count, long size) {
+    public static final Restarts NONE = new Restarts(0, 0);
+    private static final int WITHOUT_DELAY = 3;
+    private static final int MOST_DOUBLINGS = 8;
+
+    public Restarts next(long presentSize) {
+      return new Restarts(presentSize == size ? count + 1 : 1, presentSize);
+    }
+
+    /// {@return the wait before the next run: 2 s before the fourth, and at most 256 s}
+    public Duration delay() {
+      return count <= WITHOUT_DELAY
+          ? Duration.ZERO
+          : Duration.ofSeconds(1L << Math.min(count - WITHOUT_DELAY, MOST_DOUBLINGS));
+    }
+  }
+
+  public static Progress of(String id, Map<String, String> trace, Activity activity) {
+    return new Progress(
+        id,
+        trace,
+        activity.status(),
+        Optional.empty(),
+        false,
+        Restarts.NONE,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public Extras parts() {
+    return extras.orElse(Extras.NONE);
+  }
+
+  /// {@return a stored state, with the status of its function in place of the one that callers see}
+  public Progress ofFunction() {
+    return parts().own().map(own -> with(own).with(parts().withOwn(Optional.empty()))).orElse(this);
+  }
+
+  public Phase phase() {
+    return status.phase();
+  }
+
+  /// Whether the workflow was started, and has not ended.
+  public boolean isOpen() {
+    return phase() != Phase.NOT_STARTED && !phase().isEnded();
+  }
+
+  /// Whether the state says that the call after so many calls has not begun.
+  public boolean saysNotBegun(long calls) {
+    return frontier
+        .filter(it -> it.place() == calls && it.next() == Frontier.Next.NOT_BEGUN)
+        .isPresent();
+  }
+
+  /// @param place the number of the function's calls in the journal
+  public Frontier frontierAt(long place) {
+    return frontier
+        .filter(stored -> stored.place() == place)
+        .orElseGet(() -> Frontier.implied(place, phase() == Phase.STUCK));
+  }
+
+  /// {@return the cancellations of a cancelled workflow}
+  ///
+  /// @param place as for [#frontierAt]
+  public Cancels cancels(boolean isOverdue, long place) {
+    return parts()
+        .cancels()
+        .orElseGet(() -> Cancels.NONE.and(isOverdue, 0))
+        .forced(frontierAt(place).isCancelledStuck());
+  }
+
+  /// {@return the call after so many calls, if it has waited or may have begun}
+  public Optional<Call> openCall(long place) {
+    return pending.map(Pending::toCall).or(() -> frontierAt(place).call());
+  }
+
+  public End end() {
+    return new End(status, result);
+  }
+
+  public Progress with(WorkflowStatus value) {
+    return new Progress(
+        id,
+        trace,
+        value,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        extras,
+        ended,
+        tied);
+  }
+
+  public Progress with(Restarts value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        value,
+        recipients,
+        result,
+        frontier,
+        extras,
+        ended,
+        tied);
+  }
+
+  public Progress with(List<Recipient> value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        value,
+        result,
+        frontier,
+        extras,
+        ended,
+        tied);
+  }
+
+  public Progress with(Frontier value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        Optional.of(value),
+        extras,
+        ended,
+        tied);
+  }
+
+  public Progress withPending(Optional<Pending> value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        value,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        extras,
+        ended,
+        tied);
+  }
+
+  public Progress with(Extras value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        Optional.of(value).filter(it -> !it.equals(Extras.NONE)),
+        ended,
+        tied);
+  }
+
+  public Progress cancelled() {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        true,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        extras,
+        ended,
+        tied);
+  }
+
+  /// {@return the state of the ended workflow} It keeps only what a caller or a rerun needs.
+  ///
+  /// @param time see [#ended()]
+  public Progress endedAs(End end, Optional<Instant> time) {
+    return new Progress(
+            id,
+            Map.of(),
+            end.status(),
+            Optional.empty(),
+            isCancelled,
+            Restarts.NONE,
+            recipients,
+            end.result(),
+            Optional.empty(),
+            Optional.empty(),
+            time,
+            Optional.empty())
+        .with(Extras.NONE.withPublished(parts().published()).withLineage(parts().lineage()));
+  }
+
+  /// {@return the calls that have had a tied undo, by their numbers} The journal does not say that.
+  public BitSet tiedUndos() {
+    return tied.map(it -> BitSet.valueOf(Base64.getDecoder().decode(it))).orElseGet(BitSet::new);
+  }
+
+  /// {@return this state, with further calls that have a tied undo}
+  public Progress withTiedUndos(List<Integer> calls) {
+    BitSet all = tiedUndos();
+    calls.forEach(all::set);
+    Optional<String> text = Optional.of(Base64.getEncoder().encodeToString(all.toByteArray()));
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        extras,
+        ended,
+        text);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.talma.workflow.internal.model;
+
+import java.util.Map;
+import java.util.Optional;
+
+/// What a `Runner` tells its `WorkflowActor`. The keeper first appends the new entries of the `Run`.
+public sealed interface Report {
+
+  /// The function has reached its next step or wait, and goes on when the entries are stored.
+  ///
+  /// @param step the step that begins then; empty for a wait
+  record Stepped(Optional<Call> step) implements Report {}
+
+  /// The function goes on when its call may have a result. An attempt that was cut off at its time
+  /// limit leaves this report, too.
+  ///
+  /// @param needsHelp whether the call has no attempts left, and must not fail
+
+  record Waiting(Pending pending, boolean needsHelp) implements Report {}
+
+  /// The function has received all messages that it knows of, and wants no further ones.
+  record Closing() implements Report {}
+
+  /// The run has ended, and the workflow is stuck.
+  ///
+  /// @param cause the tag for the metrics
+  record Stuck(String detail, String cause, Failure failure) implements Report {}
+
+  /// The run has ended, and goes on when a limit offers a permit.
+  record Queued(Permit.Queue queue, Activity.AwaitingPermit pause) implements Report {}
+
+  /// The run has ended, and goes on when one of its cancelled `Children` has news.
+  record AwaitsChild(Activity.AwaitingChild pause) implements Report {}
+
+  /// The whole workflow has got its permit, and goes on when that is stored.
+  record Admitted(Permit permit) implements Report {}
+
+  /// The function and its undos have ended.
+  ///
+  /// @param undone see [Lineage#undone()]
+  record Finished(End end, Map<String, Lineage.Undone> undone) implements Report {}
+}

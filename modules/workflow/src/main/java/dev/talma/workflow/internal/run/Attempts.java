@@ -1,0 +1,319 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Cancellable;
+import dev.talma.RequestFailedException;
+import dev.talma.TalmaException;
+import dev.talma.TargetStoppedException;
+import dev.talma.spi.Tracing.Span;
+import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepInterceptor;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.internal.decide.RetryRule;
+import dev.talma.workflow.internal.decide.Verdict;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.LimitUse;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.StepRules;
+import dev.talma.workflow.internal.tx.OuterTransaction;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes the attempts of one step, ask, start or undo that has no stored result.
+///
+/// *Threading*: the runner.
+///
+/// @param <T> the type of the result
+final class Attempts<T> {
+
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  private final Flow flow;
+  private final Calls calls;
+  private final RunContext context;
+  private final Call call;
+  private final Retry retry;
+  private final Workflow.Step<T> code;
+  private final Function<T, Encoded> encode;
+
+  /// Whether an undo depends on the stored outcome.
+  private final boolean hasUndo;
+
+  private final RetryRule rule;
+  private final StepRules<?> options;
+
+  private Pending pending;
+
+  Attempts(
+      Flow flow,
+      Call call,
+      StepRules<?> options,
+      Workflow.Step<T> code,
+      Function<T, Encoded> encode) {
+    this.flow = flow;
+    this.calls = flow.calls;
+    this.context = calls.context;
+    this.call = call;
+    this.retry = options.retry();
+    this.code = code;
+    this.encode = encode;
+    this.hasUndo = options.undo().isPresent();
+    this.options = options;
+    this.rule =
+        RetryRule.of(call.kind(), options, calls.isPastPivot, calls.self.type().waitsForHelp());
+    this.pending = calls.pending(call, Optional.empty());
+    calls.attempts = pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts();
+  }
+
+  /// {@return the result, or the mark of a failure or a cancellation}
+  Encoded make() {
+    while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
+      context.announce(call);
+      boolean mayHaveBegun =
+          calls.replay.wasBegunEarlier(call)
+              || pending.failure().isPresent()
+              || context.run.next() != Frontier.Next.NOT_BEGUN;
+      // A repeated ask has no second effect, and tells its undo what has happened.
+      boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
+      if (calls.isCancelDue() && !mustFinish) {
+        context.release();
+        if (mayHaveBegun) {
+          return Encoded.CANCELLED_AFTER;
+        }
+        return hasUndo ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
+      }
+      context.announce(call); // the keeper has to know that a cancellation has come too late
+      if (rule.isDue(pending, calls.time.now())) {
+        options.limit().ifPresent(this::acquire);
+        OuterTransaction.Way way =
+            call.kind() == Kind.STEP
+                ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit))
+                : OuterTransaction.Way.NONE;
+        Optional<Encoded> result = attempt(way == OuterTransaction.Way.OWN);
+        if (result.isPresent()) {
+          if (way == OuterTransaction.Way.JOINED) {
+            throw storeAfterCommit(result.get());
+          }
+          return result.get();
+        }
+      }
+      // A transaction around the function has to roll back what a last attempt has done in it.
+      if (!isOver() || OuterTransaction.isActive()) {
+        context.report(waiting(pending));
+      }
+    }
+    Failure why = pending.failure().orElseThrow();
+    // After a crash, the actor has stored nothing of the request, or it would not have taken it.
+    boolean hasNoEffect =
+        pending.attempts() == RetryRule.FINAL
+            || why.exception().equals(TargetStoppedException.class.getName());
+    Encoded failure = calls.failed(why);
+    return hasUndo && call.kind() == Kind.ASK && hasNoEffect
+        ? new Encoded(Encoded.REFUSED, failure.json())
+        : failure;
+  }
+
+  /// A wrong bound keeps no undo from running.
+  private void acquire(LimitUse limit) {
+    if (call.kind() != Kind.UNDO) {
+      context.requireDeclared(limit, "the " + call);
+    }
+    context.acquire(limit, pending, retry.timeout());
+  }
+
+  private boolean isOver() {
+    return rule.isOver(pending);
+  }
+
+  private Report waiting(Pending after) {
+    return new Report.Waiting(after, rule.isStuck(after));
+  }
+
+  /// Makes one attempt. {@return its result; empty if it has failed}
+  ///
+  /// @param isOwn whether the attempt gets a new transaction
+  private Optional<Encoded> attempt(boolean isOwn) {
+    context.requireRunning();
+    Object attempt =
+        context.run.beginAttempt(call, options.isInterruptible()).orElseThrow(context::stop);
+    if (calls.replay.made() == 1) {
+      context.runs.beginsWith(call);
+    }
+    Pending before = pending;
+    AtomicBoolean isLate = new AtomicBoolean();
+    var returned = new CompletableFuture<Boolean>();
+    Cancellable limit =
+        calls.time.schedule(
+            Durations.bounded(retry.timeout()),
+            () -> {
+              context.runs.hung.watch("the " + call + " of " + calls.self, returned);
+              giveUp(attempt, before, isLate);
+            });
+    calls.inside = Optional.of(before);
+    calls.attempts = before.attempts() + 1;
+    long begin = calls.time.nanoTime();
+    Span span = flow.instruments().begin(call);
+    T result = null;
+    Throwable thrown = null;
+    try {
+      result =
+          ScopedValue.where(
+                  RunningAttempt.CURRENT, new RunningAttempt(calls.self, before, context, attempt))
+              .call(
+                  () ->
+                      isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));
+    } catch (Throwable any) {
+      thrown = any;
+    }
+    context.run.endAttempt();
+    limit.cancel();
+    returned.complete(true);
+    context.release();
+    pending = calls.inside.orElseThrow();
+    calls.inside = Optional.empty();
+    flow.instruments().end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
+    context.requireLive();
+    if (thrown != null) {
+      fail(thrown);
+      return Optional.empty();
+    }
+    if (result == null) {
+      throw context.fault(
+          new IllegalArgumentException(
+              "The " + call + " has returned null. Return a value, or use flow.run"));
+    }
+    T value = result;
+    return Optional.of(context.converted(() -> encode.apply(value)));
+  }
+
+  private T run(Pending step) throws Exception {
+    StepInterceptor interceptor = calls.self.type().interceptor();
+    return interceptor.around(flow, call.name(), step.key(), () -> code.run(step.key()));
+  }
+
+  private T runUnlessCutOff(Pending step) throws Exception {
+    T result = run(step);
+    context.requireLive();
+    return result;
+  }
+
+  /// Leaves the function, and stores the result if its transaction commits. {@return nothing}
+  private Error storeAfterCommit(Encoded result) {
+    BooleanSupplier isCommitted = context.converted(OuterTransaction::watch);
+    boolean hasOtherWay =
+        context.converted(() -> OuterTransaction.way(true)) == OuterTransaction.Way.OWN;
+    return context.commitThen(
+        thrown -> {
+          boolean hasFailed = thrown instanceof Exception && !OuterTransaction.isCommit(thrown);
+          if (isCommitted.getAsBoolean()) {
+            context.add(calls.entry(call, result));
+            if (hasFailed) {
+              LOG.warn(
+                  "The {} of the workflow {} is committed, but code after its commit has failed",
+                  call,
+                  calls.self,
+                  thrown);
+            }
+          } else if (hasFailed) {
+            fail(thrown);
+            context.exchange(waiting(pending));
+          } else if (hasOtherWay) {
+            context.runs.hasLostCommit = true; // the replay runs the step again
+          } else {
+            throw context.fault(
+                new IllegalStateException(
+                    "The %s runs in a transaction around the function, which was not committed after the step. Begin the transaction inside the step instead"
+                        .formatted(call)));
+          }
+        });
+  }
+
+  // --- failures
+
+  private void fail(Throwable thrown) {
+    context.requireRunning(); // a shutdown may have caused the exception
+    if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
+      throw context.fault(thrown);
+    }
+    Pending before = pending;
+    pending = failed(before, thrown);
+    log(before, pending, thrown);
+  }
+
+  /// Runs in a timer.
+  private void giveUp(Object attempt, Pending before, AtomicBoolean isLate) {
+    Pending after = failed(before, late());
+    isLate.set(true);
+    if (context.run.cutOff(attempt, waiting(after))) {
+      log(before, after, late());
+      try {
+        context.run.remind(); // a step that ignores its interrupt delays the end of the runner
+      } catch (TalmaException _) {
+        // The keeper takes the report at its next message, or when the runner has ended.
+      }
+    }
+  }
+
+  private TimeoutException late() {
+    return new TimeoutException("The attempt has taken longer than " + retry.timeout());
+  }
+
+  /// {@return the call after a further failed attempt}
+  private Pending failed(Pending before, Throwable thrown) {
+    return rule.failed(
+        before,
+        Verdict.of(call.kind(), thrown),
+        failureOf(thrown),
+        calls.time.now(),
+        ThreadLocalRandom.current());
+  }
+
+  /// {@return an exception as it is stored} For a refused request, that is the actor's reason.
+  static Failure failureOf(Throwable thrown) {
+    return Failure.of(
+        thrown instanceof RequestFailedException && thrown.getCause() != null
+            ? thrown.getCause()
+            : thrown);
+  }
+
+  private void log(Pending before, Pending after, Throwable thrown) {
+    if (after.attempts() == RetryRule.FINAL) {
+      return;
+    }
+    if (!rule.isStuck(after)) {
+      LOG.warn(
+          "An attempt of the {} of the workflow {} has failed; {}",
+          call,
+          calls.self,
+          rule.isExhausted(after) ? "it was the last one" : "it is tried again",
+          thrown);
+    } else if (after.waitsForHelp()) {
+      LOG.error(
+          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow",
+          calls.self,
+          call,
+          thrown);
+    } else if (context.runs.showsStuck(!rule.isExhausted(before))) {
+      LOG.error(
+          "The workflow {} is stuck at the {}, which is tried again each minute. {}",
+          calls.self,
+          call,
+          call.kind() == Kind.UNDO
+              ? "Later undos wait. Repair the cause, or skip this undo"
+              : "It is past its point of no return, so nothing is undone. Repair the cause",
+          thrown);
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.internal.decide.History;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Misuse;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Timing;
+import dev.talma.workflow.internal.type.Codecs;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// What all calls of one execution of the function share. Each call takes its result from the
+/// [Replay], or gets one and adds it to the journal. Either way, the function sees the result as it
+/// is stored.
+///
+/// *Threading*: the runner.
+final class Calls {
+
+  final WorkflowRef<?, ?> self;
+  final String id;
+  final RunContext context;
+  final Replay replay;
+  final Codecs codecs;
+  final TimeSource time;
+  private final Thread thread = Thread.currentThread();
+
+  /// The step or undo whose code runs now.
+  Optional<Pending> inside = Optional.empty();
+
+  /// How many attempts the present call has made.
+  int attempts;
+
+  /// When the present call has begun; empty if it has no attempts, and does not wait.
+  private Optional<Instant> since = Optional.empty();
+
+  boolean isPastPivot;
+
+  /// Whether the function has ended, and its undos run.
+  boolean isEnding;
+
+  boolean hasReturned;
+
+  /// The children that could refuse a cancellation.
+  Supplier<List<String>> openChildren = List::of;
+
+  private int cancellations;
+
+  /// @param id see [Workflow#id()]
+  Calls(WorkflowRef<?, ?> self, String id, RunContext context) {
+    this.self = self;
+    this.id = id;
+    this.context = context;
+    this.replay = context.replay(id);
+    this.isPastPivot = replay.hasPivot(); // also if new code has lost it
+    this.codecs = self.codecs();
+    this.time = self.system().settings().timeSource();
+  }
+
+  /// {@return the end of a wait that begins now} A negative time is no wait.
+  Instant after(Duration wait) {
+    return time.now().plus(Durations.bounded(wait));
+  }
+
+  /// Whether the present call has to throw a cancellation. May ask the open children first.
+  boolean isCancelDue() {
+    if (isEnding
+        || isPastPivot
+        || context.has(Encoded.TOO_LATE)
+        || !context.cancel().isDue(cancellations, hasReturned)) {
+      return false;
+    }
+    List<String> open = openChildren.get();
+    if (!open.isEmpty() && !context.isDry() && context.askedChildrenAt != cancellations) {
+      context.askedChildrenAt = cancellations;
+      context.outsideTransaction(() -> new Children(this).lookForPivot(open));
+    }
+    return !context.has(Encoded.TOO_LATE);
+  }
+
+  // --- checks
+
+  /// Whether the caller is the function itself, or the code of one of its steps.
+  boolean isOwnThread() {
+    return Thread.currentThread() == thread;
+  }
+
+  static String checked(String name) {
+    return Call.checked("The name of a step", Objects.requireNonNull(name, "name"));
+  }
+
+  /// {@return an argument of a call} If its check throws, the workflow is stuck, even if the function
+  /// catches that exception. A replay goes on where an earlier version has let the function go on.
+  <T> T argument(Supplier<T> check) {
+    try {
+      return check.get();
+    } catch (IllegalArgumentException | NullPointerException misuse) {
+      if (isOwnThread() && inside.isEmpty() && replay.isAtEnd() && !context.isUnwinding()) {
+        Unwind _ = context.fault(misuse);
+      }
+      throw misuse;
+    }
+  }
+
+  <T> T given(T value, String name) {
+    return argument(() -> Objects.requireNonNull(value, name));
+  }
+
+  /// As [#call], with a name that the program has given.
+  Call named(Kind kind, String name) {
+    Call call = call(kind, given(name, "name"));
+    String _ = argument(() -> checked(name));
+    return call;
+  }
+
+  /// Checks that the function may make a call now.
+  Call call(Kind kind, String name) {
+    Call call = new Call(kind, name);
+    requireOwnThread(call);
+    context.requireLive();
+    if (inside.isPresent()) {
+      Call outer = inside.get().toCall();
+      String advice =
+          outer.kind() == Kind.UNDO
+              ? "An undo can only call ask and transaction, without an undo or a limit of their own"
+              : "Steps cannot be nested: call it before or after";
+      throw context.fault(
+          new IllegalStateException(
+              "The %s is called inside the %s. %s".formatted(call, outer, advice)));
+    }
+    return call;
+  }
+
+  /// Makes the workflow stuck if the caller is a parallel step, or a thread of the program.
+  void requireOwnThread(Call call) {
+    if (isOwnThread()) {
+      return;
+    }
+    if (RunningAttempt.CURRENT.isBound() && RunningAttempt.CURRENT.get().isOf(self)) {
+      RunningAttempt outer = RunningAttempt.CURRENT.get();
+      throw outer.misuse(
+          new Misuse(
+              "The %s is called inside the parallel %s. Steps cannot be nested: for steps in a row beside the function, use flow.child"
+                  .formatted(call, outer.call())));
+    }
+    var foreign =
+        new Misuse(
+            "The %s of the workflow %s is called by another thread than that of its function. Use flow.async for parallel work, and call no step inside another"
+                .formatted(call, self));
+    Unwind _ = context.fault(foreign);
+    throw foreign;
+  }
+
+  Unwind mismatch(String journal, String code) {
+    return context.fault(new Replay.MismatchException(journal, code));
+  }
+
+  // --- results
+
+  /// {@return the last call, with the deadline and attempts of earlier runs}
+  Pending pending(Call call, Optional<Instant> until) {
+    Pending pending =
+        replay
+            .takePending()
+            .orElseGet(() -> Pending.of(call, replay.keyOf(call), time.now(), until));
+    since = pending.since();
+    return pending;
+  }
+
+  /// {@return the entry that ends the present call}
+  Entry entry(Call call, Encoded result) {
+    Instant now = time.now();
+    var timing = Timing.of(since.orElse(now), now, attempts);
+    since = Optional.empty();
+    attempts = 0;
+    return new Entry(call, result, Optional.of(timing));
+  }
+
+  /// {@return the value of a call} Throws its stored failure or cancellation.
+  Encoded resultOf(Call call, Supplier<Encoded> live) {
+    return successful(call, stored(call, live));
+  }
+
+  /// {@return the value or the mark of a call}
+  Encoded stored(Call call, Supplier<Encoded> live) {
+    Optional<Encoded> replayed = context.converted(() -> replay.next(call));
+    if (replayed.isPresent()) {
+      return replayed.get();
+    }
+    if (context.size() >= self.type().maxEntries() && !isEnding && !isCancelDue()) {
+      throw context.fault(
+          new IllegalStateException(History.isFull(self, self.type().maxEntries())));
+    }
+    if (context.isDry()) {
+      throw context.stop();
+    }
+    Encoded result = live.get();
+    context.add(entry(call, result));
+    return result;
+  }
+
+  Encoded successful(Call call, Encoded result) {
+    if (result.is(Encoded.CANCELLED)) {
+      cancellations++;
+      throw ApiAccess.get().cancelled(call);
+    }
+    if (result.isFailure()) {
+      throw ApiAccess.get().failed(call, context.converted(() -> codecs.failure(result)));
+    }
+    return result;
+  }
+
+  Encoded failed(Failure failure) {
+    return context.converted(() -> codecs.write(failure));
+  }
+}

@@ -1,0 +1,108 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Extras;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.type.Outcomes;
+import dev.talma.workflow.internal.type.StoredTypes;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.util.List;
+
+/// Executes the function of a stored workflow as a [Runner] does, in the calling thread.
+/// [Calls#stored] ends the execution at the first call without a stored result, so no step runs.
+public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
+
+  /// Throws the exception that would make the workflow stuck, or that the reader of a value would
+  /// get.
+  public void check(Progress stored, List<JournalEntry> rows) throws Exception {
+    Extras extras = stored.parts();
+    if (stored.isOpen() || !rows.isEmpty()) {
+      if (rows.isEmpty() || rows.getLast().number() != rows.size()) {
+        throw new UnreadableStateException(
+            "The journal lacks entries. Restore its rows in talma_entry");
+      }
+      List<Entry> journal = rows.stream().map(Entry::of).toList();
+
+      replay(new RunStart(self, stored.ofFunction(), journal, runs));
+      extras.checkpoints().values().forEach(this::readCheckpoint);
+      for (Entry message : Inbox.unread(journal)) {
+        self.type()
+            .messageClass(message.messageClass())
+            .ifPresent(it -> read(ValueType.of(it), message.value()));
+      }
+    }
+    ValueCodec<I> _ = self.codecs().of(self.type().input()); // each new start needs both
+    ValueCodec<R> _ = self.codecs().of(self.type().result());
+    stored.result().ifPresent(result -> read(self.type().result(), result));
+    self.type()
+        .progress()
+        .ifPresent(type -> extras.published().ifPresent(it -> read(ValueType.of(type), it)));
+    stored
+        .recipients()
+        .forEach(
+            each -> {
+              Object _ = new Outcomes<>(self).message(each, stored.end());
+            });
+  }
+
+  /// Only the code of its step says which class reads a checkpoint, and that code does not run.
+  private void readCheckpoint(Encoded value) {
+    ValueType<?> type =
+        StoredTypes.of(self.type())
+            .find(value.type())
+            .orElseThrow(
+                () ->
+                    new UnreadableStateException(
+                        "A step has a checkpoint of the class %s, which the program no longer has. A rehearsal cannot know whether another class reads it. Keep the class until these steps have ended"
+                            .formatted(value.type())));
+    read(type, value);
+  }
+
+  private void read(ValueType<?> type, Encoded value) {
+    Object _ = self.codecs().read(type, value);
+  }
+
+  private void replay(RunStart start) throws Exception {
+    Frontier frontier = start.progress().frontierAt(Entry.callsIn(start.journal()));
+    var run = new Run(self, self.actorOf(self.id().toString()), frontier.next());
+    boolean isOverdue = start.journal().stream().anyMatch(it -> it.value().is(Encoded.OVERDUE));
+    Cancels cancels =
+        start.progress().isCancelled()
+            ? start.progress().cancels(isOverdue, frontier.place())
+            : Cancels.NONE;
+    var context = new RunContext(start, run, cancels);
+    var runner = new Runner<>(self, start, run);
+    try {
+      if (self.type().limit().isPresent()) {
+        context.requireDeclared(
+            self.type().limit().get().apply(runner.input(context)), "the workflow");
+      }
+      End _ = runner.execute(context, null);
+      context.requireLive();
+    } catch (Throwable thrown) {
+      if (context.isUnwinding() && !context.lostUndos.isEmpty()) {
+        throw new UnreadableStateException(
+            Undos.lost(context.lostUndos.sequencedValues().getFirst()), thrown);
+      }
+      if (context.isUnwinding()) {
+        return; // it has reached its present place
+      }
+      switch (context.fault().orElse(thrown)) {
+        case Replay.MismatchException changed ->
+            throw new UnreadableStateException("In the replay, " + changed.getMessage(), changed);
+        case Exception failure -> throw failure;
+        case Error error -> throw error;
+        case Throwable other -> throw new IllegalStateException(other);
+      }
+    }
+  }
+}

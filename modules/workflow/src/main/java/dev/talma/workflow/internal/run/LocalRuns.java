@@ -1,0 +1,212 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.SystemClosedException;
+import dev.talma.TalmaException;
+import dev.talma.durable.Companion;
+import dev.talma.durable.Storage;
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.GuardedBy;
+import dev.talma.workflow.internal.model.Permit;
+import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// The runs of one workflow type in one system.
+///
+/// *Threading*: any thread.
+public final class LocalRuns {
+
+  private static final Duration SHOW_STUCK_AGAIN = Duration.ofSeconds(50);
+
+  /// The pause after a workflow or the store has not answered.
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /// The permits of the attempts whose code has not returned.
+  final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
+
+  final HungSteps hung;
+
+  private final ActorSystem system;
+  private final Storage storage;
+  private final TimeSource time;
+
+  /// Whether an `OuterTransaction.Commit` has not reached the transaction of a function.
+  volatile boolean hasLostCommit;
+
+  // What the functions of this system have called first.
+  private volatile boolean hasBegunWithStep;
+  private volatile boolean hasBegunWithChange;
+
+  @GuardedBy("this")
+  private final Set<Run> runs = new HashSet<>();
+
+  @GuardedBy("this")
+  private final Map<String, CompletableFuture<?>> handoffs = new HashMap<>();
+
+  @GuardedBy("this")
+  private @Nullable Duration drainTimeout;
+
+  @GuardedBy("this")
+  private long nextStuck;
+
+  public LocalRuns(String type, ActorSystem system) {
+
+    this.system = system;
+    this.storage = Storage.of(system);
+    this.time = system.settings().timeSource();
+    this.hung = new HungSteps(system, type);
+
+    this.nextStuck = time.nanoTime();
+  }
+
+  /// Whether a stuck workflow is logged. Of those that are still stuck, one is logged each minute.
+  synchronized boolean showsStuck(boolean isNew) {
+    boolean shows = isNew || time.nanoTime() - nextStuck >= 0;
+    if (shows) {
+      nextStuck = time.nanoTime() + SHOW_STUCK_AGAIN.toNanos();
+    }
+    return shows;
+  }
+
+  /// Whether an attempt whose code has not returned has the permit of a ticket.
+  public boolean usesPermit(String ticket) {
+    return attempts.stream().anyMatch(it -> it.ticket().equals(ticket));
+  }
+
+  // --- the first call
+
+  /// Called with the first step or change of a workflow.
+  void beginsWith(Call first) {
+    if (first.kind() == Call.Kind.CHANGED) {
+      hasBegunWithChange = true;
+    } else {
+      hasBegunWithStep = true;
+    }
+  }
+
+  /// Whether the commit of a start may say that the first step has begun. That saves a commit, and
+  /// is true of code that has no change before its first step.
+  public boolean beginsWithStep() {
+    return hasBegunWithStep && !hasBegunWithChange;
+  }
+
+  /// Runs code that waits. A test on virtual time waits for an actor, but not for a thread.
+  public void inActor(Runnable code) {
+    Actor<Object> actor = (_, _) -> code.run();
+    try {
+      var _ = Instruments.untraced(system, () -> system.spawn(actor.stopTimeout(Duration.ZERO)));
+    } catch (SystemClosedException _) {
+      // the store has all that the next system needs
+    }
+  }
+
+  // --- moves and the shutdown
+
+  public void add(Run run) {
+    Duration timeout;
+    synchronized (this) {
+      runs.add(run);
+      timeout = drainTimeout;
+    }
+    var _ = run.ended.thenRun(() -> remove(run));
+    if (timeout != null) {
+      run.stop(time, timeout);
+    }
+  }
+
+  private synchronized void remove(Run run) {
+    runs.remove(run);
+  }
+
+  /// When a run has ended, gives its last entries to the workflow's next keeper.
+  ///
+  /// @param id see `Frontier.Finishing.id()`
+  public void handOff(WorkflowRef<?, ?> workflow, Run run, String id) {
+    var done = new CompletableFuture<Boolean>();
+    synchronized (this) {
+      handoffs.put(id, done);
+    }
+    Runnable tell =
+        () -> {
+          try {
+            RunNews last = run.take();
+            tell(workflow, new Command.StepEnded(id, last.entries(), last.published()));
+          } finally {
+            synchronized (this) {
+              handoffs.remove(id);
+            }
+            done.complete(true);
+          }
+        };
+    var _ = run.ended.thenRun(() -> inActor(tell));
+  }
+
+  /// Waits through an outage. A node that answers other requests and refuses this one has an older
+  /// version of Talma, and runs the step again.
+  private void tell(WorkflowRef<?, ?> workflow, Command.StepEnded result) {
+    for (int refusals = 0; refusals < 3 && !storage.isClosing(); ) {
+      try {
+        var _ = workflow.actor().ask(result);
+        return;
+      } catch (TalmaException _) {
+        LockSupport.parkNanos(PAUSE.toNanos());
+        refusals += answers(workflow) ? 1 : 0;
+      }
+    }
+  }
+
+  private static boolean answers(WorkflowRef<?, ?> workflow) {
+    try {
+      var _ = workflow.ask(new Command.Show(), "its status");
+      return true;
+    } catch (TalmaException _) {
+      return false;
+    }
+  }
+
+  /// Whether no step may begin any more.
+  public synchronized boolean isDraining() {
+    return drainTimeout != null || storage.isClosing();
+  }
+
+  /// See [Companion#drain].
+  public CompletableFuture<?> drain(Duration timeout) {
+    List<Run> running;
+    synchronized (this) {
+      drainTimeout = timeout;
+      running = List.copyOf(runs);
+    }
+    running.forEach(run -> run.stop(time, timeout));
+    // The timeout is also real time: the clock of a test may stand still.
+    return CompletableFuture.allOf(
+            running.stream().map(Run::atRest).toArray(CompletableFuture<?>[]::new))
+        .thenCompose(_ -> handoffs())
+        .orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
+        .handle(
+            (_, late) -> {
+              if (late != null) {
+                running.stream().filter(run -> !run.atRest().isDone()).forEach(Run::giveUp);
+              }
+              return true;
+            });
+  }
+
+  private synchronized CompletableFuture<?> handoffs() {
+    return CompletableFuture.allOf(handoffs.values().toArray(CompletableFuture<?>[]::new));
+  }
+}

@@ -1,0 +1,394 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Done;
+import dev.talma.workflow.Promise;
+import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Report;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/// The promises of one execution of the function. The keeper's [Branches] run the parallel steps.
+///
+/// The function learns that a promise has ended only through a stored wait. So each replay takes
+/// the same way, although it finds more results in its [Inbox].
+///
+/// *Threading*: the runner.
+final class Parallel {
+  // The outcomes of a wait that name no promise.
+  private static final int ALL_ENDED = -1;
+  private static final int OVERDUE = -2;
+
+  private final Calls calls;
+  private final RunContext context;
+  private final Waits waits;
+  private final List<Task<?>> steps = new ArrayList<>();
+  private final List<Task<?>> children = new ArrayList<>();
+
+  /// The promises of the wait that has begun last, until it has an outcome.
+  private Set<Base<?>> awaited = Set.of();
+
+  Parallel(Calls calls, Waits waits) {
+    this.calls = calls;
+    this.context = calls.context;
+    this.waits = waits;
+  }
+
+  private abstract class Base<T> implements Promise<T> {
+    final Parallel owner = Parallel.this;
+    final String name;
+
+    /// Whether a stored wait has shown the end to the function.
+    boolean isResolved;
+
+    /// Whether the function has waited for this promise, or has cancelled it.
+    boolean isHeeded;
+
+    Base(String name) {
+      this.name = name;
+    }
+
+    /// {@return the place of its end in the order of arrival; empty if it has not ended}
+    abstract Optional<Inbox.Place> place();
+
+    abstract T result();
+
+    boolean hasFailed() {
+      return false;
+    }
+
+    Optional<Instant> deadline() {
+      return Optional.empty();
+    }
+
+    void resolve() {
+      isResolved = true;
+    }
+
+    @Override
+    public final T get() {
+      return (isResolved ? this : any(List.<Base<T>>of(this))).result();
+    }
+
+    @Override
+    public void cancel() {}
+  }
+
+  /// A parallel step or a child.
+  private final class Task<T> extends Base<T> {
+    private final Call call;
+    private final String target;
+    private final String end;
+    private final Function<Encoded, T> decode;
+    private boolean isInterruptible;
+
+    /// A parallel step may read a result that the function has waited for, but not the inbox.
+    private Encoded value = Encoded.NOTHING;
+
+    private volatile Optional<T> decoded = Optional.empty();
+
+    /// @param target its name in a cancellation
+    /// @param end the name of the entry with its result
+    Task(Call call, String target, String end, Function<Encoded, T> decode) {
+      super(call.name());
+      this.call = call;
+      this.target = target;
+      this.end = end;
+      this.decode = decode;
+      if (context.isDry()) { // the function may read a stored result only after its present place
+        Optional<T> _ = context.inbox().end(end).filter(it -> !it.isMark()).map(decode);
+      }
+    }
+
+    @Override
+    Optional<Inbox.Place> place() {
+      return context.inbox().placeOfEnd(end);
+    }
+
+    @Override
+    boolean hasFailed() {
+      return context.inbox().end(end).filter(Encoded::isMark).isPresent();
+    }
+
+    @Override
+    void resolve() {
+      super.resolve();
+      value =
+          context
+              .inbox()
+              .end(end)
+              .orElseThrow(
+                  () -> calls.mismatch("a wait for other promises", "one for the " + call));
+      if (call.kind() == Kind.AWAIT) {
+        waits.finished(call);
+      }
+    }
+
+    @Override
+    T result() {
+      if (value.is(Encoded.CANCELLED)) {
+        throw ApiAccess.get().failed(call, Failure.of("it was cancelled"));
+      }
+      T result = decoded.orElseGet(() -> decode.apply(calls.successful(call, value)));
+      decoded = Optional.of(result);
+      return result;
+    }
+
+    @Override
+    public void cancel() {
+      cancel(true);
+    }
+
+    void cancel(boolean interrupts) {
+      calls.requireOwnThread(new Call(Kind.CANCEL, target));
+      isHeeded = true;
+      if (!isResolved) {
+        Encoded _ = calls.stored(calls.call(Kind.CANCEL, target), () -> Encoded.plain(interrupts));
+      }
+    }
+  }
+
+  /// A parallel step that the function has started.
+  ///
+  /// @param outcome may be called when the undos run
+  record Started<T>(Promise<T> promise, Supplier<Encoded> outcome) {}
+
+  <T> Started<T> step(
+      Call call, boolean isInterruptible, ParallelCode code, Function<Encoded, T> decode) {
+    // A step that an earlier run has begun needs its undo, so it is cancelled after its start.
+    boolean isNew = !context.lineage.effects().containsKey(calls.replay.nextKeyOf(call));
+    Encoded _ =
+        calls.resultOf(
+            call, () -> (isNew && calls.isCancelDue()) ? Encoded.CANCELLED : Encoded.NOTHING);
+    String label = Branch.label(steps.size() + 1, call.name());
+    var task = new Task<>(call, label, label, decode);
+    task.isInterruptible = isInterruptible;
+    steps.add(task);
+    if (task.place().isEmpty()) {
+      context.offer(steps.size(), code);
+    }
+    return new Started<>(task, () -> task.value);
+  }
+
+  /// @param call the wait for a workflow that the function has just started
+  <R> Promise<R> child(Call call, Function<Encoded, R> decode) {
+    var task = new Task<>(call, call.name(), waits.keyOfLastStart(call), decode);
+    children.add(task);
+    return task;
+  }
+
+  <M> Promise<M> message(Class<M> type) {
+    return new Base<>(waits.receiveCall(type).name()) {
+      private Optional<M> message = Optional.empty();
+      private Optional<Inbox.Place> taken = Optional.empty();
+
+      @Override
+      Optional<Inbox.Place> place() {
+        return taken.or(() -> context.inbox().placeOfMessage(name));
+      }
+
+      @Override
+      void resolve() {
+        Optional<Inbox.Place> next = place();
+        message = waits.receive(type, Optional.empty());
+        taken = next.or(() -> Optional.of(new Inbox.Place(0, 0)));
+        super.resolve();
+      }
+
+      @Override
+      M result() {
+        return message.orElseThrow();
+      }
+    };
+  }
+
+  Promise<Done> timer(String name, Instant end) {
+    return new Base<>(name) {
+      @Override
+      Optional<Inbox.Place> place() {
+        return Optional.of(new Inbox.Place(end.toEpochMilli(), Integer.MAX_VALUE))
+            .filter(_ -> isResolved || !end.isAfter(calls.time.now()));
+      }
+
+      @Override
+      Optional<Instant> deadline() {
+        return Optional.of(end).filter(_ -> place().isEmpty());
+      }
+
+      @Override
+      Done result() {
+        return Done.DONE;
+      }
+    };
+  }
+
+  // --- waits
+
+  <P extends Promise<?>> P any(List<P> promises) {
+    List<Base<?>> all =
+        calls.argument(
+            () -> {
+              if (promises.isEmpty()) {
+                throw new IllegalArgumentException(
+                    "flow.any has got no promise, and would wait for ever");
+              }
+              return own(promises);
+            });
+    int winner = join(all, " or ", () -> first(all, _ -> true));
+    resolve(List.of(all.get(winner)));
+    return promises.get(winner);
+  }
+
+  <T> List<T> all(List<? extends Promise<? extends T>> promises) {
+    List<Base<?>> all = calls.argument(() -> own(promises));
+    int failed =
+        all.isEmpty()
+            ? ALL_ENDED
+            : join(all, " and ", () -> first(all, Base::hasFailed).or(() -> allEnded(all)));
+    if (failed >= 0) {
+      resolve(List.of(all.get(failed)));
+      Object _ = all.get(failed).result(); // throws its failure
+    }
+    resolve(all);
+    return promises.stream().<T>map(Promise::get).toList();
+  }
+
+  private List<Base<?>> own(List<? extends Promise<?>> promises) {
+    List<Base<?>> all = new ArrayList<>();
+    for (Promise<?> each : promises) {
+      if (!(each instanceof Base<?> own) || own.owner != this) {
+        throw new IllegalArgumentException(
+            "A promise is null, or belongs to another workflow or replay. Keep promises in local variables");
+      }
+      calls.requireOwnThread(new Call(Kind.JOIN, own.name));
+      own.isHeeded = true;
+      all.add(own);
+    }
+    return all;
+  }
+
+  private static void resolve(List<? extends Base<?>> promises) {
+    for (Base<?> each : promises) {
+      if (!each.isResolved) {
+        each.resolve();
+      }
+    }
+  }
+
+  private static Optional<Integer> first(List<Base<?>> promises, Predicate<Base<?>> counts) {
+    return IntStream.range(0, promises.size())
+        .boxed()
+        .filter(i -> counts.test(promises.get(i)) && promises.get(i).place().isPresent())
+        .min(Comparator.comparing(i -> promises.get(i).place().orElseThrow(), Inbox.Place.ORDER));
+  }
+
+  private static Optional<Integer> allEnded(List<? extends Base<?>> promises) {
+    return Optional.of(ALL_ENDED)
+        .filter(_ -> promises.stream().allMatch(it -> it.place().isPresent()));
+  }
+
+  /// {@return the stored outcome of a wait}
+  private int join(
+      List<? extends Base<?>> promises, String word, Supplier<Optional<Integer>> outcome) {
+    List<String> names = promises.stream().map(it -> it.name).toList();
+    Call call = calls.call(Kind.JOIN, Call.nameOfJoin(names, word));
+    if (!calls.isEnding) {
+      awaited = Set.copyOf(promises);
+    }
+    Encoded stored =
+        calls.resultOf(
+            call,
+            () -> {
+              Pending pending = calls.pending(call, Optional.empty());
+              context.flush();
+              while (!calls.isCancelDue()) {
+                Optional<Instant> until =
+                    promises.stream()
+                        .flatMap(it -> it.deadline().stream())
+                        .min(Comparator.naturalOrder());
+                Optional<Integer> known = outcome.get();
+                if (known.isPresent()) {
+                  return Encoded.plain(known.get());
+                }
+                context.report(new Report.Waiting(pending.with(until), false));
+              }
+              return Encoded.CANCELLED;
+            });
+    if (!calls.isEnding) {
+      awaited = Set.of();
+    }
+    return Integer.parseInt(stored.json());
+  }
+
+  /// {@return the children that had not ended when the function was cancelled or has failed} A
+  /// child whose result the function was waiting for counts as open. Those that still are come
+  /// first.
+  List<String> openChildren() {
+    return children.stream()
+        .filter(it -> !it.isResolved)
+        .filter(it -> awaited.contains(it) || !context.inbox().hasEndedBeforeEnding(it.end))
+        .sorted(Comparator.comparing(it -> it.place().isPresent()))
+        .map(it -> it.target)
+        .toList();
+  }
+
+  // --- the end of the function
+
+  /// Called when the function has returned. The deadline only ends the wait for the losers: the
+  /// steps that the function has waited for, and has left behind.
+  void finish() {
+    calls.hasReturned = true;
+    if (!openSteps().isEmpty() && !context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
+      context.add(Entry.note(Encoded.RETURNED, "function"));
+    }
+    List<Object> _ = all(steps.stream().filter(it -> !it.isHeeded).toList());
+    if (awaitSteps(true) == OVERDUE) {
+      cancelSteps();
+    }
+  }
+
+  /// Called before the undos.
+  void cancelAll() {
+    children.forEach(it -> it.cancel(false));
+    cancelSteps();
+    List<String> open = openChildren();
+    if (!open.isEmpty() && calls.replay.isAtEnd() && !context.isDry()) {
+      new Children(calls).await(open);
+    }
+  }
+
+  private void cancelSteps() {
+    steps.forEach(it -> it.cancel(it.isInterruptible));
+    int _ = awaitSteps(false);
+  }
+
+  private List<Task<?>> openSteps() {
+    return steps.stream().filter(it -> !it.isResolved).toList();
+  }
+
+  private int awaitSteps(boolean untilDeadline) {
+    List<Task<?>> open = openSteps();
+    Supplier<Optional<Integer>> overdue =
+        () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && context.cancel().isOverdue());
+    int outcome =
+        open.isEmpty() ? ALL_ENDED : join(open, " and ", () -> allEnded(open).or(overdue));
+    if (outcome == ALL_ENDED) {
+      resolve(open);
+    }
+    return outcome;
+  }
+}

@@ -1,0 +1,39 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Actor;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.RunNews;
+import java.util.Map;
+import java.util.function.Function;
+import org.slf4j.MDC;
+
+/// The code of a parallel step, from an execution of the function.
+public final class ParallelCode implements RunNews.StepCode {
+  private final Map<String, String> logContext;
+  private final Function<Flow, Encoded> attempts;
+
+  /// @param logContext the MDC of the function
+  /// @param attempts makes an attempt, and returns the outcome of the step or ends the run
+  ParallelCode(Map<String, String> logContext, Function<Flow, Encoded> attempts) {
+    this.logContext = logContext;
+    this.attempts = attempts;
+  }
+
+  /// {@return the actor of one attempt}
+  public Actor<Run.Signal> runner(RunStart start, Run run, String label, boolean isPastPivot) {
+    return (mailbox, ctx) ->
+        RunTask.perform(
+            start,
+            new RunContext(start, run, mailbox, ctx),
+            ctx,
+            (context, instruments) -> {
+              logContext.forEach(MDC::put);
+              var calls = new Calls(start.self(), start.progress().id(), context);
+              calls.isPastPivot = isPastPivot;
+              Encoded outcome = attempts.apply(new Flow(calls, instruments));
+              context.add(calls.entry(new Call(Kind.ENDED, label), outcome));
+            });
+  }
+}

@@ -1,0 +1,207 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Pending;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// Compares the calls of one run of the function with the journal. It has no effects.
+final class Replay {
+  private final String id;
+  private final Lineage lineage;
+  private final List<Entry> stored;
+  private final List<Pivot> pivots = new ArrayList<>();
+  private final Map<Call, Integer> occurrences = new HashMap<>();
+  private Optional<Pending> pending;
+  private Optional<Call> begun = Optional.empty();
+  private int next;
+
+  /// How many calls the function has made, with those that the journal had not.
+  private int made;
+
+  /// @param place how many calls stand before the pivot, if the note says it
+  /// @param notePlace how many calls stand before the note
+  private record Pivot(String name, Optional<Integer> place, int notePlace) {}
+
+  /// The code makes another call than the journal has.
+  static final class MismatchException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private MismatchException(String message) {
+      super(message);
+    }
+
+    static MismatchException ofUnknown(Call change) {
+      return new MismatchException(
+          "an older version of Talma has not stored whether the step after the %s has begun. Check that, and give the answer as the second argument of flow.changed"
+              .formatted(change));
+    }
+
+    MismatchException(String journal, String code) {
+      this(
+          "the journal has %s where the code has %s. Put the change behind flow.changed, and keep clocks and random numbers inside steps"
+              .formatted(journal, code));
+    }
+  }
+
+  /// @param id see [Workflow#id()]
+  /// @param pending the call after the last one of the journal
+  Replay(String id, Lineage lineage, List<Entry> journal, Optional<Pending> pending) {
+    this.lineage = lineage;
+    this.id = id;
+    this.stored = journal.stream().filter(entry -> entry.call().kind().isOfFunction()).toList();
+    int calls = 0;
+    for (Entry entry : journal) {
+      calls += entry.call().kind().isOfFunction() ? 1 : 0;
+      if (entry.value().is(Encoded.PIVOT)) {
+        pivots.add(new Pivot(entry.call().name(), entry.callsBeforePivot(), calls));
+      }
+    }
+    this.pending = pending;
+  }
+
+  /// {@return this replay}
+  ///
+  /// @param step the step after the last call, if an earlier run may have begun it
+  Replay after(Optional<Call> step) {
+    begun = step;
+    return this;
+  }
+
+  /// {@return the stored result of the function's next call; empty if the journal has none}
+  ///
+  /// @throws MismatchException if an earlier run has made another call at this place
+  Optional<Encoded> next(Call call) {
+    Optional<Call> expected = expected();
+    if (expected.isPresent() && !expected.get().equals(call)) {
+      throw new MismatchException("the " + expected.get(), "the " + call);
+    }
+    if (next == stored.size()) {
+      requireBegun(Optional.of(call));
+    }
+    occurrences.merge(call, 1, Integer::sum);
+    made++;
+    return next < stored.size() ? Optional.of(stored.get(next++).value()) : Optional.empty();
+  }
+
+  /// Under another name, the step would get another key, and would have its effect again.
+  private void requireBegun(Optional<Call> call) {
+    if (begun.isPresent() && !begun.equals(call)) {
+      throw new MismatchException(
+          "the " + begun.get() + ", which may have begun,",
+          call.map(it -> "the " + it).orElse("its end"));
+    }
+    begun = Optional.empty();
+  }
+
+  private Optional<Call> expected() {
+    return next < stored.size()
+        ? Optional.of(stored.get(next).call())
+        : pending.map(Pending::toCall);
+  }
+
+  /// Whether an earlier run has made this call at this place.
+  boolean isNext(Call call) {
+    return expected().equals(Optional.of(call));
+  }
+
+  /// Whether no earlier run has stored a further call.
+  boolean isAtEnd() {
+    return expected().isEmpty();
+  }
+
+  int made() {
+    return made;
+  }
+
+  /// Passes a stored call that the code no longer makes, if it is the next one.
+  void skip(Call call) {
+    if (isNext(call)) {
+      Optional<Encoded> _ = next(call);
+    }
+  }
+
+  int occurrences(Call call) {
+    return occurrences.getOrDefault(call, 0);
+  }
+
+  boolean hasPivot() {
+    return !pivots.isEmpty();
+  }
+
+  boolean hasPivot(String name) {
+    return pivots.stream().anyMatch(it -> it.name.equals(name));
+  }
+
+  /// {@return how many calls stand before the last stored pivot; 0 if there is none}
+  ///
+  /// @param passed the pivots of the code. It knows their places better than an old note does
+  int lastPivot(Set<String> passed) {
+    return pivots.stream()
+        .mapToInt(it -> it.place.orElse(passed.contains(it.name) ? 0 : it.notePlace))
+        .max()
+        .orElse(0);
+  }
+
+  /// Whether an earlier run has begun the last call.
+  boolean wasBegunEarlier(Call call) {
+    Map<String, String> effects = lineage.effects();
+    return !effects.isEmpty()
+        && (effects.containsKey(keyOf(call)) || effects.containsKey(Lineage.keyOfUnnamed(made)));
+  }
+
+  /// Whether an earlier run has thrown an exception that ends the workflow.
+  boolean hasEnding() {
+    return stored.stream().anyMatch(entry -> entry.call().kind() == Call.Kind.THROW);
+  }
+
+  /// {@return the deadline and attempts of a call without a stored result, if it has waited before}
+  Optional<Pending> takePending() {
+    Optional<Pending> taken = pending;
+    pending = Optional.empty();
+    return taken;
+  }
+
+  /// {@return the key of the last call} It does not depend on calls with other names, so it stays
+  /// the same if new code adds a step before one whose beginning a crash has hidden.
+  String keyOf(Call call) {
+    return lineage.key(id, call, occurrences.getOrDefault(call, 0));
+  }
+
+  /// {@return the steps of an earlier run that this run has not reached, in words}
+  List<String> unreached() {
+    Map<String, String> left = new HashMap<>(lineage.effects());
+    occurrences.forEach(
+        (call, count) -> {
+          for (int i = 1; i <= count && !left.isEmpty(); i++) {
+            left.remove(lineage.key(id, call, i));
+          }
+        });
+    for (int i = 1; i <= made && !left.isEmpty(); i++) {
+      left.remove(Lineage.keyOfUnnamed(i));
+    }
+    return left.values().stream().distinct().sorted().toList();
+  }
+
+  /// {@return the key that a call will have}
+  String nextKeyOf(Call call) {
+    return lineage.key(id, call, occurrences.getOrDefault(call, 0) + 1);
+  }
+
+  /// @throws MismatchException if an earlier run has made a further call
+  void requireEnd() {
+    Optional<Call> expected = expected();
+    if (expected.isPresent()) {
+      throw new MismatchException("the " + expected.get(), "its end");
+    }
+    requireBegun(Optional.empty());
+  }
+}

@@ -1,0 +1,314 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.ActorRef;
+import dev.talma.Cancellable;
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.GuardedBy;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What a workflow's actor shares with the runner of one run. Results pass through this object and
+/// not through the mailbox: an actor that ends takes no more messages, and still stores the result
+/// of the last step.
+///
+/// *Threading*: any thread.
+public final class Run {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  /// The phase only moves down this list.
+  private enum Phase {
+    LIVE,
+    /// The running step may finish, and no further one begins.
+    STOPPING,
+    /// The run stores nothing more, whatever its step returns or throws. Each interrupt of Talma
+    /// sets this phase first.
+    CUT_OFF
+  }
+
+  /// The attempt whose time limit runs.
+  private record Attempt(Object identity, Thread thread, boolean isInterruptible) {}
+
+  /// The message of a runner: all that it has reported is stored.
+  ///
+  /// @param arrivals the entries that have arrived since the last such message
+  public record Signal(List<Entry> arrivals, Cancels cancel) {}
+
+  /// Completes when the runner has ended, or was cut off.
+  final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+
+  private final WorkflowRef<?, ?> workflow;
+
+  @GuardedBy("this")
+  private Phase phase = Phase.LIVE;
+
+  @GuardedBy("this")
+  private final Unstored unstored;
+
+  @GuardedBy("this")
+  private @Nullable Attempt attempt;
+
+  /// Whether no interruptible attempt may begin.
+  @GuardedBy("this")
+  private boolean isCancelled;
+
+  /// Null when that actor has ended.
+  @GuardedBy("this")
+  private @Nullable ActorRef<Command> owner;
+
+  /// Completes when the function waits or has ended.
+  @GuardedBy("this")
+  private CompletableFuture<Boolean> rest = CompletableFuture.completedFuture(true);
+
+  private volatile @Nullable ActorRef<Signal> runner;
+
+  /// The ticket for which the runner asks a limit, or has a permit.
+  volatile Optional<String> ticket = Optional.empty();
+
+  /// Whether the owner has stopped the runner. That signal is lost if its commit is refused.
+  volatile boolean isDismissed;
+
+  /// Makes a run that has no runner yet.
+  ///
+  /// @param owner the workflow's actor
+  /// @param next how far earlier runs have come with the next call
+  public Run(WorkflowRef<?, ?> workflow, ActorRef<Command> owner, Next next) {
+    this.workflow = workflow;
+    this.owner = owner;
+    this.unstored = new Unstored(next);
+  }
+
+  // --- for the runner
+
+  /// {@return the identity of a new attempt; empty if the run may begin no step}
+  synchronized Optional<Object> beginAttempt(Call call, boolean isInterruptible) {
+    if (phase != Phase.LIVE || (isInterruptible && isCancelled)) {
+      return Optional.empty();
+    }
+    unstored.begin(call);
+    attempt = new Attempt(new Object(), Thread.currentThread(), isInterruptible);
+    return Optional.of(attempt.identity);
+  }
+
+  /// Ends the time limit of the attempt. Its step still counts as running, until its result is
+  /// [added][#add] or its failure is [reported][#leave].
+  synchronized void endAttempt() {
+    attempt = null;
+  }
+
+  synchronized boolean runs(Object identity) {
+    return !isCutOff() && attempt != null && attempt.identity.equals(identity);
+  }
+
+  synchronized void add(Entry entry) {
+    if (!isCutOff()) {
+      unstored.add(entry);
+    }
+  }
+
+  synchronized void publish(Encoded progress) {
+    if (!isCutOff()) {
+      unstored.publish(progress);
+    }
+  }
+
+  /// Leaves the code of an open parallel step.
+  synchronized void offer(int step, RunNews.StepCode code) {
+    unstored.offer(step, code);
+  }
+
+  /// Says that the call with a number has a tied undo. That needs no commit of its own.
+  synchronized void tie(int call) {
+    if (!isCutOff()) {
+      unstored.tie(call);
+    }
+  }
+
+  /// Leaves a report, which the owner takes at its next message, or when the runner has ended.
+  synchronized void leave(Report report) {
+    if (!isCutOff()) {
+      unstored.leave(report);
+    }
+  }
+
+  /// Lets the owner take a report that still waits. In a cluster, the message goes to the owner's
+  /// name, and can be lost while the members change.
+  void remind() {
+    ActorRef<Command> receiver;
+    synchronized (this) {
+      receiver = unstored.hasReport() ? owner : null;
+    }
+    if (receiver != null && !receiver.isEnding()) { // otherwise it would be a dead letter
+      receiver.send(new Command.TakeReport());
+    }
+  }
+
+  synchronized boolean hasNews() {
+    return unstored.hasNews();
+  }
+
+  synchronized Next next() {
+    return unstored.next();
+  }
+
+  synchronized boolean isStopping() {
+    return phase != Phase.LIVE;
+  }
+
+  synchronized boolean isCutOff() {
+    return phase == Phase.CUT_OFF;
+  }
+
+  // --- for the owner
+
+  public void startedBy(ActorRef<Signal> actor) {
+    runner = actor;
+  }
+
+  public synchronized RunNews take() {
+    return unstored.take(isCutOff());
+  }
+
+  /// {@return the news, if the run has left a report}
+  public synchronized Optional<RunNews> takeReport() {
+    return unstored.hasReport() ? Optional.of(take()) : Optional.empty();
+  }
+
+  /// As [#take()], for an owner that ends. No further step begins.
+  public synchronized RunNews takeLast() {
+    owner = null;
+    advance(Phase.STOPPING);
+    return take();
+  }
+
+  /// {@return the step that runs now}
+  public synchronized Optional<Call> step() {
+    return unstored.step();
+  }
+
+  /// Whether the runner asks a limit with this ticket, or has a permit for it.
+  public boolean has(String wanted) {
+    return ticket.equals(Optional.of(wanted));
+  }
+
+  /// Interrupts an interruptible attempt, and lets no further one begin.
+  public synchronized void cancel() {
+    isCancelled = true;
+    if (attempt != null && attempt.isInterruptible) {
+      interrupt();
+    }
+  }
+
+  /// As [#cutOff()], but the run ends only when the attempt's code returns, or at its time limit.
+  /// So no undo overtakes a step that ignores the interrupt.
+  public synchronized void interrupt() {
+    advance(Phase.CUT_OFF);
+    if (attempt != null) {
+      attempt.thread.interrupt();
+    }
+  }
+
+  /// Called before the runner goes on.
+  ///
+  /// @param atRest runs once, when the function waits or has ended
+  public void work(Runnable atRest) {
+    var next = new CompletableFuture<Boolean>();
+    var _ = next.thenRun(atRest);
+    synchronized (this) {
+      rest = next;
+    }
+    if (ended.isDone()) {
+      rest();
+    }
+  }
+
+  /// Called when the function waits.
+  public void rest() {
+    boolean _ = atRest().complete(true);
+  }
+
+  synchronized CompletableFuture<Boolean> atRest() {
+    return rest;
+  }
+
+  // --- the end
+
+  private synchronized void advance(Phase least) {
+    phase = phase.compareTo(least) < 0 ? least : phase;
+  }
+
+  /// Frees the thread of a function that waits.
+  public void dismiss() {
+    isDismissed = true;
+    Optional.ofNullable(runner).ifPresent(ActorRef::stop);
+  }
+
+  /// Lets the running step finish, and cuts it off after a timeout. No further step begins.
+  ///
+  /// A runner outside of a step gets no stop signal, because a [Signal] may be on its way, and
+  /// would be a dead letter. That runner ends at its next report, or its owner stops it.
+  public void stop(TimeSource time, Duration timeout) {
+    advance(Phase.STOPPING);
+    boolean isInStep = step().isPresent();
+    Cancellable timer = time.schedule(timeout, this::giveUp);
+    var _ = ended.thenRun(timer::cancel);
+    Optional.ofNullable(runner).filter(_ -> isInStep).ifPresent(ActorRef::stop);
+  }
+
+  /// Called when the stop timeout is over.
+  void giveUp() {
+    Optional<Call> running = step();
+    cutOff();
+    running.ifPresent(
+        call ->
+            LOG.warn(
+                "The {} of the workflow {} has not finished within its stop timeout. It is interrupted, and runs again",
+                call,
+                workflow));
+  }
+
+  /// Cuts off an attempt that has passed its time limit, unless it has ended.
+  ///
+  /// @return whether the attempt was cut off
+  boolean cutOff(Object late, Report failure) {
+    boolean isFirst;
+    synchronized (this) {
+      if (attempt == null || !attempt.identity.equals(late)) {
+        return false;
+      }
+      isFirst = !isCutOff();
+      leave(failure);
+      advance(Phase.CUT_OFF);
+    }
+    cutOff();
+    return isFirst;
+  }
+
+  /// Interrupts the runner. A step that ignores the interrupt keeps no other function waiting.
+  public void cutOff() {
+    advance(Phase.CUT_OFF);
+    Optional.ofNullable(runner).ifPresent(ActorRef::kill);
+    end();
+  }
+
+  void end() {
+    synchronized (this) {
+      unstored.endStep();
+    }
+    boolean _ = ended.complete(true);
+    rest();
+  }
+}

@@ -1,0 +1,438 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.ActorStoppingException;
+import dev.talma.Context;
+import dev.talma.Mailbox;
+import dev.talma.TalmaException;
+import dev.talma.durable.StoreException;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.internal.limit.LimitActor;
+import dev.talma.workflow.internal.limit.LimitClient;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Cancels;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Frontier;
+import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.model.LimitRules;
+import dev.talma.workflow.internal.model.LimitUse;
+import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Permit;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.tx.OuterTransaction;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The runner's side of a [Run]: sends reports, waits for the keeper, and ends the run.
+///
+/// *Threading*: the runner; any thread may call [#fault].
+final class RunContext {
+  private static final Duration REMIND_AFTER = Duration.ofSeconds(10);
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  final Run run;
+  final LocalRuns runs;
+
+  // Both are null in a dry run.
+  private final @Nullable Mailbox<Run.Signal> mailbox;
+  private final @Nullable Context<Run.Signal> ctx;
+
+  private final AtomicReference<@Nullable Throwable> fault = new AtomicReference<>();
+
+  /// All entries, also those that are not stored yet.
+  private final List<Entry> journal;
+
+  private Optional<Pending> pending;
+
+  /// The step after the last call that an earlier run may have begun.
+  private Optional<Call> begun;
+
+  private Inbox inbox = new Inbox();
+  private Cancels cancel = Cancels.NONE;
+
+  /// Whether the store knows that the next step may have begun.
+  private boolean isAnnounced;
+
+  private boolean isStopped;
+  private final WorkflowRef<?, ?> self;
+  final Lineage lineage;
+
+  /// See `Progress.tiedUndos()`.
+  final BitSet tied;
+
+  /// The steps that may still need an undo which the code no longer has, by their numbers.
+  final SortedMap<Integer, Call> lostUndos = new TreeMap<>();
+
+  /// The limit of which the whole workflow has a permit.
+  private Optional<String> admittedBy;
+
+  /// The permit of the next or present attempt.
+  private Optional<Permit> permit = Optional.empty();
+
+  // What earlier executions of the function have passed to the run. Each reports it only once.
+  private int published;
+  private int offered;
+
+  /// How many cancellations the function had got when the run has last asked its [Children].
+  int askedChildrenAt = -1;
+
+  /// See [Lineage#undone()].
+  Map<String, Lineage.Undone> undone = Map.of();
+
+  /// What has to happen when the function has left its [OuterTransaction]. It takes what the
+  /// function has thrown.
+  private @Nullable Consumer<Throwable> outside;
+
+  /// The context of a [DryRun], which has no runner and no keeper.
+  RunContext(RunStart start, Run run, Cancels cancel) {
+    this(start, run, null, null);
+    this.cancel = cancel;
+  }
+
+  RunContext(
+      RunStart start,
+      Run run,
+      @Nullable Mailbox<Run.Signal> mailbox,
+      @Nullable Context<Run.Signal> ctx) {
+    this.run = run;
+    this.runs = start.runs();
+    this.self = start.self();
+    this.lineage = start.progress().parts().lineage();
+    this.admittedBy = start.progress().parts().permit().map(Permit::limit);
+    this.tied = start.progress().tiedUndos();
+    this.mailbox = mailbox;
+    this.ctx = ctx;
+    this.journal = new ArrayList<>(start.journal());
+    this.pending = start.progress().pending();
+    long calls = Entry.callsIn(journal);
+    this.isAnnounced = !start.progress().saysNotBegun(calls);
+    this.begun =
+        start.progress().frontierAt(calls).call().filter(_ -> run.next() == Frontier.Next.BEGUN);
+  }
+
+  /// {@return the journal for one execution of the function, from its beginning}
+  ///
+  /// @param id see [Workflow#id()]
+  Replay replay(String id) {
+    inbox = new Inbox();
+    journal.forEach(inbox::add);
+    return new Replay(id, lineage, journal, pending).after(begun);
+  }
+
+  boolean isDry() {
+    return ctx == null;
+  }
+
+  Inbox inbox() {
+    return inbox;
+  }
+
+  /// {@return the number of entries in the journal}
+  int size() {
+    return journal.size();
+  }
+
+  Cancels cancel() {
+    return cancel;
+  }
+
+  boolean has(Encoded note) {
+    return inbox.hasNote(note);
+  }
+
+  /// {@return the children that have refused the cancellation before the undos}
+  List<String> refusingChildren() {
+    return journal.stream()
+        .dropWhile(it -> it.call().kind() != Call.Kind.THROW)
+        .filter(it -> it.value().is(Encoded.TOO_LATE))
+        .map(it -> it.call().name())
+        .toList();
+  }
+
+  /// Adds a result. It shares a commit with whatever the function does next.
+  void add(Entry entry) {
+    run.add(entry);
+    journal.add(entry);
+    if (entry.isNote() || entry.call().kind() == Call.Kind.THROW) {
+      inbox.add(entry);
+    }
+    if (entry.call().kind().isOfFunction()) {
+      pending = Optional.empty();
+      begun = Optional.empty();
+      cancel = cancel.forced(false);
+    }
+  }
+
+  /// @param number counts the calls of `progress` in one execution
+  void publish(int number, Encoded progress) {
+    if (number > published) {
+      published = number;
+      run.publish(progress);
+    }
+  }
+
+  void offer(int branch, ParallelCode code) {
+    if (branch > offered) {
+      offered = branch;
+      run.offer(branch, code);
+    }
+  }
+
+  // --- permits
+
+  /// Whether the whole workflow has a permit of a limit.
+  boolean holds(LimitUse limit) {
+    return admittedBy.equals(Optional.of(limit.name()));
+  }
+
+  /// Makes the workflow stuck if its limit has a bound that the system would ignore.
+  void requireDeclared(LimitUse limit, String what) {
+    LimitRules declared = converted(() -> LimitActor.declaredRules(self.system(), limit.name()));
+    if (!declared.implies(limit.rules())) {
+      throw fault(
+          new IllegalArgumentException(
+              "The limit \"%s\" of %s has the bounds \"%s\", but only those in withTypes count: \"%s\". Declare the bounds there, or use a limit with another name"
+                  .formatted(limit.name(), what, limit.rules(), declared)));
+    }
+  }
+
+  /// Returns when the next attempt has its permit. If it has to wait, the run ends.
+  void acquire(LimitUse limit, Pending step, Duration timeout) {
+    if (holds(limit)) {
+      throw fault(
+          new IllegalArgumentException(
+              "The %s has the limit \"%s\" of its own workflow, and could wait for ever. Give it another limit"
+                  .formatted(step.toCall(), limit.name())));
+    }
+    if (permit.isEmpty()) {
+      String what = "the " + step.toCall();
+      outsideTransaction(
+          () -> {
+            permit =
+                Optional.of(
+                    request(limit, step.key(), Optional.of(Durations.bounded(timeout)), what));
+            runs.attempts.add(permit.get());
+          });
+    }
+  }
+
+  /// @param timeout the time limit of the attempt; empty for a whole workflow
+  Permit request(LimitUse limit, String ticket, Optional<Duration> timeout, String what) {
+    run.ticket = Optional.of(ticket);
+    return converted(() -> new LimitClient(self).acquire(limit, ticket, timeout))
+        .orElseThrow(
+            () ->
+                stopWith(
+                    new Report.Queued(
+                        new Permit.Queue(ticket, limit.wanted()),
+                        new Activity.AwaitingPermit(limit.name(), what))));
+  }
+
+  /// Gives back the permit of an attempt, if there is one.
+  void release() {
+    permit.ifPresent(
+        held -> {
+          run.ticket = Optional.empty();
+          runs.attempts.remove(held);
+          if (isInterrupted()) { // a killed actor cannot send
+            Thread _ = Thread.ofVirtual().start(() -> new LimitClient(self).release(held));
+          } else {
+            new LimitClient(self).release(held);
+          }
+        });
+    permit = Optional.empty();
+  }
+
+  // --- reports
+
+  /// Waits until all results are stored.
+  void flush() {
+    if (run.hasNews()) {
+      report(new Report.Stepped(Optional.empty()));
+    }
+  }
+
+  /// As [#flush()], and the store then knows that a step may have begun. If it knows that
+  /// already, the name of the step gets no commit of its own.
+  void announce(Call step) {
+    if (run.hasNews() || !isAnnounced) {
+      report(new Report.Stepped(Optional.of(step)));
+    }
+  }
+
+  /// Returns when the keeper has stored a report, and lets the function go on.
+  void report(Report report) {
+    outsideTransaction(() -> exchange(report));
+  }
+
+  /// Waits without holding a transaction of the program open: the store may need its connection.
+  /// After such a transaction, the function is executed again.
+  void outsideTransaction(Runnable wait) {
+    if (OuterTransaction.isActive()) {
+      outside = _ -> wait.run();
+      throw new Unwind();
+    }
+    wait.run();
+  }
+
+  /// As [#report], for a caller outside of the function.
+  void exchange(Report report) {
+    requireRunning();
+    boolean _ = Thread.interrupted(); // a step may have left it; the mailbox notices a kill anyway
+    run.leave(report);
+    if (report instanceof Report.Waiting waiting) {
+      pending = Optional.of(waiting.pending());
+    } else if (report instanceof Report.Admitted(Permit whole)) {
+      admittedBy = Optional.of(whole.limit());
+    } else {
+      isAnnounced = true;
+    }
+    awaitKeeper();
+  }
+
+  /// Waits until the keeper has stored all reports, or the beginning of the run.
+  void awaitKeeper() {
+    Objects.requireNonNull(mailbox);
+    try {
+      Optional<Run.Signal> signal;
+      do {
+        run.remind();
+        signal = mailbox.poll(REMIND_AFTER);
+        if (signal.isEmpty() && (run.isDismissed || run.ended.isDone())) {
+          throw stop();
+        }
+      } while (signal.isEmpty());
+      signal.get().arrivals().forEach(inbox::add);
+      journal.addAll(signal.get().arrivals());
+      cancel = signal.get().cancel();
+      var _ = mailbox.poll(Duration.ZERO); // or an interrupt would make the signal a dead letter
+    } catch (TalmaException stopped) {
+      throw stop();
+    }
+  }
+
+  /// {@return the result of a conversion} Waits through an outage of the store. After any other
+  /// exception, the workflow is stuck.
+  <T> T converted(Supplier<T> conversion) {
+    while (true) {
+      try {
+        return conversion.get();
+      } catch (StoreException outage) {
+        if (isDry()) {
+          throw fault(outage);
+        }
+        requireRunning();
+        boolean _ = Thread.interrupted();
+        LockSupport.parkNanos(PAUSE.toNanos());
+      } catch (RuntimeException refused) {
+        throw fault(refused);
+      }
+    }
+  }
+
+  // --- a transaction around the function
+
+  /// Leaves the function so that its transaction commits. {@return nothing}
+  ///
+  /// @param then takes what the function has thrown
+  Error commitThen(Consumer<Throwable> then) {
+    outside = then;
+    throw OuterTransaction.<RuntimeException>commit();
+  }
+
+  /// Does the work for which the function has left its transaction.
+  ///
+  /// @return false if the function has ended for another reason
+  boolean goesOn(Throwable thrown) {
+    Consumer<Throwable> work = outside;
+    outside = null;
+    if (work == null || isStopped || fault.get() != null) {
+      return false;
+    }
+    work.accept(thrown);
+    return true;
+  }
+
+  // --- the end of the run
+
+  /// Ends the run without a report. {@return the error to throw}
+  Unwind stop() {
+    isStopped = true;
+    return new Unwind();
+  }
+
+  /// Ends the run with a report. {@return the error to throw}
+  Unwind stopWith(Report report) {
+    run.leave(report);
+    return stop();
+  }
+
+  /// Whether Talma has unwound the function for another reason than a fault.
+  boolean isUnwinding() {
+    return isStopped || outside != null || isInterrupted();
+  }
+
+  /// Whether a shutdown or a move ends this run. An exception may then be caused by that.
+  boolean isStopping() {
+    return isStopped || isInterrupted() || run.isStopping() || runs.isDraining();
+  }
+
+  /// Whether Talma has interrupted this thread, or is about to. The [Run] and the runtime both set
+  /// their mark before the interrupt, so code that has noticed the interrupt cannot hide it.
+  private boolean isInterrupted() {
+    if (ctx == null) {
+      return false;
+    }
+    try {
+      var _ = ctx.sender(); // a killed actor can make no call of its context
+      return run.isCutOff();
+    } catch (ActorStoppingException _) {
+      return true;
+    }
+  }
+
+  void requireRunning() {
+    if (isStopping()) {
+      throw stop();
+    }
+  }
+
+  /// Makes the workflow stuck, even if its code catches the error. {@return the error to throw}
+  Unwind fault(Throwable cause) {
+    boolean _ = fault.compareAndSet(null, cause);
+    return new Unwind();
+  }
+
+  Optional<Throwable> fault() {
+    return Optional.ofNullable(fault.get());
+  }
+
+  /// Lets the undos of a cancelled workflow run in spite of its fault.
+  void forgetFault() {
+    fault.set(null);
+  }
+
+  /// Refuses to go on after an interrupt of Talma, and after the function was unwound, for example
+  /// in a `finally` block.
+  void requireLive() {
+    if (isUnwinding() || fault.get() != null) {
+      throw new Unwind();
+    }
+  }
+}

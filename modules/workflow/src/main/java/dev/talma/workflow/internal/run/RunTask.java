@@ -1,0 +1,49 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Context;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.spi.BehaviourContext;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.WorkflowRef;
+
+/// The work of one run: the function, or an attempt of a parallel step.
+interface RunTask {
+  void run(RunContext context, Instruments instruments) throws Throwable;
+
+  /// Runs the function or a parallel step, as soon as the keeper has stored the begin of the run.
+  static void perform(RunStart start, RunContext context, Context<Run.Signal> ctx, RunTask task) {
+    WorkflowRef<?, ?> self = start.self();
+    try {
+      context.awaitKeeper();
+      task.run(
+          context,
+          new Instruments(
+              BehaviourContext.of(ctx), self.type().name(), self.name(), start.progress().trace()));
+    } catch (Throwable thrown) {
+      if (!context.isStopping()) {
+        stuck(start, context.run, context.fault().orElse(thrown));
+      }
+    } finally {
+      context.release();
+      context.run.end();
+    }
+  }
+
+  static boolean isChange(Throwable cause) {
+    return cause instanceof Replay.MismatchException || cause instanceof UnreadableStateException;
+  }
+
+  private static void stuck(RunStart start, Run run, Throwable cause) {
+    Failure failure = Failure.of(cause);
+    String detail = isChange(cause) ? failure.message() : failure.toString();
+    run.leave(
+        new Report.Stuck(
+            detail, isChange(cause) ? "changed code" : cause.getClass().getSimpleName(), failure));
+    if (start.runs().showsStuck(start.progress().phase() != Phase.STUCK)) {
+      throw ApiAccess.get().stuck(start.self(), detail, cause);
+    }
+  }
+}

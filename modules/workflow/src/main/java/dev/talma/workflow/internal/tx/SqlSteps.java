@@ -1,0 +1,91 @@
+package dev.talma.workflow.internal.tx;
+
+import dev.talma.durable.OwnTransaction;
+import dev.talma.durable.ValueCodec;
+import dev.talma.jdbc.RecordTable;
+import dev.talma.workflow.internal.type.Codecs;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/// Runs the SQL of a step once. The transaction of that SQL also stores the key and the result of
+/// the step, in the table `talma_step` of the same database.
+public final class SqlSteps {
+  private SqlSteps() {}
+
+  /// {@return the result of the code, or that of an earlier attempt}
+  ///
+  /// @param manager runs the transaction of the code
+  public static <T> T once(
+      OwnTransaction.Manager manager,
+      DataSource source,
+      String key,
+      ValueCodec<T> codec,
+      OwnTransaction.Work<T> code)
+      throws Exception {
+    Optional<T> earlier = find(manager, source, key, codec);
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
+    return OwnTransaction.run(
+        manager,
+        source,
+        connection -> {
+          // First, so that an attempt that runs at the same time waits here, and then fails.
+          write(connection, "insert into talma_step (id, done) values (?, current_timestamp)", key);
+          T result = code.run(connection);
+          if (result == null) {
+            throw new IllegalArgumentException(
+                "The code has returned null. Return a value, such as Done.DONE");
+          }
+          String json = Codecs.checked(result.getClass().getName(), codec.write(result)).json();
+          write(connection, "update talma_step set result = ? where id = ?", json, key);
+          return result;
+        });
+  }
+
+  /// {@return the result of a committed attempt; empty if there is none}
+  public static <T> Optional<T> find(
+      OwnTransaction.Manager manager, DataSource source, String key, ValueCodec<T> codec)
+      throws Exception {
+    return RecordTable.STEP
+        .read(manager, source, connection -> resultOf(connection, key))
+        .map(codec::read);
+  }
+
+  private static Optional<String> resultOf(Connection connection, String key) throws SQLException {
+    try (PreparedStatement select =
+        connection.prepareStatement("select result from talma_step where id = ?")) {
+      select.setString(1, key);
+      try (ResultSet row = select.executeQuery()) {
+        if (!row.next()) {
+          return Optional.empty();
+        }
+        String result = row.getString(1);
+        if (result == null) {
+          throw new IllegalStateException(
+              "An earlier attempt has committed a part of its SQL, as MariaDB does before it changes a table. Undo that part, and delete the row %s of talma_step"
+                  .formatted(key));
+        }
+        return Optional.of(result);
+      }
+    }
+  }
+
+  private static void write(Connection connection, String sql, String... parameters)
+      throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setString(i + 1, parameters[i]);
+      }
+      if (statement.executeUpdate() != 1) {
+        throw new SQLException(
+            "The transaction of the step was rolled back, as after a deadlock. Do not catch errors of SQL in its code",
+            "40000");
+      }
+    }
+  }
+}

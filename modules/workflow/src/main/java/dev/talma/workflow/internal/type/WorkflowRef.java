@@ -1,0 +1,140 @@
+package dev.talma.workflow.internal.type;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
+import dev.talma.ExitReason;
+import dev.talma.NoProcessException;
+import dev.talma.NodeLostException;
+import dev.talma.Request;
+import dev.talma.TargetStoppedException;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueType;
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/// One workflow of a system: the content of a [WorkflowHandle].
+///
+/// *Threading*: any thread.
+///
+/// @param <I> the type of the input
+/// @param <R> the type of the result
+public record WorkflowRef<I, R>(
+    Definition<I, R> type, ActorSystem system, String name, Codecs codecs) {
+  /// The pause before a request is repeated.
+  public static final Duration PAUSE = Duration.ofMillis(20);
+
+  public ActorId id() {
+    return new ActorId(type.name(), name);
+  }
+
+  /// This record keeps no reference, because a reference keeps its last actor in memory.
+  public ActorRef<Command> actor() {
+    return system.actor(type.actors(), name);
+  }
+
+  /// {@return the actor of another workflow}
+  ///
+  /// @param workflow the text of its handle
+  @SuppressWarnings("unchecked") // all workflows have this protocol
+  public ActorRef<Command> actorOf(String workflow) {
+    String[] parts = workflow.split(":", 2);
+    return (ActorRef<Command>) codecs.storage().references().refer(new ActorId(parts[0], parts[1]));
+  }
+
+  public <T> T ask(Request<Command, T> request, String what) {
+    try {
+      return ask(request, system.settings().askTimeout());
+    } catch (AskTimeoutException late) {
+      throw timedOut(
+          "has not confirmed " + what + " in time. Check the store, and repeat the call", late);
+    }
+  }
+
+  public AskTimeoutException timedOut(String text, AskTimeoutException cause) {
+    var explained = new AskTimeoutException("The workflow " + this + " " + text);
+    explained.addSuppressed(cause);
+    return explained;
+  }
+
+  /// Repeats the request if the workflow's actor has ended before its reply.
+  public <T> T ask(Request<Command, T> request, Duration timeout) {
+    long begin = System.nanoTime();
+    Duration left = timeout;
+    while (true) {
+      try {
+        return actor().ask(request, left);
+      } catch (AskException failure) {
+        left = timeout.minusNanos(System.nanoTime() - begin).minus(PAUSE);
+        if (!isWorthAnotherTry(failure) || !left.isPositive() || codecs.storage().isClosing()) {
+          throw failure;
+        }
+        LockSupport.parkNanos(PAUSE.toNanos()); // an interrupt ends the next ask
+      }
+    }
+  }
+
+  private static boolean isWorthAnotherTry(AskException failure) {
+    return switch (failure) {
+      case NodeLostException _ -> true;
+      case TargetStoppedException stopped -> !(stopped.reason() instanceof ExitReason.Crashed);
+      case NoProcessException none -> !(none.reason() instanceof ExitReason.Crashed);
+      default -> false;
+    };
+  }
+
+  public <M> Encoded encoded(Class<M> declared, Object message) {
+    return codecs.write(ValueType.of(declared), Codecs.boxed(declared).cast(message));
+  }
+
+  /// {@return the refusal}
+  ///
+  /// @param id see [Command.Start#id()]
+  public Optional<String> tryStart(I input, Optional<String> id) {
+    return ask(new Command.Start(encodedInput(input), id), "its start").refusal();
+  }
+
+  public Encoded encodedInput(I input) {
+    return encodedInput(
+        input,
+        () -> {
+          var _ = codecs.of(type.result()); // before the workflow has an effect
+          return codecs.write(type.input(), input);
+        });
+  }
+
+  public Encoded encodedInput(I input, Supplier<Encoded> encode) {
+    Objects.requireNonNull(input, "input");
+    try {
+      return encode.get();
+    } catch (IllegalArgumentException unstorable) {
+      throw new IllegalArgumentException(
+          "The workflow " + this + " was not started. " + unstorable.getMessage(), unstorable);
+    }
+  }
+
+  /// Equal inputs can have different texts, for example by the order of a set.
+  public boolean isSameInput(Encoded first, Encoded second) {
+    try {
+      return first.equals(second)
+          || Objects.deepEquals(
+              codecs.read(type.input(), first), codecs.read(type.input(), second));
+    } catch (UnreadableStateException _) {
+      return false;
+    }
+  }
+
+  @Override
+  public String toString() {
+    return type.name() + ":" + PlainText.of(name);
+  }
+}
