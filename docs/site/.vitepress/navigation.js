@@ -12,6 +12,7 @@ const PARTS = {
     'Spring Boot': 'docs/manual/spring-boot.md',
     'A sample service': 'docs/manual/sample.md',
     'Queries, transactions, events': 'docs/manual/data.md',
+    'Large actors: rows': 'docs/manual/rows.md',
     'Streams and topics': 'docs/manual/streams.md',
     'OTP behaviours': 'docs/manual/otp.md',
     Recipes: 'docs/manual/recipes.md',

@@ -7,6 +7,7 @@ import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
 import dev.talma.benchmarks.durable.InPlaceProbe;
 import dev.talma.benchmarks.durable.RehearsalProbe;
+import dev.talma.benchmarks.durable.RowsProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,33 @@ final class DataRows {
   private DataRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(events(), inPlace(), find(), rehearsal());
+    return Stream.of(events(), inPlace(), find(), rehearsal(), rows());
+  }
+
+  private static Row rows() {
+    String name = "durable-rows";
+    var job =
+        new Job.Probe(
+            RowsProbe.class.getName(),
+            List.of(),
+            List.of("-Xms256m", "-Xmx256m"),
+            Duration.ofMinutes(6));
+    var target = new Target.AtMost(3);
+    return new Row(
+        name,
+        "CPU time of a change of one row among 10,000 and among a million, with 256 MB, on PostgreSQL",
+        Row.Group.DURABLE,
+        Row.Processes.ONE,
+        List.of(
+            DurableRows.line(name, job, "one", "one row of 10,000, one caller", "µs"),
+            DurableRows.line(name, job, "one-cost", "  in small changes", "x")
+                .target(EVENTS, target),
+            DurableRows.line(name, job, "million", "one row of a million, one caller", "µs"),
+            DurableRows.line(name, job, "million-cost", "  in small changes", "x")
+                .target(EVENTS, target),
+            DurableRows.line(name, job, "many", "one row of 10,000, 100 actors and callers", "µs"),
+            DurableRows.line(name, job, "many-cost", "  in small changes", "x")
+                .target(EVENTS, target)));
   }
 
   private static Row events() {

@@ -3,6 +3,7 @@ package dev.talma;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
 import dev.talma.durable.Retries;
+import dev.talma.durable.Rows;
 import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
@@ -289,6 +290,27 @@ public final class ActorType<M> {
                 Stream.<Index<?>>concat(copy.indexes.stream(), Stream.of(index)).toList());
   }
 
+  /// {@return the [stored maps][#withRows] of the type; none by default}
+  public List<Rows<?>> rows() {
+    return options.rows;
+  }
+
+  /// {@return a copy of this type whose actors have one more [stored map][Context#rows]} Use it for
+  /// a collection that would make the state large.
+  ///
+  /// @param rows declares the map
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  /// @throws IllegalArgumentException if the type has rows with this name
+  public ActorType<M> withRows(Rows<?> rows) {
+    Objects.requireNonNull(rows, "rows");
+    requireDurable("rows", "withRows");
+    if (options.rows.stream().anyMatch(each -> each.name().equals(rows.name()))) {
+      throw new IllegalArgumentException("The type " + name + " has the " + rows + " already");
+    }
+    return with(
+        copy -> copy.rows = Stream.<Rows<?>>concat(copy.rows.stream(), Stream.of(rows)).toList());
+  }
+
   /// {@return the class of the events that the actors emit; empty by default}
   public Optional<Class<?>> events() {
     return options.events;
@@ -428,6 +450,7 @@ public final class ActorType<M> {
     private Optional<Function<ActorSystem, Companion>> companion = Optional.empty();
     private Optional<Runnable> startCheck = Optional.empty();
     private List<Index<?>> indexes = List.of();
+    private List<Rows<?>> rows = List.of();
     private Optional<Class<?>> events = Optional.empty();
     private Optional<Duration> eventRetention = Optional.empty();
     private Optional<Type> stateType = Optional.empty();
@@ -448,6 +471,7 @@ public final class ActorType<M> {
       companion = from.companion;
       startCheck = from.startCheck;
       indexes = from.indexes;
+      rows = from.rows;
       events = from.events;
       eventRetention = from.eventRetention;
       stateType = from.stateType;

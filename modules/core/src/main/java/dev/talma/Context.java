@@ -1,6 +1,8 @@
 package dev.talma;
 
 import dev.talma.durable.Journal;
+import dev.talma.durable.Rows;
+import dev.talma.durable.StoredMap;
 import dev.talma.internal.Protocols;
 import dev.talma.spi.Schedule;
 import java.time.Duration;
@@ -235,7 +237,7 @@ public interface Context<M> extends ActorOwner {
   /// Deletes the stored state of this actor as soon as the actor has handled the current message.
   /// After this call, end the actor, or let it continue with a fresh state. The next actor with
   /// this name begins without a saved state. The [reminders][#remind(String, Duration, Object)] of
-  /// the actor are not deleted.
+  /// the actor are not deleted. Its [rows][#rows] are.
   ///
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
   void deleteState();
@@ -255,6 +257,16 @@ public interface Context<M> extends ActorOwner {
   ///   [journal][ActorType#withJournal()]
   default Journal journal() {
     throw new UnsupportedOperationException(getClass().getName() + " has no journal");
+  }
+
+  /// {@return a stored map of this durable actor} The call reads nothing, and the actor may keep the
+  /// result.
+  ///
+  /// @param rows declares the map
+  /// @param <V> the type of the values
+  /// @throws IllegalStateException if the type of this actor lacks [these rows][ActorType#withRows]
+  default <V> StoredMap<V> rows(Rows<V> rows) {
+    throw new UnsupportedOperationException(getClass().getName() + " has no rows");
   }
 
   /// Stores an event together with the state of the present step, or not at all. Projections and

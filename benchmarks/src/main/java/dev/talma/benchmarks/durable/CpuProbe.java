@@ -113,7 +113,7 @@ public final class CpuProbe {
   }
 
   /// {@return the CPU time of a process; 0 if it has ended}
-  private static long micros(ProcessHandle process) {
+  static long micros(ProcessHandle process) {
     return process.info().totalCpuDuration().map(TimeUnit.MICROSECONDS::convert).orElse(0L);
   }
 }

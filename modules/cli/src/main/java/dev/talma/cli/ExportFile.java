@@ -3,6 +3,7 @@ package dev.talma.cli;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredTimer;
 import java.io.IOException;
@@ -32,7 +33,7 @@ final class ExportFile {
     put("name", actor.name());
   }
 
-  /// {@return the state, the reminders and the journal of an actor at one instant}
+  /// {@return the state, the reminders, the journal and the rows of an actor at one instant}
   static ExportFile of(StoreAdmin store, ActorId actor) {
     for (int i = 0; i < ATTEMPTS; i++) {
       var file = new ExportFile(actor);
@@ -46,7 +47,8 @@ final class ExportFile {
         }
         page = store.entries(actor, page.getLast().number(), PAGE);
       }
-      if (!file.hasJournal()
+      file.putRows(store, actor);
+      if (!file.hasPages()
           || store.read(actor).map(Loaded::revision).equals(data.map(Loaded::revision))) {
         return file;
       }
@@ -55,8 +57,22 @@ final class ExportFile {
         actor + " changes faster than it can be read. Try again when it waits");
   }
 
-  private boolean hasJournal() {
-    return lines.getLast().startsWith("entry.");
+  private boolean hasPages() {
+    return lines.getLast().startsWith("entry.") || lines.getLast().startsWith("row.");
+  }
+
+  private void putRows(StoreAdmin store, ActorId actor) {
+    int number = 0;
+    List<RowStore.Row> page = store.rows(new RowStore.Key(actor, "", ""), PAGE);
+    while (!page.isEmpty()) {
+      for (RowStore.Row row : page) {
+        number++;
+        put("row." + number + ".map", row.map());
+        put("row." + number + ".key", row.key());
+        put("row." + number + ".value", row.json());
+      }
+      page = store.rows(new RowStore.Key(actor, page.getLast().map(), page.getLast().key()), PAGE);
+    }
   }
 
   private void putData(Loaded data) {

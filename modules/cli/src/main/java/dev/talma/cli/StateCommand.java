@@ -3,9 +3,11 @@ package dev.talma.cli;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
+import dev.talma.observer.stored.StoredMaps;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -69,7 +71,9 @@ final class StateCommand {
     }
   }
 
-  @Command(description = "Shows the state, the reminders and the unconfirmed messages of an actor.")
+  @Command(
+      description =
+          "Shows the state, the maps, the reminders and the unconfirmed messages of an actor.")
   void show(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -87,8 +91,43 @@ final class StateCommand {
               .and("name", name)
               .and("revision", data.revision())
               .and("state", data.state().map(Fields.Json::new))
+              .and("rows", StoredMaps.names(store, actor))
               .and("reminders", data.timers().stream().map(it -> with(it, new Fields())).toList())
               .and("outbox", data.outbox().stream().map(StateCommand::fields).toList()));
+    }
+  }
+
+  @Command(description = "Lists the rows in a stored map of an actor.")
+  void rows(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "MAP") String map,
+      @Mixin Database database,
+      @Option(
+              names = "--after",
+              paramLabel = "KEY",
+              defaultValue = "",
+              description = "Begins after this key.")
+          String after,
+      @Mixin Limit limit,
+      @Mixin Output output) {
+    try (StoreAdmin store = database.open()) {
+      ActorId actor = new ActorId(type, name);
+      List<String> known = StoredMaps.names(store, actor);
+      if (!known.contains(map)) {
+        throw CommandFailure.notFound(
+            "%s has no rows in the map %s. Its maps with rows are %s".formatted(actor, map, known));
+      }
+      var place = new RowStore.Key(actor, map, after);
+      output.table(
+          limit
+              .read(n -> StoredMaps.page(store, place, n), output, "--after with the last key")
+              .stream()
+              .map(it -> new Fields().and("key", it.key()).and("value", new Fields.Json(it.json())))
+              .toList(),
+          "There are no further rows.",
+          "key",
+          "value");
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.talma.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.Actor;
 import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
@@ -18,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 class ExportTest {
   private static final String NAME = " o\\1=\né😀";
 
+  private static final Rows<Integer> SEEN = Rows.of("seen", Integer.class);
+
   @TempDir Path folder;
   private final List<String> effects = new CopyOnWriteArrayList<>();
+  private final List<Map<String, Integer>> seen = new CopyOnWriteArrayList<>();
   private volatile boolean isMended;
 
   private final WorkflowType<String, String> checkout =
@@ -68,11 +75,13 @@ class ExportTest {
   }
 
   private TestSystem start(Store store) {
+    return start(store, counter, checkout.actors());
+  }
+
+  private static TestSystem start(Store store, ActorType<?>... types) {
     return TestSystem.create(
         "shop",
-        test ->
-            test.withVirtualTime()
-                .withSystem(s -> s.withStore(store).withTypes(counter, checkout.actors())));
+        test -> test.withVirtualTime().withSystem(s -> s.withStore(store).withTypes(types)));
   }
 
   @Test
@@ -138,6 +147,52 @@ class ExportTest {
     try (var system = start(new MemoryStore())) {
       work.run(system);
       assertEquals(List.of("handled at 41"), effects);
+    }
+  }
+
+  @Test
+  void rowsAreListedAndExportedWithTheirActor() {
+    Path database = folder.resolve("shop.db");
+    Path file = folder.resolve("parked.talma");
+    ActorType<Integer> type =
+        ActorType.of("shelf", Integer.class, () -> Actor.<Integer>handler(() -> this::see))
+            .withState(Integer.class)
+            .durable()
+            .withRows(SEEN);
+    try (var system = start(Stores.sqlite(database), type)) {
+      system.crashes().tolerateAll();
+      system.actor(type, "s").send(41);
+      system.actor(type, "s").send(42);
+      system.await(
+          "it is parked",
+          () -> {
+            system.advance(Duration.ofSeconds(5));
+            return system.parkedWork().count() == 1;
+          });
+      String id = system.parkedWork().list(1).getFirst().id();
+      Run.of("parked", "export", id, file, "--sqlite", database).prints();
+    }
+    Run.of("state", "show", "shelf", "s", "--sqlite", database).prints("rows:", "seen");
+    String page =
+        Run.of("state", "rows", "shelf", "s", "seen", "--after", NAME + 41, "--sqlite", database)
+            .prints("42");
+    assertFalse(page.contains("41"), page);
+    Run.of("state", "rows", "shelf", "s", "typo", "--sqlite", database).fails(3, "[seen]");
+
+    isMended = true;
+    try (var system = start(new MemoryStore(), type)) {
+      ExportedWork.read(file).run(system);
+      assertEquals(List.of(Map.of(NAME + 41, 41, NAME + 42, 42)), seen);
+    }
+  }
+
+  private void see(int number, Context<Integer> ctx) {
+    if (number > 0) {
+      ctx.rows(SEEN).put(NAME + number, number);
+      ctx.remind("later", Duration.ofSeconds(1), -1);
+    } else {
+      failUnlessMended("not yet");
+      seen.add(ctx.rows(SEEN).after("", 10));
     }
   }
 

@@ -333,6 +333,24 @@ public interface Store extends AutoCloseable {
     throw needsFormat(4);
   }
 
+  /// {@return the stored maps of this store; empty by default} Without them, a system refuses each
+  /// type [with rows][ActorType#withRows]. With them, the store also implements [#commit(List,
+  /// List, List)]. This method must not wait.
+  default Optional<RowStore> rows() {
+    return Optional.empty();
+  }
+
+  /// As [#commit(List, List)], and stores the rows of each change together with the change.
+  ///
+  /// @param changes the changes
+  /// @param remarks the remarks of each change, in the same order
+  /// @param rows the changed maps of each change, in the same order
+  /// @return the outcome of each change, in the order of the argument
+  default List<Outcome> commit(
+      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
+    throw new UnsupportedOperationException("The store " + this + " keeps no rows");
+  }
+
   private UnsupportedOperationException needsFormat(int format) {
     return new UnsupportedOperationException(
         "The store " + this + " does not implement this method of format " + format);

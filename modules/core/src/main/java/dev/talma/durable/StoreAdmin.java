@@ -50,6 +50,15 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param limit the greatest number of entries
   List<JournalEntry> entries(ActorId actor, long after, int limit);
 
+  /// {@return a page of the [rows][StoredMap] of an actor, sorted by map and key} By default, there
+  /// are none.
+  ///
+  /// @param after the actor; the page begins after this map and key, which may be empty texts
+  /// @param limit the greatest number of rows
+  default List<RowStore.Row> rows(RowStore.Key after, int limit) {
+    return List.of();
+  }
+
   /// {@return the reminders of the actors that have to run first, sorted by their due times}
   ///
   /// @param limit the greatest number of reminders

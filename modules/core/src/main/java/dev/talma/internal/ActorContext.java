@@ -16,6 +16,8 @@ import dev.talma.Signal;
 import dev.talma.TalmaException;
 import dev.talma.TaskResult;
 import dev.talma.durable.Journal;
+import dev.talma.durable.Rows;
+import dev.talma.durable.StoredMap;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
@@ -246,7 +248,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public void deleteState() {
-    durable("Context.deleteState").data().state.delete();
+    durable("Context.deleteState").data().deleteState();
   }
 
   @Override
@@ -265,6 +267,14 @@ final class ActorContext<M> implements BehaviourContext<M> {
     DurableActor durable = durable("Context.journal");
     Journal _ = durable.data().journal();
     return new ActorJournal(cell, () -> durable.data().journal());
+  }
+
+  @Override
+  public <V> StoredMap<V> rows(Rows<V> rows) {
+    Objects.requireNonNull(rows, "rows");
+    DurableActor durable = durable("Context.rows");
+    StoredMap<V> _ = durable.data().rows(rows);
+    return new ActorMap<>(cell, () -> durable.data().rows(rows));
   }
 
   @Override

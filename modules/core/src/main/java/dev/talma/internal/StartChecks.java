@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ActorType;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Storage;
 import dev.talma.spi.ClassCheck;
 import java.lang.reflect.Type;
@@ -60,6 +61,13 @@ public final class StartChecks {
             "The system does not start, because a state cannot be stored. " + state.get());
       }
       unstorable(first.get());
+    }
+    for (Rows<?> rows : type.rows()) {
+      Optional<String> why = refusal(rows.values().type(), "the " + rows + of, true);
+      if (why.isPresent()) {
+        throw new IllegalArgumentException(
+            "The system does not start, because rows cannot be stored. " + why.get());
+      }
     }
     type.events().flatMap(it -> refusal(it, "an event" + of, true)).ifPresent(this::unstorable);
   }

@@ -1,6 +1,7 @@
 package dev.talma.observer;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.RowStore;
 import dev.talma.observer.stored.StoredLimit;
 import dev.talma.observer.stored.Timeline;
 import java.time.Instant;
@@ -237,13 +238,22 @@ sealed interface Reply {
   /// @param outbox how many messages still wait for their receivers
   /// @param workflow the workflow; empty for another actor
   /// @param failure why the data could not be read; empty if they were read
+  /// @param maps the stored maps that have rows; empty if the store or the node cannot list them
   record Stored(
       Optional<String> state,
       long revision,
       List<Alarm> reminders,
       int outbox,
       Optional<Workflow> workflow,
-      Optional<String> failure) {}
+      Optional<String> failure,
+      Optional<List<FirstRows>> maps) {}
+
+  /// The beginning of a stored map.
+  ///
+  /// @param map its name
+  /// @param rows its first rows, with the beginning of their values
+  /// @param hasMore whether it has further rows
+  record FirstRows(String map, List<RowStore.Row> rows, boolean hasMore) {}
 
   /// A workflow with its timeline.
   ///

@@ -6,6 +6,7 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
@@ -14,6 +15,7 @@ import dev.talma.durable.StoredTimer;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Stored;
 import dev.talma.observer.stored.StoredLimit;
+import dev.talma.observer.stored.StoredMaps;
 import dev.talma.observer.stored.Timeline;
 import dev.talma.observer.stored.WorkflowFilter;
 import dev.talma.spi.PlainText;
@@ -34,6 +36,7 @@ record StoreReader(ActorSystem system) {
   private static final int COUNTED = 10_000;
 
   private static final int REMINDERS = 20;
+  private static final int MAP_ROWS = 20;
   private static final int WORKFLOWS = 25;
   private static final int MOST_ROWS = 1_000;
   private static final int EVENTS = 500;
@@ -205,7 +208,8 @@ record StoreReader(ActorSystem system) {
   }
 
   private static Stored unreadable(String why) {
-    return new Stored(Optional.empty(), 0, List.of(), 0, Optional.empty(), Optional.of(why));
+    return new Stored(
+        Optional.empty(), 0, List.of(), 0, Optional.empty(), Optional.of(why), Optional.empty());
   }
 
   /// {@return the type and the name in the path of a named actor} A path contains some characters
@@ -243,7 +247,26 @@ record StoreReader(ActorSystem system) {
         data.timers().stream().map(this::reminder).toList(),
         data.outbox().size(),
         workflow,
-        Optional.empty());
+        Optional.empty(),
+        store
+            .admin()
+            .map(
+                admin ->
+                    StoredMaps.names(admin, actor).stream()
+                        .map(map -> firstRows(admin, actor, map))
+                        .toList()));
+  }
+
+  private static Reply.FirstRows firstRows(StoreAdmin admin, ActorId actor, String map) {
+    List<RowStore.Row> rows =
+        StoredMaps.page(admin, new RowStore.Key(actor, map, ""), MAP_ROWS + 1);
+    return new Reply.FirstRows(
+        map,
+        rows.stream()
+            .limit(MAP_ROWS)
+            .map(it -> new RowStore.Row(map, it.key(), Texts.cut(it.json(), SHORT)))
+            .toList(),
+        rows.size() > MAP_ROWS);
   }
 
   private static StoredWorkflow shortened(StoredWorkflow whole) {

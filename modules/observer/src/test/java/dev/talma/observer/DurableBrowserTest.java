@@ -14,6 +14,7 @@ import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.durable.Retries;
+import dev.talma.durable.Rows;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -55,12 +56,15 @@ class DurableBrowserTest extends OperatorDesk {
     record Remind() implements Payment {}
   }
 
+  private static final Rows<String> LINES = Rows.of("lines", String.class);
+
   private final AtomicBoolean isBankDown = new AtomicBoolean(true);
 
   private final ActorType<Payment> payments =
       ActorType.of("payment", Payment.class, this::payment)
           .withState(Integer.class)
           .durable()
+          .withRows(LINES)
           .withRetries(new Retries(1, Backoff.standard()));
 
   private final WorkflowType<String, String> trips =
@@ -74,6 +78,7 @@ class DurableBrowserTest extends OperatorDesk {
               case Payment.Place place -> {
                 ctx.remind("charge", Duration.ZERO, new Payment.Charge(place.cents()));
                 ctx.remindEvery("receipt", Duration.ofDays(30), new Payment.Remind());
+                ctx.rows(LINES).put(HTML, "two tickets");
                 ctx.reply(place, paid);
                 yield paid;
               }
@@ -199,7 +204,7 @@ class DurableBrowserTest extends OperatorDesk {
   private void showsActor(String link) throws IOException {
     Await.until(link + " has details", SOON, () -> !all(browser, ".details > div").isEmpty());
     if (link.endsWith("payment%3A1003")) {
-      shows(".details", "idle", "Stored state", "500", "receipt");
+      shows(".details", "idle", "Stored state", "500", "receipt", "Rows of lines", "two tickets");
     } else if (link.endsWith("payment%3A4711")) {
       shows(".details", "Stored state", "Last crashes", "declined");
       picture("payment");

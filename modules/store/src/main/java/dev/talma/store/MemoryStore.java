@@ -13,6 +13,7 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
@@ -29,6 +30,7 @@ import dev.talma.store.internal.memory.MemoryErasure;
 import dev.talma.store.internal.memory.MemoryEvents;
 import dev.talma.store.internal.memory.MemoryInbox;
 import dev.talma.store.internal.memory.MemoryIndexes;
+import dev.talma.store.internal.memory.MemoryRowStore;
 import dev.talma.store.internal.memory.MemoryRows;
 import dev.talma.store.internal.sql.Limits;
 import dev.talma.store.internal.sql.Schemas;
@@ -72,6 +74,7 @@ public final class MemoryStore implements Store {
   private final MemoryIndexes indexes = new MemoryIndexes(this::call, entries, new HashSet<>());
   private final MemoryEvents events = new MemoryEvents(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
+  private final MemoryRowStore maps = new MemoryRowStore(this::call, entries, this::compared);
   private final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
   private long epoch;
   private int commits;
@@ -170,6 +173,7 @@ public final class MemoryStore implements Store {
 
   @Override
   public Translator translator(ActorType<?> type, References references) {
+    maps.learn(type);
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
 
@@ -209,7 +213,10 @@ public final class MemoryStore implements Store {
                 each -> {
                   MemoryRows entry = each.getValue();
                   boolean own =
-                      entry.state != null || !entry.timers.isEmpty() || !entry.replies.isEmpty();
+                      entry.state != null
+                          || !entry.timers.isEmpty()
+                          || !entry.replies.isEmpty()
+                          || !entry.maps.isEmpty();
                   return (own && each.getKey().type().equals(type))
                       || entry.outbox.values().stream()
                           .anyMatch(message -> message.target().type().equals(type));
@@ -235,11 +242,13 @@ public final class MemoryStore implements Store {
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     return call(
         () -> {
+          actors.forEach(maps::requireDeclared);
           List<Loaded> loaded = new ArrayList<>();
           for (ActorId actor : actors) {
             MemoryRows entry = entry(actor);
             entry.epoch = ++epoch;
             entry.keep(now);
+            boolean _ = entry.state == null && entry.maps.expire();
             loaded.add(entry.loaded(mostMessages));
           }
           return loaded;
@@ -309,11 +318,17 @@ public final class MemoryStore implements Store {
 
   @Override
   public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+    return commit(changes, remarks, Collections.nCopies(changes.size(), List.of()));
+  }
+
+  @Override
+  public List<Outcome> commit(
+      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
     return call(
         () -> {
           List<Outcome> outcomes =
               IntStream.range(0, changes.size())
-                  .mapToObj(i -> commit(changes.get(i), remarks.get(i)))
+                  .mapToObj(i -> commit(changes.get(i), remarks.get(i), rows.get(i)))
                   .toList();
           commits++;
           if (losesAnswer) {
@@ -325,7 +340,7 @@ public final class MemoryStore implements Store {
         });
   }
 
-  private Outcome commit(Change change, Remarks remarks) {
+  private Outcome commit(Change change, Remarks remarks, List<RowStore.Update> rows) {
     if (rejected.remove(change.actor())) {
       return new Outcome.Rejected(
           new IllegalArgumentException(
@@ -349,6 +364,7 @@ public final class MemoryStore implements Store {
       return new Outcome.NotOwner();
     }
     entry.apply(change, remarks);
+    entry.maps.apply(rows, entry.state != null);
     remarks.events().ifPresent(it -> events.apply(change.actor(), it));
     remarks.taken().forEach(inbox.messages::remove);
     remarks.endedFailures().forEach(failures::remove);
@@ -470,6 +486,11 @@ public final class MemoryStore implements Store {
   @Override
   public EventStore events() {
     return events;
+  }
+
+  @Override
+  public Optional<RowStore> rows() {
+    return Optional.of(maps);
   }
 
   @Override

@@ -31,7 +31,7 @@ import org.sqlite.SQLiteOpenMode;
 /// Checks, before a deploy, that new code fits the work in a database. A rehearsal
 ///
 /// - compares the classes with the stored schemas, also those of steps that no workflow has reached;
-/// - decodes each state, message, reminder, reply, event and parked item;
+/// - decodes each state, row, message, reminder, reply, event and parked item;
 /// - replays each open workflow up to its present place, and runs no step;
 /// - names stored work whose type or class the program no longer has;
 /// - counts the stored events that a new projection will apply.

@@ -43,7 +43,7 @@ public final class RehearsalReport {
   }
 
   /// {@return how much was checked, by kind} The kinds are `types`, `states`, `open workflows`,
-  /// `reminders`, `messages`, `parked items`, `replies` and `events`. A kind without rows is
+  /// `reminders`, `messages`, `parked items`, `replies`, `events` and `rows`. A kind without rows is
   /// missing.
   public Map<String, Long> checked() {
     return checked;

@@ -22,7 +22,7 @@ import org.sqlite.SQLiteOpenMode;
 /// timers. The table `talma_message` contains the messages that their receivers have not yet
 /// confirmed. The table `talma_reply` contains the replies to recent requests. The table
 /// `talma_failure` contains failed and parked work. The table `talma_entry` contains the journals
-/// of workflows, and `talma_event` the events. If a name contains a backslash, the tables contain
+/// of workflows, `talma_event` the events, and `talma_row` the stored maps. If a name contains a backslash, the tables contain
 /// two backslashes in its place. To change a state by hand, stop its actor first, because a running
 /// actor overwrites the state.
 public final class Stores {

@@ -31,6 +31,8 @@ final class AgedData {
       insert into talma_message select 'account', name, 1, 'removed', name, past, '1' from names;
       insert into talma_failure select name, 'account', name, 'removed', name, null, 1, past, '1',
         'FAILING', 1, 0, gone, 'error' from names;
+      insert into talma_row select 'account', name, 'items', 'a', '1'::json from names union all
+        select 'account', 'large', 'items', name, '1' from names;
       insert into talma_index select 'account', name, 'status', 'closed' from names;
       insert into talma_indexed select 'account', name, 'status', 1 from names;
       with head as (select value from talma_mark where kind = 'head' and type = 'account'),

@@ -192,6 +192,9 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_failure");
     execute("drop table talma_migration");
     execute("drop table talma_entry");
+    execute("drop table talma_row");
+    execute("alter table talma_state drop column rows_epoch");
+    execute("alter table talma_state drop column rows_expire");
     execute("drop index talma_state_label");
     execute("alter table talma_state drop column label");
     execute("alter table talma_state drop column has_work");

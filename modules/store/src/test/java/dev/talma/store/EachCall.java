@@ -19,6 +19,8 @@ import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
+import dev.talma.durable.RowStore;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
@@ -40,6 +42,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -48,13 +51,15 @@ import javax.sql.DataSource;
 final class EachCall implements References {
   private static final Instant OLD = NOW.minus(Duration.ofDays(40));
   private static final int PAGE = 10;
-  private static final ActorType<String> TYPE =
+  private static final Rows<Integer> ITEMS = Rows.of("items", Integer.class);
+  static final ActorType<String> TYPE =
       ActorType.of(
               "account",
               String.class,
               () -> Actor.<String, Integer>stateful(() -> 0, (n, _, _) -> n))
           .withState(Integer.class)
-          .durable();
+          .durable()
+          .withRows(ITEMS);
 
   private final Set<String> uncalled = new TreeSet<>();
   private final DataSource source;
@@ -62,6 +67,7 @@ final class EachCall implements References {
   private final IndexStore indexes;
   private final EventStore events;
   private final InboxStore inbox;
+  private final RowStore rows;
   private final StoreAdmin admin;
 
   EachCall(Store real, DataSource source) {
@@ -70,6 +76,7 @@ final class EachCall implements References {
     this.indexes = noting(IndexStore.class, store.indexes());
     this.events = noting(EventStore.class, store.events());
     this.inbox = noting(InboxStore.class, store.inbox());
+    this.rows = noting(RowStore.class, store.rows().orElseThrow());
     this.admin = noting(StoreAdmin.class, store.admin().orElseThrow());
   }
 
@@ -105,6 +112,7 @@ final class EachCall implements References {
     read(actors, flows);
     index(actors.getFirst());
     events(actors);
+    rows(actors, named("account", -round, size));
     operate(actors.getFirst(), flows.getFirst());
     boolean _ = store.erase(actors.getFirst(), NOW);
     store.keep(actors, NOW);
@@ -253,6 +261,38 @@ final class EachCall implements References {
     var _ = events.readers("account");
     var _ = events.notes("account", "sales");
     var _ = events.deleteBefore("account", NOW.plusSeconds(1));
+  }
+
+  /// @param expiring get states and rows that the clean-up deletes
+  private void rows(List<ActorId> actors, List<ActorId> expiring) {
+    var _ = rows.translator(TYPE, ITEMS, this);
+    var put = new RowStore.Update("items", false, Map.of("a", "1", "b", "2"), Set.of());
+    update(actors, put, it -> it);
+    update(actors, new RowStore.Update("items", true, put.put(), Set.of()), it -> it);
+    update(actors, new RowStore.Update("items", false, Map.of(), Set.of("a")), it -> it);
+    update(expiring, put, it -> it.state("1").expires(OLD));
+    var _ = rows.get(actors.stream().map(it -> new RowStore.Key(it, "items", "b")).toList());
+    var large = new RowStore.Key(new ActorId("account", "large"), "items", "n0001000");
+    var _ = rows.get(List.of(large));
+    var _ = rows.page(large, Optional.empty(), PAGE);
+    var _ = rows.page(large, Optional.of("n0001005"), PAGE);
+    var _ = admin.rows(large, PAGE);
+    update(List.of(large.actor()), put, it -> it);
+  }
+
+  private void update(List<ActorId> actors, RowStore.Update update, UnaryOperator<Draft> more) {
+    List<Loaded> loaded = store.load(actors, NOW, PAGE);
+    int size = actors.size();
+    List<Change> changes =
+        IntStream.range(0, size)
+            .mapToObj(i -> more.apply(Draft.after(actors.get(i), loaded.get(i), 1)).change())
+            .toList();
+    assertEquals(
+        Collections.nCopies(size, StoreFixture.STORED),
+        store.commit(
+            changes,
+            Collections.nCopies(size, Remarks.none()),
+            Collections.nCopies(size, List.of(update))));
   }
 
   private void operate(ActorId actor, ActorId flow) {

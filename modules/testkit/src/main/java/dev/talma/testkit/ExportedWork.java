@@ -8,6 +8,7 @@ import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredTimer;
@@ -21,10 +22,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.stream.LongStream;
 
 /// A workflow or a parked message from production, as `talma-cli workflows export` or `talma-cli
@@ -108,7 +111,7 @@ public final class ExportedWork {
     }
   }
 
-  /// Puts the actor into the store with its state, reminders and journal, and starts it. A parked
+  /// Puts the actor into the store with its state, rows, reminders and journal, and starts it. A parked
   /// message is not sent. A workflow goes on, and *runs its further steps*, so give it fake
   /// services. If it is stuck, call `retry()` on its handle.
   ///
@@ -139,6 +142,7 @@ public final class ExportedWork {
           "The store has %s already. Run the export first, and on an empty store"
               .formatted(PlainText.of(actor.toString())));
     }
+    List<RowStore.Update> rows = rows(type);
     Loaded empty = store.load(List.of(actor), system.settings().timeSource().now()).getFirst();
     var change =
         new Change(
@@ -159,9 +163,11 @@ public final class ExportedWork {
     var journal =
         Optional.of(new JournalChange(false, journal(), optional("label"), false))
             .filter(_ -> type.hasJournal());
+    var remarks = List.of(new Remarks(List.of(), List.of(), Map.of(), journal));
     Store.Outcome outcome =
-        store
-            .commit(List.of(change), List.of(new Remarks(List.of(), List.of(), Map.of(), journal)))
+        (rows.isEmpty()
+                ? store.commit(List.of(change), remarks)
+                : store.commit(List.of(change), remarks, List.of(rows)))
             .getFirst();
     if (!(outcome instanceof Store.Outcome.Stored)) {
       throw new IllegalStateException("The store has refused the export " + file + ": " + outcome);
@@ -178,6 +184,27 @@ public final class ExportedWork {
                 new IllegalStateException(
                     "The export %s needs the type \"%s\". Name it in withTypes"
                         .formatted(file, PlainText.of(type))));
+  }
+
+  private List<RowStore.Update> rows(ActorType<?> type) {
+    Map<String, Map<String, String>> maps = new HashMap<>();
+    for (String line : fields.stringPropertyNames()) {
+      if (line.startsWith("row.") && line.endsWith(".map")) {
+        String prefix = line.substring(0, line.length() - "map".length());
+        maps.computeIfAbsent(field(line), _ -> new HashMap<>())
+            .put(field(prefix + "key"), field(prefix + "value"));
+      }
+    }
+    for (String map : maps.keySet()) {
+      if (type.rows().stream().noneMatch(it -> it.name().equals(map))) {
+        throw new IllegalStateException(
+            "The export %s has the rows \"%s\". Give them to withRows on the type \"%s\""
+                .formatted(file, PlainText.of(map), type.name()));
+      }
+    }
+    return maps.entrySet().stream()
+        .map(it -> new RowStore.Update(it.getKey(), false, it.getValue(), Set.of()))
+        .toList();
   }
 
   private List<JournalEntry> journal() {

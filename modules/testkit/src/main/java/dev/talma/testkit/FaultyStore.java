@@ -8,6 +8,7 @@ import dev.talma.durable.Change;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.IndexStore;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -87,6 +88,9 @@ final class FaultyStore implements InvocationHandler {
     Proxies.Call call = () -> Proxies.forward(proxy, real, method, arguments);
     if (PARTS.contains(method.getReturnType())) {
       return part(method.getReturnType(), Objects.requireNonNull(call.run()));
+    }
+    if (method.getName().equals("rows")) {
+      return real.rows().map(rows -> part(RowStore.class, rows));
     }
     if (arguments == null || method.getDeclaringClass() == Object.class) {
       return method.getName().equals("close") && !closesStore ? null : call.run();

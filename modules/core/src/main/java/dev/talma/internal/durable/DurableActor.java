@@ -240,7 +240,7 @@ public final class DurableActor implements Steps {
     return data != null
         && !isStarting
         && !isBusy()
-        && (!hasHandled || data.state.exists())
+        && (!hasHandled || data.isStored())
         && type.companion().isEmpty()
         && !type.alwaysRunning().contains(id.name());
   }
@@ -311,6 +311,9 @@ public final class DurableActor implements Steps {
 
   private void store(@Nullable Object present, List<Work> inHand, boolean isComplete) {
     boolean hasContent = data().endStep(outputs().step(), present, inHand, isComplete);
+    if (isComplete && !isStarting) {
+      data().releaseValues();
+    }
     if (hasHandled && present == null) {
       system.unsaved.handled(id, type, false);
     }

@@ -12,6 +12,7 @@ import dev.talma.internal.durable.actor.ReminderRetries;
 import dev.talma.internal.durable.actor.Reminders;
 import dev.talma.internal.durable.actor.Requests;
 import dev.talma.internal.durable.actor.StoredJournal;
+import dev.talma.internal.durable.actor.StoredRows;
 import dev.talma.internal.durable.actor.StoredState;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.delivery.Deduplicator;
@@ -86,7 +87,16 @@ final class Ownership implements Committer.Owner {
             type.hasJournal() ? new StoredJournal(id, reader, data.journal()) : null,
             data.events()
                 .map(it -> new EmittedEvents(id, type.events().orElseThrow(), self.time(), it))
-                .orElse(null));
+                .orElse(null),
+            type.rows().isEmpty()
+                ? null
+                : new StoredRows(
+                    id,
+                    type,
+                    state,
+                    committer.rows(),
+                    system.writer.rowTranslators(type),
+                    system.host.references()));
     committer.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     outbox.begin(committer, actor::courier);
     if (repairs.hasChange()) {

@@ -114,8 +114,19 @@ function state_(stored) {
     pre(null, text),
     p({ class: "soft" }, `After ${count(stored.revision, "change", "changes")}`, stored.outbox === 0 ? null : ` · ${count(stored.outbox, "message waits for its receiver", "messages wait for their receivers")}`),
     stored.reminders.length === 0 ? null : [h3(null, "Reminders"), alarms(stored.reminders)],
+    (stored.maps ?? []).map(firstRows),
   ];
 }
+
+/** @param {{ map: string, rows: { key: string, json: string }[], hasMore: boolean }} first the beginning of a stored map */
+const firstRows = ({ map, rows, hasMore }) => [
+  h3(null, `Rows of ${map}`),
+  list(
+    [["Key", "whole"], ["Value", "words"]],
+    rows.map((row) => ({ key: row.key, cells: [row.key, json(row.json)] })),
+  ),
+  hasMore ? p({ class: "soft" }, "These are the first rows. ", code(null, "talma-cli state rows"), " lists all.") : null,
+];
 
 const control = (act) =>
   part(

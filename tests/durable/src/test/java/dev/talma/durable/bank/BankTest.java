@@ -153,6 +153,7 @@ class BankTest {
           });
       Audit audit = audit();
       audit.check(parked);
+      checkStatements(audit);
       branches.wires.check(audit.booked(Transfer.Way.WORKFLOW));
       ledger.check(site.any(0), audit);
       Await.untilPasses(
@@ -297,13 +298,29 @@ class BankTest {
   private Audit audit() {
     List<Teller.Book> books = new ArrayList<>();
     for (int i = 0; i < 2 * Transfer.ACCOUNTS; i++) {
-      ActorRef<Teller> actor =
-          i < Transfer.ACCOUNTS
-              ? branches.account(site.any(i), i)
-              : branches.vault(site.any(i), i - Transfer.ACCOUNTS);
+      ActorRef<Teller> actor = accountOrVault(i);
       Await.untilPasses(PATIENCE, () -> calmly(() -> books.add(actor.ask(new Teller.Read()))));
     }
     return new Audit(transfers, confirmed, books);
+  }
+
+  private ActorRef<Teller> accountOrVault(int i) {
+    return i < Transfer.ACCOUNTS
+        ? branches.account(site.any(i), i)
+        : branches.vault(site.any(i), i - Transfer.ACCOUNTS);
+  }
+
+  private void checkStatements(Audit audit) {
+    for (int i = 0; i < audit.books().size(); i++) {
+      ActorRef<Teller> actor = accountOrVault(i);
+      Statements.check(
+          audit.books().get(i),
+          request -> {
+            List<Statements.Line> page = new ArrayList<>();
+            Await.untilPasses(PATIENCE, () -> calmly(() -> page.addAll(actor.ask(request))));
+            return page;
+          });
+    }
   }
 
   /// An injected exception can still crash the asked actor. The caller then tries again.

@@ -54,6 +54,7 @@ final class Branches {
         .withIdleTimeout(Duration.ofMillis(300))
         .durable()
         .withIndex(Ledger.BALANCE)
+        .withRows(Statements.LINES)
         .withEvents(Ledger.Booked.class);
   }
 
@@ -127,6 +128,7 @@ final class Branches {
     Book next = next(book, message, ctx);
     if (next.balance() != book.balance()) {
       ctx.emit(new Ledger.Booked(next.balance() - book.balance()));
+      Statements.add(book, next, ctx);
     }
     return next;
   }
@@ -184,6 +186,10 @@ final class Branches {
       case Teller.Deposit deposit -> {
         ctx.reply(deposit);
         yield book.get(deposit.transfer());
+      }
+      case Teller.Statement page -> {
+        ctx.reply(page, Statements.page(page.first(), ctx));
+        yield book;
       }
       case Teller.Read read -> {
         ctx.reply(read, book);

@@ -37,6 +37,9 @@ sealed interface Teller {
 
   record Deposit(Transfer transfer) implements Teller, Request<Teller, Done> {}
 
+  /// Asks for a page of the statement, from the line with an index on.
+  record Statement(int first) implements Teller, Request<Teller, List<Statements.Line>> {}
+
   record Read() implements Teller, Request<Teller, Book> {}
 
   /// The state of an actor.

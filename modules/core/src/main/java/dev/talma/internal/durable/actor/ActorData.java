@@ -1,6 +1,8 @@
 package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.Journal;
+import dev.talma.durable.Rows;
+import dev.talma.durable.StoredMap;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.delivery.Deduplicator;
 import dev.talma.internal.work.Work;
@@ -21,6 +23,7 @@ public final class ActorData {
   private final LoadedActor actor;
   private final @Nullable StoredJournal journal;
   private final @Nullable EmittedEvents events;
+  private final @Nullable StoredRows rows;
 
   /// The data of the program come first, because the other parts need [StepPart.End#hasEffects()].
   /// The reminders come last, because handled work changes them.
@@ -33,7 +36,8 @@ public final class ActorData {
       Requests requests,
       Deduplicator deduplicator,
       @Nullable StoredJournal journal,
-      @Nullable EmittedEvents events) {
+      @Nullable EmittedEvents events,
+      @Nullable StoredRows rows) {
     this.actor = actor;
     this.state = state;
     this.reminders = reminders;
@@ -41,13 +45,17 @@ public final class ActorData {
     this.incoming = new IncomingWork(actor, deduplicator, requests, reminders);
     this.journal = journal;
     this.events = events;
-    List<StepPart> all = new ArrayList<>(6);
+    this.rows = rows;
+    List<StepPart> all = new ArrayList<>(7);
     all.add(state);
     if (journal != null) {
       all.add(journal);
     }
     if (events != null) {
       all.add(events);
+    }
+    if (rows != null) {
+      all.add(rows);
     }
     Collections.addAll(all, requests, incoming, reminders);
     this.parts = List.copyOf(all);
@@ -71,6 +79,36 @@ public final class ActorData {
     return events;
   }
 
+  /// {@return a stored map} Throws an exception if the type lacks it.
+  public <V> StoredMap<V> rows(Rows<V> wanted) {
+    if (rows == null || !actor.type().rows().contains(wanted)) {
+      throw new IllegalStateException(
+          "%s has no %s of %s; give them to withRows on its ActorType"
+              .formatted(actor.host(), wanted, wanted.values()));
+    }
+    return rows.map(wanted);
+  }
+
+  /// Whether the actor keeps data in the store, as a state or in rows.
+  public boolean isStored() {
+    return state.exists() || (rows != null && rows.isUsed());
+  }
+
+  /// Deletes the state and the rows.
+  public void deleteState() {
+    state.delete();
+    if (rows != null) {
+      rows.clearAll();
+    }
+  }
+
+  /// Called when the actor takes its next message. Values of rows are only copies from now on.
+  public void releaseValues() {
+    if (rows != null) {
+      rows.releaseValues();
+    }
+  }
+
   /// {@return the calls of the program for its reminders}
   ///
   /// @param isStarting whether the actor has not begun to take messages
@@ -88,6 +126,9 @@ public final class ActorData {
   /// @return whether the step has anything to store or to send
   public boolean endStep(
       Step step, @Nullable Object present, List<Work> inHand, boolean isComplete) {
+    if (rows != null) {
+      rows.putChangesInPlace();
+    }
     List<Work> finished = incoming.finished();
     var end =
         new StepPart.End(
@@ -127,7 +168,7 @@ public final class ActorData {
     return attempts;
   }
 
-  /// Takes back what the present step has done to the state, the journal and the events.
+  /// Takes back what the present step has done to the state, the rows, the journal and the events.
   public void discardChanges() {
     parts.subList(0, parts.indexOf(requests)).forEach(StepPart::discardStep);
   }

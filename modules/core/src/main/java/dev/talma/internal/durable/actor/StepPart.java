@@ -32,6 +32,7 @@ interface StepPart {
       return step.state != null
           || step.journal != null
           || step.events != null
+          || step.rows != null
           || !step.sent.isEmpty()
           || changesTimers;
     }

@@ -103,9 +103,9 @@ public final class StoredState implements StepPart {
     return snapshot == null ? state : snapshot.copy();
   }
 
-  /// Whether an output may share a changeable part with the state.
+  /// Whether an output may share a changeable part with the state, or with a row.
   public boolean canChangeInPlace() {
-    return state == null || copy() != state;
+    return state == null || copy() != state || !type.rows().isEmpty();
   }
 
   /// {@return a reply that later steps cannot change, even if it contains a list of the state}
@@ -132,6 +132,11 @@ public final class StoredState implements StepPart {
   /// Whether there is a state, or the program has deleted it.
   public boolean exists() {
     return state != null || isDeleted;
+  }
+
+  /// Whether the present step would leave a state if it ended now.
+  boolean isPresent() {
+    return saved != null || (state != null && !deletes);
   }
 
   public Optional<Object> get() {
@@ -234,7 +239,9 @@ public final class StoredState implements StepPart {
   void secure(Step step, TimeSource time) {
     Optional<Duration> expiry = type.stateExpiry();
     if (step.state == null && state != null && (step.hasChange() || !step.outputs.isEmpty())) {
-      boolean isInitial = copy() == initial && type.hasConstantInitialState();
+      // Rows expire with the state, so a type with rows renews even a constant one.
+      boolean isInitial =
+          copy() == initial && type.hasConstantInitialState() && type.rows().isEmpty();
       if (isMissing
           || (expiry.isPresent()
               && !isDeleted

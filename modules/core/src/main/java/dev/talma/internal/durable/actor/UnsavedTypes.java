@@ -49,6 +49,7 @@ public final class UnsavedTypes {
   public void handled(ActorId actor, ActorType<?> type, boolean hasEnded) {
     if (!settled.contains(type.name())
         && !type.hasConstantInitialState()
+        && type.rows().isEmpty()
         && (hasEnded || !reading.contains(type.name()))
         && settled.add(type.name())) {
       log.neverSaved(actor);

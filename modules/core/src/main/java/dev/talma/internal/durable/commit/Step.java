@@ -54,6 +54,12 @@ public final class Step {
   /// The change of the events; null if they stay.
   public @Nullable EventChange events;
 
+  /// The changes of the stored maps; null if they stay.
+  public @Nullable RowChanges rows;
+
+  /// The sum of the [weights][RowChanges#weight()] of the steps in `rows`.
+  public int weightOfRows;
+
   /// The ids of the messages that this step moves from the inbox to the outbox.
   public List<Long> taken = List.of();
 
@@ -117,6 +123,11 @@ public final class Step {
     if (later.events != null) {
       events = events == null ? later.events : merged(events, later.events);
     }
+    if (later.rows != null) {
+      rows = rows == null ? new RowChanges() : rows;
+      rows.append(later.rows);
+      weightOfRows += later.weightOfRows;
+    }
     if (!later.taken.isEmpty()) {
       taken = Stream.concat(taken.stream(), later.taken.stream()).toList();
     }
@@ -135,6 +146,7 @@ public final class Step {
         || isForced
         || journal != null
         || events != null
+        || rows != null
         || !timers.isEmpty()
         || !sent.isEmpty()
         || !confirmed.isEmpty()
@@ -149,7 +161,7 @@ public final class Step {
 
   /// {@return what this step counts for the limit of waiting steps and outputs}
   int weight() {
-    return outputs.size() + count;
+    return outputs.size() + count + weightOfRows;
   }
 
   /// {@return one change with the effects of two}

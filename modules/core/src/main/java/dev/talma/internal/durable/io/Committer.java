@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
@@ -57,6 +58,9 @@ public final class Committer {
   private final SystemHost host;
   private final Owner owner;
 
+  /// Null if the type has no rows.
+  private final @Nullable RowReader rows;
+
   /// The stored work of the actor, as far as a commit depends on it. Any thread calls the methods.
   public interface Owner {
     /// Whether the store has messages of the actor that are not confirmed.
@@ -85,6 +89,12 @@ public final class Committer {
     this.host = host;
     this.owner = owner;
     this.state = new CommitState(writer.isShared());
+    this.rows = type.rows().isEmpty() ? null : new RowReader(this, writer);
+  }
+
+  /// Call this only if the type has rows.
+  public RowReader rows() {
+    return Objects.requireNonNull(rows);
   }
 
   /// Begins to load the stored data.
@@ -199,6 +209,9 @@ public final class Committer {
 
   /// Adds a step of the actor's code. In a crowded store, it may wait for the next step.
   public void add(Step step) {
+    if (step.rows != null) {
+      rows().ended(step.rows);
+    }
     boolean mayWait = step.onlyConfirms() && writer.isCrowded();
     boolean _ = run(new CommitEvent.StepEnded(step, mayWait), true);
   }
@@ -332,7 +345,8 @@ public final class Committer {
       return;
     }
     writer.noteSize(commit.change(), type);
-    reportAnswer(writer.save(commit.change(), commit.remarks()), batch, commit.next());
+    List<RowStore.Update> updates = batch.rows == null ? List.of() : batch.rows.updates();
+    reportAnswer(writer.save(commit.change(), commit.remarks(), updates), batch, commit.next());
   }
 
   private void reportAnswer(CompletableFuture<Store.Outcome> call, Step batch, StoredHead next) {
@@ -342,6 +356,9 @@ public final class Committer {
               switch (outcome) {
                 case Store.Outcome.Stored() -> { // the next batch needs the head and the outbox
                   head = next;
+                  if (batch.rows != null) {
+                    rows().stored(batch.rows);
+                  }
                   owner.stored(batch.sent.size());
                   report(new CommitEvent.Stored());
                 }

@@ -35,7 +35,7 @@ public final class DurableLog {
       host.log(
           () ->
               LOG.warn(
-                  "The state of {} has grown to {} kB, and each change writes all of it. Split it among more actors, or keep its history as events. This is logged once for each type",
+                  "The state of {} has grown to {} kB, and each change writes all of it. Split it: keep its collections in rows (ActorType.withRows), or use more actors. This is logged once for each type",
                   plain(actor),
                   characters / 1_000));
     }

@@ -43,6 +43,11 @@ public final class StoreAdapter {
         !type.indexes().isEmpty() || type.events().isPresent(),
         WITH_DATA,
         "has an index or events");
+    if (!type.rows().isEmpty() && store.rows().isEmpty()) {
+      throw new IllegalStateException(
+          "The type \"%s\" has rows, and the store %s keeps none. Use a store of Talma, or implement Store.rows()"
+              .formatted(type.name(), store));
+    }
   }
 
   private void require(ActorType<?> type, boolean uses, int needed, String setting) {

@@ -8,6 +8,8 @@ import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.RowStore;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
@@ -46,6 +48,7 @@ final class StoreCalls {
   private final StoreOutage outage;
   private final Map<String, CompletableFuture<Translator>> translators = new ConcurrentHashMap<>();
   private final Map<String, ValueCodec<Object>> eventCodecs = new ConcurrentHashMap<>();
+  private final Map<String, Map<String, Translator>> rowTranslators = new ConcurrentHashMap<>();
 
   StoreCalls(StoreAdapter adapter, SystemHost host, DurableLog log, StoreOutage outage) {
     this.store = adapter.store();
@@ -61,12 +64,14 @@ final class StoreCalls {
     List<StoreTask.Load> loads = new ArrayList<>();
     List<StoreTask.Check> checks = new ArrayList<>();
     List<StoreTask.Find> finds = new ArrayList<>();
+    List<StoreTask.GetRow> gets = new ArrayList<>();
     for (StoreTask task : group) {
       switch (task) {
         case StoreTask.Save save -> saves.add(save);
         case StoreTask.Load load -> loads.add(load);
         case StoreTask.Check check -> checks.add(check);
         case StoreTask.Find find -> finds.add(find);
+        case StoreTask.GetRow get -> gets.add(get);
         case StoreTask.Alone<?> alone -> {
           try {
             alone.run();
@@ -78,6 +83,7 @@ final class StoreCalls {
     }
     List<StoreTask.Shared> blocked = new ArrayList<>();
     serve(finds, this::find, blocked);
+    serve(gets, this::getRows, blocked);
     serve(saves, this::save, blocked);
     serve(translatable(loads), this::load, blocked);
     serve(checks, this::check, blocked);
@@ -150,6 +156,7 @@ final class StoreCalls {
               try {
                 type.events()
                     .ifPresent(events -> eventCodecs.put(type.name(), codecOf(type, events)));
+                rowTranslators.put(type.name(), translatorsOfRows(type));
                 return CompletableFuture.completedFuture(
                     outage.insist(() -> store.translator(type, host.references())));
               } catch (IllegalArgumentException unstorable) {
@@ -167,6 +174,21 @@ final class StoreCalls {
     return (ValueCodec<Object>)
         outage.insist(
             () -> store.codec(type, StoreWriter.EVENTS, ValueType.of(events), host.references()));
+  }
+
+  private Map<String, Translator> translatorsOfRows(ActorType<?> type) {
+    Map<String, Translator> all = new HashMap<>();
+    for (Rows<?> rows : type.rows()) {
+      all.put(
+          rows.name(),
+          outage.insist(
+              () -> store.rows().orElseThrow().translator(type, rows, host.references())));
+    }
+    return all;
+  }
+
+  Map<String, Translator> rowTranslators(ActorType<?> type) {
+    return Objects.requireNonNull(rowTranslators.get(type.name()));
   }
 
   /// Fails the loads whose types have no translator. {@return the other loads}
@@ -195,17 +217,22 @@ final class StoreCalls {
   private void save(List<StoreTask.Save> saves) {
     List<Change> changes = saves.stream().map(StoreTask.Save::change).toList();
     List<Remarks> remarks = saves.stream().map(StoreTask.Save::remarks).toList();
-    List<Store.Outcome> outcomes = outage.insistUnlessBlocked(() -> commit(changes, remarks));
+    List<List<RowStore.Update>> rows = saves.stream().map(StoreTask.Save::rows).toList();
+    List<Store.Outcome> outcomes = outage.insistUnlessBlocked(() -> commit(changes, remarks, rows));
     for (int i = 0; i < saves.size(); i++) {
       saves.get(i).result().complete(outcomes.get(i));
     }
   }
 
-  private List<Store.Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+  private List<Store.Outcome> commit(
+      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
     long begin = System.nanoTime();
     boolean succeeded = false;
     try {
-      List<Store.Outcome> outcomes = store.commit(changes, remarks);
+      List<Store.Outcome> outcomes =
+          rows.stream().allMatch(List::isEmpty)
+              ? store.commit(changes, remarks)
+              : store.commit(changes, remarks, rows);
       succeeded = true;
       return outcomes;
     } finally {
@@ -284,6 +311,14 @@ final class StoreCalls {
       return outage.insistUnlessBlocked(() -> store.lastMessage(actor));
     }
     return page.isEmpty() ? 0 : page.getLast().number();
+  }
+
+  private void getRows(List<StoreTask.GetRow> gets) {
+    List<RowStore.Key> keys = gets.stream().map(StoreTask.GetRow::key).toList();
+    List<Optional<String>> found = outage.insist(() -> store.rows().orElseThrow().get(keys));
+    for (int i = 0; i < gets.size(); i++) {
+      gets.get(i).result().complete(found.get(i));
+    }
   }
 
   private void check(List<StoreTask.Check> checks) {

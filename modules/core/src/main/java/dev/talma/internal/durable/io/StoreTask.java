@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Remarks;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,11 @@ sealed interface StoreTask {
       implements Shared {}
 
   record Save(
-      ActorId actor, Change change, Remarks remarks, CompletableFuture<Store.Outcome> result)
+      ActorId actor,
+      Change change,
+      Remarks remarks,
+      List<RowStore.Update> rows,
+      CompletableFuture<Store.Outcome> result)
       implements Shared {}
 
   record Check(
@@ -45,6 +50,14 @@ sealed interface StoreTask {
       List<String> ids,
       CompletableFuture<Map<String, Optional<StoreWriter.Found>>> result)
       implements Shared {}
+
+  /// It does not wait for the other tasks of its actor, and is never blocked.
+  record GetRow(RowStore.Key key, CompletableFuture<Optional<String>> result) implements Shared {
+    @Override
+    public ActorId actor() {
+      return key.actor();
+    }
+  }
 
   record Alone<T>(Supplier<T> call, CompletableFuture<T> result) implements StoreTask {
     void run() {

@@ -7,6 +7,7 @@ import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
@@ -153,9 +154,10 @@ public final class StoreWriter {
     return add(actor, new StoreTask.Load(actor, type, new CompletableFuture<>())).result();
   }
 
-  CompletableFuture<Store.Outcome> save(Change change, Remarks remarks) {
+  CompletableFuture<Store.Outcome> save(
+      Change change, Remarks remarks, List<RowStore.Update> rows) {
     ActorId actor = change.actor();
-    return add(actor, new StoreTask.Save(actor, change, remarks, new CompletableFuture<>()))
+    return add(actor, new StoreTask.Save(actor, change, remarks, rows, new CompletableFuture<>()))
         .result();
   }
 
@@ -171,6 +173,15 @@ public final class StoreWriter {
   /// {@return for each id what the store has on it}
   CompletableFuture<Map<String, Optional<Found>>> find(ActorId actor, List<String> ids) {
     return add(actor, new StoreTask.Find(actor, ids, new CompletableFuture<>())).result();
+  }
+
+  CompletableFuture<Optional<String>> row(RowStore.Key key) {
+    return add(null, new StoreTask.GetRow(key, new CompletableFuture<>())).result();
+  }
+
+  /// {@return the translators of a type's rows, by name} Call this only after a load of the type.
+  public Map<String, Translator> rowTranslators(ActorType<?> type) {
+    return calls.rowTranslators(type);
   }
 
   /// Calls the store, and repeats the call during an outage.

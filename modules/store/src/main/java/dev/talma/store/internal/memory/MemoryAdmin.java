@@ -7,6 +7,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
 import dev.talma.store.MemoryStore;
@@ -49,7 +50,10 @@ public final class MemoryAdmin implements StoreAdmin {
   }
 
   private static boolean hasData(MemoryRows rows) {
-    return rows.state != null || rows.wake != null || rows.label.isPresent();
+    return rows.state != null
+        || rows.wake != null
+        || rows.label.isPresent()
+        || rows.maps.areLasting();
   }
 
   @Override
@@ -101,6 +105,17 @@ public final class MemoryAdmin implements StoreAdmin {
   @Override
   public List<JournalEntry> entries(ActorId actor, long after, int limit) {
     return store.entries(actor, after, limit);
+  }
+
+  @Override
+  public List<RowStore.Row> rows(RowStore.Key after, int limit) {
+    return calls.call(
+        () ->
+            Stream.ofNullable(actors.get(after.actor()))
+                .filter(it -> it.maps.areLasting() || it.hasState(Instant.now()))
+                .flatMap(it -> it.maps.after(after))
+                .limit(limit)
+                .toList());
   }
 
   /// {@return the reminders of the actors that have to run until a time}

@@ -29,6 +29,7 @@ public record MemoryErasure(
     MemoryRows rows = rowsOf(actor);
     return rows.state != null
         || rows.label.isPresent()
+        || !rows.maps.isEmpty()
         || !(rows.timers.isEmpty() && rows.outbox.isEmpty() && rows.journal.isEmpty())
         || rows.replies.values().stream()
             .anyMatch(

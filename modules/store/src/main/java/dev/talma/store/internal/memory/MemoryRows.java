@@ -39,6 +39,7 @@ public final class MemoryRows {
   public final NavigableMap<Long, StoredMessage> outbox = new TreeMap<>();
   public final Map<String, StoredReply> replies = new HashMap<>();
   public final Map<String, RequestNote> notes = new HashMap<>();
+  public final MemoryMaps maps = new MemoryMaps();
   public final List<JournalEntry> journal = new ArrayList<>();
   public Optional<String> label = Optional.empty();
   private boolean hasWork;
@@ -97,11 +98,15 @@ public final class MemoryRows {
     }
     boolean isOver = expires != null && (state == null || !expires.isAfter(now.minus(Store.LEASE)));
     keep(now);
+    if (isOver && maps.expire()) {
+      epoch = -1; // an owner that has missed the end of its lease must not go on without its rows
+    }
     boolean hasJournal = !journal.isEmpty() || label.isPresent();
     if (isOver
         && wake == null
         && timers.isEmpty()
         && outbox.isEmpty()
+        && maps.isEmpty()
         && !hasFailures
         && !hasJournal) {
       epoch = 0;

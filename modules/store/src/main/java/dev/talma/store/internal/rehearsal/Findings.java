@@ -33,6 +33,9 @@ public final class Findings {
     NO_TYPE(
         true,
         "Add the type under its stored name. If it is retired, or belongs to another service, let the rehearsal ignore it"),
+    NO_ROWS(
+        true,
+        "Give these rows to withRows under their stored name. To retire them, let the actors clear them first"),
     NO_EVENTS(false, "Call withEvents on the type, if the program still needs these events"),
     NO_REQUEST(false, "If the request was renamed, give it @KnownAs"),
     NEW_PROJECTION(false, "If it should apply only new events, call fromNow"),

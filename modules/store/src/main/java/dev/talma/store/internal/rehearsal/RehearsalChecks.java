@@ -9,6 +9,7 @@ import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.Translator;
@@ -154,6 +155,7 @@ public final class RehearsalChecks implements AutoCloseable {
         case TIMER, MESSAGE, INBOX, FAILURE -> message(type, item);
         case REPLY -> reply(type, item);
         case EVENT -> event(type, item);
+        case ROW -> row(type, item);
       }
     } catch (Exception | LinkageError | AssertionError failure) {
       add(Sort.VALUE, table.kind, item.receiver(), failure);
@@ -211,6 +213,23 @@ public final class RehearsalChecks implements AutoCloseable {
       findings.add(
           Sort.NO_EVENTS, Table.EVENT.kind, item.owner(), "The type has no class for events");
     }
+  }
+
+  private void row(ActorType<?> type, Item item) {
+    String map = item.note().orElseThrow();
+    Rows<?> declared =
+        type.rows().stream().filter(it -> it.name().equals(map)).findFirst().orElse(null);
+    if (declared == null) {
+      findings.add(
+          Sort.NO_ROWS,
+          Table.ROW.kind,
+          item.owner(),
+          "The type declares no rows of the name " + map);
+      return;
+    }
+    Translator translator =
+        schemas.rows().orElseThrow().translator(type, declared, storage.references());
+    var _ = translator.snapshot(translator.loadState(item.text()).state(), true);
   }
 
   private void replay(Journalled stored) {

@@ -66,7 +66,8 @@ public final class RehearsalRows {
         "target_type, target_name, reminder"),
     REPLY(
         "replies", "name, request", "case when message is null then reply end", "type, name, kind"),
-    EVENT("events", "name, number", "body", "type, name, null");
+    EVENT("events", "name, number", "body", "type, name, null"),
+    ROW("rows", "name, map, key", "body", "type, name, map");
 
     final String kind;
     private final String key;
@@ -88,7 +89,7 @@ public final class RehearsalRows {
   /// A stored value.
   ///
   /// @param receiver the actor whose classes have to read the value
-  /// @param note the key of a reminder, or the kind of the request of a reply
+  /// @param note the key of a reminder, the kind of the request of a reply, or the map of a row
   public record Item(ActorId owner, ActorId receiver, String text, Optional<String> note) {}
 
   /// An actor at one instant.

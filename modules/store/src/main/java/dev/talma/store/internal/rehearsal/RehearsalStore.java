@@ -7,6 +7,8 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
+import dev.talma.durable.RowStore;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.ValueCodec;
@@ -78,6 +80,33 @@ public final class RehearsalStore implements Store {
             _ -> compare(owner, key, JsonTranslator.ofValues(owner, type, references)))
         .accepted()
         .values();
+  }
+
+  @Override
+  public Optional<RowStore> rows() {
+    return Optional.of(new Maps());
+  }
+
+  private final class Maps implements RowStore {
+    @Override
+    public JsonTranslator translator(ActorType<?> owner, Rows<?> rows, References references) {
+      String key = Schemas.keyOfRows(owner, rows.name());
+      return compared
+          .computeIfAbsent(
+              List.of(key),
+              _ -> compare(owner, key, JsonTranslator.ofValues(owner, rows.values(), references)))
+          .accepted();
+    }
+
+    @Override
+    public List<Optional<String>> get(List<Key> keys) {
+      throw refusal();
+    }
+
+    @Override
+    public List<Row> page(Key first, Optional<String> end, int limit) {
+      throw refusal();
+    }
   }
 
   private Schemas.Comparison compare(ActorType<?> owner, String key, JsonTranslator present) {

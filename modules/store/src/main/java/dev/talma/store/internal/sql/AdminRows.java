@@ -20,11 +20,8 @@ import java.util.Set;
 public final class AdminRows {
   public static final int LONGEST_STATE = 2_000;
 
-  /// An actor that was only read has a row for some minutes, but no data.
-  private static final String HAS_DATA =
-      "(body is not null or wake is not null or label is not null)";
-
-  private static final String NEXT_TYPE = "select min(type) from talma_state where type > ?";
+  private static final String NEXT_TYPE =
+      "select type from talma_state where type > ? order by type limit 1";
   private static final String NEXT_LABEL =
       "select label from talma_state where type = ? and label > ? order by label limit 1";
   private static final String COUNT =
@@ -57,15 +54,22 @@ public final class AdminRows {
 
   private AdminRows() {}
 
+  /// An actor that was only read has a row for some minutes, but no data.
+  private static String hasData(Session session) throws SQLException {
+    return "(body is not null or wake is not null or label is not null%s)"
+        .formatted(MapRows.hasTable(session) ? " or not rows_expire" : "");
+  }
+
   /// See [StoreAdmin#groups].
   static List<Group> groups(Session session, int most) throws SQLException {
     List<Group> groups = new ArrayList<>();
+    String hasData = hasData(session);
     for (String type : distinct(session, NEXT_TYPE)) {
       List<String> labels = distinct(session, NEXT_LABEL, type);
       // Among workflows, a search for rows without a label would read all rows of the type.
       if (labels.isEmpty() || most == Integer.MAX_VALUE) {
         session.read(
-            COUNT.formatted("label is null and " + HAS_DATA),
+            COUNT.formatted("label is null and " + hasData),
             row -> groups.add(new Group(type, Optional.empty(), row.getLong(1))),
             type,
             most);
@@ -110,7 +114,7 @@ public final class AdminRows {
           case when expires <= ? then null else substr(cast(body as text), 1, %d) end
         from talma_state where type = ? and %s and name > ? order by name limit ?\
         """
-            .formatted(LONGEST_STATE, label.isPresent() ? "label = ?" : HAS_DATA),
+            .formatted(LONGEST_STATE, label.isPresent() ? "label = ?" : hasData(session)),
         row ->
             rows.add(
                 new Row(

@@ -3,6 +3,7 @@ package dev.talma.store.internal.sql;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.Remarks;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.Store.RequestId;
 import dev.talma.store.internal.sql.Session.Mode;
@@ -29,13 +30,18 @@ final class ChangeGroups {
     this.database = database;
   }
 
-  /// See [dev.talma.durable.Store#commit(List, List)].
+  /// See [dev.talma.durable.Store#commit(List, List, List)].
   static List<Outcome> commit(
-      Sessions sessions, Database database, List<Change> changes, List<Remarks> remarks) {
-    return new ChangeGroups(sessions, database).commit(changes, remarks);
+      Sessions sessions,
+      Database database,
+      List<Change> changes,
+      List<Remarks> remarks,
+      List<List<RowStore.Update>> rows) {
+    return new ChangeGroups(sessions, database).commit(changes, remarks, rows);
   }
 
-  private List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+  private List<Outcome> commit(
+      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
     List<ChangeRows.Entry> group = new ArrayList<>();
     long size = 0;
     for (int i = 0; i < changes.size(); i++) {
@@ -46,13 +52,13 @@ final class ChangeGroups {
         outcomes.put(change.actor(), new Outcome.Rejected(e));
         continue;
       }
-      long more = Limits.size(change, remarks.get(i));
+      long more = Limits.size(change, remarks.get(i)) + Limits.size(rows.get(i));
       if (size + more > MOST && !group.isEmpty()) {
         write(group, size);
         group.clear();
         size = 0;
       }
-      group.add(new ChangeRows.Entry(change, remarks.get(i)));
+      group.add(new ChangeRows.Entry(change, remarks.get(i), rows.get(i)));
       size += more;
     }
     if (!group.isEmpty()) {

@@ -6,6 +6,7 @@ import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Writes changes into the tables.
 final class ChangeRows {
   /// A change that keeps an expired state does not shorten the lease of its row.
-  private static final String UPDATE =
+  static final String UPDATE =
       """
       update talma_state set %s
         revision = r.revision, wake = r.wake, changed = r.changed,
@@ -116,22 +117,34 @@ final class ChangeRows {
 
   private ChangeRows() {}
 
-  /// A change with its remarks.
-  record Entry(Change change, Remarks remarks) {}
+  /// A change with its remarks and its changed maps.
+  record Entry(Change change, Remarks remarks, List<RowStore.Update> rows) {}
 
   /// {@return whether one statement writes a group of changes}
   static boolean isOneStatement(Database database, List<Entry> group) {
     return database.writesGroupsAtOnce()
-        && (group.stream().noneMatch(ChangeRows::hasParts) || fitsChangeWithJournals(group));
+        && (group.stream().noneMatch(ChangeRows::hasParts)
+            || fitsChangeWithJournals(group)
+            || onlyPutsRows(group));
+  }
+
+  /// Whether [MapRows#CHANGE_AND_PUT] writes all of a group.
+  private static boolean onlyPutsRows(List<Entry> group) {
+    return group.stream().anyMatch(entry -> !entry.rows.isEmpty())
+        && group.stream().noneMatch(entry -> hasPartsBesideRows(entry) || MapRows.deletes(entry));
   }
 
   private static boolean fitsChangeWithJournals(List<Entry> group) {
     return group.stream().anyMatch(entry -> entry.remarks.journal().isPresent())
-        && group.stream().noneMatch(ChangeRows::needsFurtherStatements);
+        && group.stream().allMatch(entry -> entry.rows.isEmpty() && !needsFurtherStatements(entry));
   }
 
   /// {@return whether a change writes more than the state of its actor}
   private static boolean hasParts(Entry entry) {
+    return !entry.rows.isEmpty() || hasPartsBesideRows(entry);
+  }
+
+  private static boolean hasPartsBesideRows(Entry entry) {
     return needsFurtherStatements(entry)
         || !entry.change.timers().isEmpty()
         || entry.remarks.journal().isPresent();
@@ -155,6 +168,7 @@ final class ChangeRows {
   static Map<ActorId, Outcome> write(Session session, List<Entry> entries) throws SQLException {
     List<Change> group = entries.stream().map(Entry::change).toList();
     boolean hasAll = session.database.writesGroupsAtOnce() && fitsChangeWithJournals(entries);
+    boolean putsRows = session.database.writesGroupsAtOnce() && onlyPutsRows(entries);
     Rows rows = states(entries, hasAll);
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
     Session.RowReader stored = row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored());
@@ -163,6 +177,9 @@ final class ChangeRows {
           CHANGE_WITH_JOURNALS,
           List.of(rows, JournalRows.entries(entries), timers(entries)),
           stored);
+    } else if (putsRows) {
+      Rows withPuts = rows.plus("puts boolean", i -> MapRows.puts(entries.get(i)));
+      session.read(MapRows.CHANGE_AND_PUT, List.of(withPuts, MapRows.put(entries)), stored);
     } else if (session.database.writesGroupsAtOnce()) {
       session.read(CHANGE, rows, stored);
     } else {
@@ -176,7 +193,11 @@ final class ChangeRows {
     List<Entry> withParts =
         entries.stream()
             .filter(
-                entry -> !hasAll && hasParts(entry) && outcomes.containsKey(entry.change.actor()))
+                entry ->
+                    !hasAll
+                        && !putsRows
+                        && hasParts(entry)
+                        && outcomes.containsKey(entry.change.actor()))
             .toList();
     if (!withParts.isEmpty()) {
       writeParts(session, withParts);
@@ -288,6 +309,7 @@ final class ChangeRows {
     IndexRows.write(session, entries);
     EventRows.write(session, entries);
     InboxRows.write(session, entries);
+    MapRows.write(session, entries);
   }
 
   private static Rows replies() {

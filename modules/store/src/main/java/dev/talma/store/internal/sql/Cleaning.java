@@ -68,17 +68,19 @@ final class Cleaning {
       delete from talma_state as s
       where (type, name) in (select r.type, r.name from $rows as r)
         and (body is null or expires <= ?) and wake is null and revision <= ? and label is null
+        and rows_epoch is null
         and not exists (select 1 from talma_entry as e where e.type = s.type and e.name = s.name)
         and not exists (select 1 from talma_timer as t where t.type = s.type and t.name = s.name)
         and not exists (select 1 from talma_message as m where m.type = s.type and m.name = s.name)
         and not exists (select 1 from talma_failure as f where f.type = s.type and f.name = s.name)\
       """;
 
-  /// A row with a wake-up time needs no lease: its next change gives it one.
+  /// An actor with a wake-up time or with lasting rows needs no lease: its next change gives it one.
   private static final String LOOK_AGAIN =
       """
       update talma_state set body = null,
-        expires = case when wake is not null then null when body is null then r.kept else r.lease end
+        expires = case when wake is not null or not rows_expire then null
+          when body is null then r.kept else r.lease end
       from $rows as r where talma_state.type = $type and talma_state.name = r.name\
       """;
 
@@ -105,7 +107,7 @@ final class Cleaning {
       """
       with found as materialized
         (select type, name from talma_state where type = ? and name > ? %s
-          and body is null and expires is null and wake is null $skip)
+          and body is null and expires is null and wake is null and rows_expire is not false $skip)
       update talma_state set expires = ? where (type, name) in (select type, name from found)\
       """;
 
@@ -198,6 +200,9 @@ final class Cleaning {
         OldRows.MOST);
     if (rows.values.isEmpty()) {
       return 0;
+    }
+    if (MapMarks.deleteExpired(session, rows, now)) {
+      return OldRows.MOST;
     }
     // After a rollback of Talma, a new row would give a message a number that is still remembered.
     boolean revisionsMatter =

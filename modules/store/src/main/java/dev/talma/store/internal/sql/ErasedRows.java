@@ -78,8 +78,9 @@ public final class ErasedRows {
   static boolean erase(Session session, ActorId actor, Instant now) throws SQLException {
     String type = actor.type();
     String name = Texts.write(actor.name());
+    boolean hadRows = MapMarks.erase(session, actor);
     ActorRows.fence(session, actor, now);
-    boolean hadData = hasData(session, actor);
+    boolean hadData = hadRows || hasData(session, actor);
     int _ = session.write(EMPTY_STATE, now.plus(Store.LEASE), type, name);
     int _ = session.write(EMPTY_REPLIES, KIND, type, name);
     eraseMessagesTo(session, actor, now);

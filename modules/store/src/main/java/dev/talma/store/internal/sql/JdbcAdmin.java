@@ -4,6 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.StoredFailure;
@@ -98,7 +99,12 @@ public final class JdbcAdmin implements StoreAdmin {
 
   @Override
   public boolean hasData(ActorId actor) {
-    return show("read an actor", false, session -> ErasedRows.hasData(session, actor));
+    return show(
+        "read an actor",
+        false,
+        session ->
+            ErasedRows.hasData(session, actor)
+                || (MapRows.hasTable(session) && MapRows.hasAny(session, actor)));
   }
 
   @Override
@@ -107,6 +113,11 @@ public final class JdbcAdmin implements StoreAdmin {
         "read a journal",
         List.of(),
         session -> JournalRows.pageForTool(session, actor, after, limit));
+  }
+
+  @Override
+  public List<RowStore.Row> rows(RowStore.Key after, int limit) {
+    return show("read rows", List.of(), session -> MapRows.pageForTool(session, after, limit));
   }
 
   @Override

@@ -14,6 +14,7 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.References;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RequestNote;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
@@ -61,6 +62,11 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   /// The types with a journal. Most of their actors are new, and load in one round trip.
   private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
 
+  /// The types that declare rows. Only they may load an actor that has rows.
+  private final Set<String> withRows = ConcurrentHashMap.newKeySet();
+
+  private final RowStore maps = new Maps();
+
   public JdbcStore(Database database) {
     this.database = database;
     this.sessions = new Sessions(database);
@@ -93,6 +99,9 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   public Translator translator(ActorType<?> type, References references) {
     if (type.hasJournal()) {
       withJournal.add(type.name());
+    }
+    if (!type.rows().isEmpty()) {
+      withRows.add(type.name());
     }
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
@@ -134,15 +143,24 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     actors.forEach(actor -> tables.require(actor.type()));
     boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
-    return forActors(
-        actors.stream(),
-        () ->
-            sessions.run(
-                "load actors",
-                // the first statement fences the former owner, so the reads need no lock
-                haveJournals ? Mode.WRITE_EACH : Mode.WRITE,
-                Patience.of(actors.size()),
-                session -> ActorRows.load(session, actors, now, mostMessages, haveJournals)));
+    List<ActorId> ofRows = actors.stream().filter(it -> withRows.contains(it.type())).toList();
+    Sessions.Work<List<Loaded>> load =
+        session -> ActorRows.load(session, actors, now, mostMessages, haveJournals);
+    try {
+      return forActors(
+          actors.stream(),
+          () ->
+              sessions.run(
+                  "load actors",
+                  // the first statement fences the former owner, so the reads need no lock
+                  haveJournals && ofRows.isEmpty() ? Mode.WRITE_EACH : Mode.WRITE,
+                  Patience.of(actors.size()),
+                  session -> MapMarks.load(session, actors, ofRows, load)));
+    } catch (UnreadableStateException refused) {
+      throw actors.size() == 1 && MapMarks.refuses(refused)
+          ? Limits.undeclaredRows(actors.getFirst())
+          : refused;
+    }
   }
 
   @Override
@@ -153,9 +171,15 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
 
   @Override
   public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
+    return commit(changes, remarks, Collections.nCopies(changes.size(), List.of()));
+  }
+
+  @Override
+  public List<Outcome> commit(
+      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
     return forActors(
         changes.stream().map(Change::actor),
-        () -> ChangeGroups.commit(sessions, database, changes, remarks));
+        () -> ChangeGroups.commit(sessions, database, changes, remarks, rows));
   }
 
   @Override
@@ -302,6 +326,33 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
         ? sessions.show(
             "list actors", session -> JournalRows.labelled(session, type, label, after, limit))
         : List.of();
+  }
+
+  // --- stored maps
+
+  @Override
+  public Optional<RowStore> rows() {
+    return Optional.of(maps);
+  }
+
+  private final class Maps implements RowStore {
+    @Override
+    public Translator translator(
+        ActorType<?> owner, dev.talma.durable.Rows<?> rows, References references) {
+      String key = Schemas.keyOfRows(owner, rows.name());
+      return compared(owner, key, JsonTranslator.ofValues(owner, rows.values(), references));
+    }
+
+    @Override
+    public List<Optional<String>> get(List<Key> keys) {
+      return readFor("read rows", session -> MapRows.get(session, keys));
+    }
+
+    @Override
+    public List<Row> page(Key first, Optional<String> end, int limit) {
+      return readFor(
+          "read the rows of " + first.actor(), session -> MapRows.page(session, first, end, limit));
+    }
   }
 
   // --- clean-up

@@ -8,9 +8,11 @@ import dev.talma.durable.EventChange;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Remarks;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.store.MemoryStore;
 import java.util.HashSet;
 import java.util.List;
@@ -68,6 +70,13 @@ public final class Limits {
     }
   }
 
+  /// {@return the refusal to load an actor with rows for a type that declares none}
+  public static UnreadableStateException undeclaredRows(ActorId actor) {
+    return new UnreadableStateException(
+        actor
+            + " has rows in the store, and its type on this node declares none. Deploy the code with withRows. To retire rows, clear them first");
+  }
+
   /// {@return the number of characters in a change}
   static long size(Change change, Remarks remarks) {
     long size = change.state() instanceof Replaced(String text) ? text.length() : 0;
@@ -85,6 +94,20 @@ public final class Limits {
     }
     for (Event<String> event : events(remarks)) {
       size += event.value().length();
+    }
+    return size;
+  }
+
+  /// {@return about the number of characters in changed maps}
+  static long size(List<RowStore.Update> rows) {
+    long size = 0;
+    for (RowStore.Update update : rows) {
+      for (var each : update.put().entrySet()) {
+        size += each.getKey().length() + each.getValue().length();
+      }
+      for (String key : update.removed()) {
+        size += key.length();
+      }
     }
     return size;
   }

@@ -26,7 +26,7 @@ final class OldSnapshots {
   private static final String OLDEST =
       """
       select (select sum(pg_stat_get_dead_tuples(to_regclass('talma_' || name))) from unnest(array[
-          'state', 'timer', 'message', 'reply', 'entry', 'index', 'event', 'batch', 'inbox']) as name),
+          'state', 'timer', 'message', 'reply', 'entry', 'index', 'event', 'batch', 'inbox', 'row']) as name),
         held::text, holder
       from (values (1)) as one left join (select * from (
         select coalesce(backend_xmin, backend_xid) as held,

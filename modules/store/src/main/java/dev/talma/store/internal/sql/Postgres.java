@@ -165,11 +165,15 @@ public final class Postgres implements Database {
       case "random" -> "(random() * 1e15)::bigint";
       case "schema" -> "select quote_ident(current_schema)";
       case "column" -> "column if not exists";
+      // without "not valid", the server would read all states while it locks their table
+      case "rowsEpoch" ->
+          "alter table talma_state add $column rows_epoch bigint, drop constraint if exists %s, add %s not valid"
+              .formatted(MapMarks.CONSTRAINT, MapMarks.CHECK);
       case "impatient" -> "set local lock_timeout = '5s'";
       // a waiting change of a table blocks all other nodes
       case "brief" -> "set local lock_timeout = '200ms'";
       case "writable" ->
-          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox in row exclusive mode";
+          "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox, talma_row in row exclusive mode";
       case "exists" ->
           "select 1 from pg_tables where schemaname = current_schema and tablename = ?";
       // a comparison that no index serves, so that the index of the times is used

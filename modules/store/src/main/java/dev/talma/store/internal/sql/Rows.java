@@ -2,7 +2,10 @@ package dev.talma.store.internal.sql;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The parameters of a statement: a small table. The statement refers to this table as `$rows`.
@@ -27,6 +30,20 @@ final class Rows {
       String[] parts = column.split(" ");
       this.columns.add(new Column(parts[0], parts[1]));
     }
+  }
+
+  /// {@return a copy with one more column}
+  ///
+  /// @param value gets the index of a row
+  Rows plus(String column, IntFunction<Object> value) {
+    Stream<String> own = columns.stream().map(it -> it.name + " " + it.type);
+    Rows wider = new Rows(Stream.concat(own, Stream.of(column)).toArray(String[]::new));
+    for (int i = 0; i < values.size(); i++) {
+      @Nullable Object[] row = Arrays.copyOf(values.get(i), columns.size() + 1);
+      row[columns.size()] = value.apply(i);
+      wider.values.add(row);
+    }
+    return wider;
   }
 
   /// Adds a row. Converts each instant to text.

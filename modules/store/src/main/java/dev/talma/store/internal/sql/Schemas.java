@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql;
 
+import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.UnreadableStateException;
 import java.sql.SQLException;
@@ -24,6 +25,7 @@ public final class Schemas {
           "talma_message where target_type = ?",
           "talma_reply where type = ?",
           "talma_event where type = ? and body is not null",
+          "talma_row where type = ?",
           "talma_inbox where type = ?",
           "talma_failure where target_type = ?");
 
@@ -39,6 +41,11 @@ public final class Schemas {
   /// {@return the key for the classes of single values} The name of an actor type has no space.
   public static String keyOfValues(String type, String storedAs) {
     return type + " " + storedAs;
+  }
+
+  /// {@return the key for the classes of a stored map}
+  public static String keyOfRows(ActorType<?> owner, String map) {
+    return keyOfValues(owner.name(), "rows:" + map);
   }
 
   /// The result of a comparison.

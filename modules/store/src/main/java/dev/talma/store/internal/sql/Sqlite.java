@@ -109,11 +109,12 @@ public final class Sqlite implements Database {
   public String word(String name) {
     return switch (name) {
       case "name", "json", "instant" -> "text";
-      case "hot", "skip" -> "";
+      case "hot", "skip", "order" -> "";
       case "id" -> "integer primary key autoincrement";
       case "random" -> "random()";
       case "schema" -> "select 'main'";
       case "column" -> "column";
+      case "rowsEpoch" -> "alter table talma_state add column rows_epoch bigint " + MapMarks.CHECK;
       case "type" -> "r.type";
       case "batch" -> "r.id";
       case "oldKeys" -> "$keys";

@@ -189,9 +189,24 @@ public final class Tables {
         where status in ('PARKED', 'PARTLY_DONE')\
       """;
 
+  /// [MapMarks] explains the two columns.
+  private static final String MAPS =
+      """
+      create table if not exists talma_row (
+        type $name not null,
+        name $name not null,
+        map $name not null,
+        key $name not null,
+        body $json not null,
+        primary key (type, name, map, key)
+      )$hot;
+      alter table talma_state add $column rows_expire boolean;
+      $rowsEpoch\
+      """;
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK);
+      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, MAPS);
 
   private static final String BEGIN =
       """

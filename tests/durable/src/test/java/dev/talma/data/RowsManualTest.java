@@ -1,0 +1,96 @@
+package dev.talma.data;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Request;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Rows;
+import dev.talma.store.MemoryStore;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/// The examples of the manual's page on rows.
+class RowsManualTest {
+  record Item(int count) {
+    static final Item NONE = new Item(0);
+
+    Item plus(int more) {
+      return new Item(count + more);
+    }
+  }
+
+  record Stock(Map<String, Item> items) {}
+
+  record Add(String sku) implements Request<Add, String> {}
+
+  static final Rows<Item> ITEMS = Rows.of("items", Item.class);
+
+  private final MemoryStore store = new MemoryStore();
+
+  private static ActorType<Add> type(Supplier<Actor<Add>> code) {
+    return ActorType.of("stock", Add.class, code).withState(Stock.class).durable().withRows(ITEMS);
+  }
+
+  private static String add(String sku, Context<Add> ctx) {
+    var items = ctx.rows(ITEMS);
+    items.put(sku, items.get(sku).orElse(Item.NONE).plus(1));
+    var page = items.after("sku-100", 50); // in the order of the keys
+    var some = items.startingWith("sku-2", "", 50);
+    return page + " " + some.keySet();
+  }
+
+  static Stock intoRows(Stock stock, Context<?> ctx) {
+    stock.items().forEach(ctx.rows(ITEMS)::put);
+    return new Stock(Map.of());
+  }
+
+  static Stock outOfRows(Stock stock, Context<?> ctx) {
+    var items = new HashMap<>(stock.items());
+    items.putAll(ctx.rows(ITEMS).after("", Integer.MAX_VALUE));
+    ctx.rows(ITEMS).clear();
+    return new Stock(items);
+  }
+
+  private static Stock before(Stock stock, Add add, Context<Add> ctx) {
+    var items = new TreeMap<>(outOfRows(stock, ctx).items());
+    items.merge(add.sku(), new Item(1), (item, _) -> item.plus(1));
+    ctx.reply(add, items.toString());
+    return new Stock(items);
+  }
+
+  private static Stock after(Stock stock, Add add, Context<Add> ctx) {
+    Stock small = intoRows(stock, ctx);
+    ctx.reply(add, add(add.sku(), ctx));
+    return small;
+  }
+
+  private String run(boolean keepsRows, String sku) {
+    var type =
+        type(
+            () ->
+                Actor.<Add, Stock>stateful(
+                    () -> new Stock(Map.of()),
+                    keepsRows ? RowsManualTest::after : RowsManualTest::before));
+    try (var system =
+        ActorSystem.create("shop", s -> s.withStore(store).withAskTimeout(Shop.PATIENCE))) {
+      return system.actor(type, "main").ask(new Add(sku));
+    }
+  }
+
+  @Test
+  void collectionMovesBetweenTheStateAndRowsWithItsActor() {
+    assertEquals("{sku-101=Item[count=1]}", run(false, "sku-101"));
+    assertEquals("{sku-101=Item[count=1], sku-200=Item[count=1]} [sku-200]", run(true, "sku-200"));
+    assertEquals(Optional.of("{\"items\":{}}"), store.state(new ActorId("stock", "main")));
+    assertEquals("{sku-101=Item[count=2], sku-200=Item[count=1]}", run(false, "sku-101"));
+    assertEquals("{sku-101=Item[count=2], sku-200=Item[count=2]} [sku-200]", run(true, "sku-200"));
+  }
+}
