@@ -9,6 +9,7 @@ import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.IndexStore;
+import dev.talma.durable.RowStore;
 import dev.talma.durable.Store;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -91,6 +92,9 @@ final class FaultyStore implements InvocationHandler {
     }
     if (method.getName().equals("ended")) {
       return real.ended().map(it -> part(EndedActors.class, it));
+    }
+    if (method.getName().equals("rows")) {
+      return real.rows().map(rows -> part(RowStore.class, rows));
     }
     if (arguments == null || method.getDeclaringClass() == Object.class) {
       return method.getName().equals("close") && !closesStore ? null : call.run();

@@ -189,6 +189,21 @@ public final class Tables {
         where status in ('PARKED', 'PARTLY_DONE')\
       """;
 
+  /// [MapMarks] explains the two columns.
+  private static final String MAPS =
+      """
+      create table if not exists talma_row (
+        type $name not null,
+        name $name not null,
+        map $name not null,
+        key $name not null,
+        body $json not null,
+        primary key (type, name, map, key)
+      )$hot;
+      alter table talma_state add $column rows_expire boolean;
+      $rowsEpoch\
+      """;
+
   private static final String ENDED =
       """
       create table if not exists talma_ended (
@@ -198,12 +213,13 @@ public final class Tables {
         at $instant not null,
         primary key (type, name)
       );
-      create index if not exists talma_ended_at on talma_ended (type, at)\
+      create index if not exists talma_ended_at on talma_ended (type, at);
+      alter table talma_entry add $column next text\
       """;
 
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, ENDED);
+      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, MAPS, ENDED);
 
   private static final String BEGIN =
       """
