@@ -82,14 +82,14 @@ public final class Main {
         .ifPresent(load -> System.out.printf("The machine is busy (load %.1f).%n", load));
     System.out.println();
 
-    var table = new Table(sides);
+    var table = new Table(sides, options.showsTargets());
     var results = new ArrayList<Result>();
     var progress = new Progress(options.rows().size());
     try (var jobRunner = new JobRunner(options.effort(), options.forks())) {
       for (var row : options.rows()) {
         progress.next(row);
         var measurement = new Measurement(jobRunner, sides, options.effort());
-        var ofRow = new Table(sides);
+        var ofRow = new Table(sides, options.showsTargets());
         for (var result : measurement.measure(row)) {
           results.add(result);
           table.add(result);

@@ -22,6 +22,7 @@ record Options(
     Set<Side> sides,
     ForkOptions forks,
     Optional<Path> json,
+    boolean showsTargets,
     Task task) {
 
   /// The tasks of the program.
@@ -36,7 +37,7 @@ record Options(
       usage: ./talma bench [NAME... | cluster | durable | all | list] [options]
              ./talma bench plot FILE.json FILE.svg
 
-        NAME...            these rows; by default all rows with targets, without the next two
+        NAME...            these rows; by default the main rows, without the next two
         cluster            messages and changes in a cluster, in about seven minutes
         durable            durable actors on SQLite and PostgreSQL, in about ten minutes
         all                all rows
@@ -50,6 +51,7 @@ record Options(
         --compact-headers  with -XX:+UseCompactObjectHeaders
         --jvm OPTION       one more option for the measured JVMs; may be repeated
         --json FILE        also write all samples to a file
+        --targets          also show the project's own targets, for contributors
         --help             this
       """;
 
@@ -74,6 +76,7 @@ record Options(
     private Set<Side> sides = EnumSet.allOf(Side.class);
     private ForkOptions.Collector collector = ForkOptions.Collector.G1;
     private boolean compactHeaders;
+    private boolean showsTargets;
     private Optional<Path> json = Optional.empty();
     private Task task = Task.MEASURE;
 
@@ -89,6 +92,7 @@ record Options(
           case "--sides" -> sides = sides(valueOf(word));
           case "--collector" -> collector = ForkOptions.Collector.of(valueOf(word));
           case "--compact-headers" -> compactHeaders = true;
+          case "--targets" -> showsTargets = true;
           case "--jvm" -> jvm.add(valueOf(word));
           case "--json" -> json = Optional.of(Path.of(valueOf(word)));
           case "--help", "-h" -> task = Task.HELP;
@@ -108,6 +112,7 @@ record Options(
           sides,
           new ForkOptions(collector, compactHeaders, jvm),
           json,
+          showsTargets,
           task);
     }
 

@@ -14,7 +14,7 @@ record Row(String name, String description, Group group, Processes processes, Li
   /// The groups into which the list of all rows is divided.
   enum Group {
     /// The rows that run if the user names no row.
-    STANDARD("with targets:"),
+    STANDARD("the main rows:"),
     /// Rows about messages and changes in a cluster, which the user selects with the name
     /// `cluster`.
     CLUSTER("of clusters, all of them with 'cluster':"),
@@ -29,7 +29,7 @@ record Row(String name, String description, Group group, Processes processes, Li
     /// Rows about workflows. They run only if the user names them.
     WORKFLOWS("of workflows, about two minutes each:"),
     /// Rows without targets, which run only if the user names them.
-    CLASSIC("without targets:");
+    CLASSIC("further rows:");
 
     private final String title;
 

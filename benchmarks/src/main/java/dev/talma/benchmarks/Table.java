@@ -22,10 +22,12 @@ final class Table {
       List.of(Side.PEKKO, Side.DBOS, Side.GROUPS, Side.SINGLE);
 
   private final Set<Side> sides;
+  private final boolean showsTargets;
   private final List<Result> results = new ArrayList<>();
   private final Map<String, List<String>> failures = new LinkedHashMap<>();
 
-  Table(Set<Side> sides) {
+  Table(Set<Side> sides, boolean showsTargets) {
+    this.showsTargets = showsTargets;
     this.sides = sides;
   }
 
@@ -67,6 +69,9 @@ final class Table {
                   result -> ratio(result.cells(), side, baseline)));
         }
       }
+    }
+    if (!showsTargets) {
+      return columns;
     }
     columns.add(new Column("targets", true, result -> targets(result.line(), talma)));
     for (var side : talma) {

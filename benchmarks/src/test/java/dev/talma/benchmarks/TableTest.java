@@ -16,7 +16,7 @@ final class TableTest {
           .target(Side.EVENTS, new Target.Ratio(Side.PEKKO, 0.5))
           .target(Side.LOOP, new Target.Ratio(Side.PEKKO, 2), new Target.Ratio(Side.BEAM, 1));
 
-  private final Table table = new Table(EnumSet.allOf(Side.class));
+  private final Table table = new Table(EnumSet.allOf(Side.class), true);
 
   private static Cell measured(double... values) {
     return new Cell.Measured(
@@ -111,5 +111,12 @@ final class TableTest {
     assertTrue(table.hasFailures());
     assertTrue(lines().get(1).contains("failed"), table.toString());
     assertEquals("  Talma events: it broke (line, line)", lines().getLast());
+  }
+
+  @Test
+  void tableForUsersShowsNoTargets() {
+    var plain = new Table(EnumSet.allOf(Side.class), false);
+    plain.add(new Result(LINE, Map.of(Side.PEKKO, measured(1_000), Side.EVENTS, measured(600))));
+    assertTrue(plain.toString().endsWith("0.60\n"), plain::toString);
   }
 }

@@ -163,8 +163,10 @@ public interface Store extends AutoCloseable {
     return Optional.empty();
   }
 
-  /// {@return the actors that have marked their end; empty by default} Such a store also stores
-  /// [JournalChange#ended()]. Without it, each ended workflow has a reminder for its deletion.
+  /// {@return the actors that have marked their end; empty by default} Without them, each ended
+  /// workflow has a reminder for its deletion. With them, the store also implements [#commit(List,
+  /// List, List)], and a workflow writes longer tags, which no node of `a6cd283a` may get to read.
+  /// This method must not wait.
   default Optional<EndedActors> ended() {
     return Optional.empty();
   }
@@ -346,15 +348,15 @@ public interface Store extends AutoCloseable {
     return Optional.empty();
   }
 
-  /// As [#commit(List, List)], and stores the rows of each change together with the change.
+  /// As [#commit(List, List)], and stores the attachments of each change together with the change.
   ///
   /// @param changes the changes
   /// @param remarks the remarks of each change, in the same order
-  /// @param rows the changed maps of each change, in the same order
+  /// @param attachments the attachments of each change, in the same order
   /// @return the outcome of each change, in the order of the argument
   default List<Outcome> commit(
-      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
-    throw new UnsupportedOperationException("The store " + this + " keeps no rows");
+      List<Change> changes, List<Remarks> remarks, List<Attachments> attachments) {
+    throw new UnsupportedOperationException("The store " + this + " keeps no attachments");
   }
 
   private UnsupportedOperationException needsFormat(int format) {

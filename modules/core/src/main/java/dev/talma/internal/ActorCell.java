@@ -227,6 +227,15 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     return true;
   }
 
+  /// As [#take], if the mailbox has no bound and is open. {@return false if nothing was done}
+  final boolean tryTake(Envelope envelope) {
+    Inbox.Push push = inbox instanceof BoundedInbox ? Inbox.Push.REJECTED : inbox.push(envelope);
+    if (push == Inbox.Push.WAKE) {
+      wakeOrStrand();
+    }
+    return push == Inbox.Push.WAKE || push == Inbox.Push.ACCEPTED;
+  }
+
   private void evicted(Envelope envelope) {
     inbox.evicted(envelope);
     Undeliverable.overflow(this, envelope);

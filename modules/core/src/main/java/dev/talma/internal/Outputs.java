@@ -24,6 +24,11 @@ final class Outputs {
     }
 
     @Override
+    public boolean tryRelease() {
+      return target instanceof ActorCell<?> cell && cell.tryTake(envelope);
+    }
+
+    @Override
     public void discard(AskFailure failure) {
       if (envelope instanceof AskEnvelope ask) {
         ask.pending.release(failure);
@@ -67,6 +72,16 @@ final class Outputs {
     @Override
     public void release() {
       pending.answerFrom(deferrer, value);
+    }
+
+    @Override
+    public boolean tryRelease() {
+      boolean onlyWakes =
+          deferrer == null && pending instanceof BlockingAsk && pending.system.instruments == null;
+      if (onlyWakes) {
+        release();
+      }
+      return onlyWakes;
     }
 
     @Override

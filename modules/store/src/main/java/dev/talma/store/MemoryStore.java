@@ -3,6 +3,7 @@ package dev.talma.store;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
@@ -324,17 +325,17 @@ public final class MemoryStore implements Store {
 
   @Override
   public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
-    return commit(changes, remarks, Collections.nCopies(changes.size(), List.of()));
+    return commit(changes, remarks, Collections.nCopies(changes.size(), Attachments.none()));
   }
 
   @Override
   public List<Outcome> commit(
-      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
+      List<Change> changes, List<Remarks> remarks, List<Attachments> attachments) {
     return call(
         () -> {
           List<Outcome> outcomes =
               IntStream.range(0, changes.size())
-                  .mapToObj(i -> commit(changes.get(i), remarks.get(i), rows.get(i)))
+                  .mapToObj(i -> commit(changes.get(i), remarks.get(i), attachments.get(i)))
                   .toList();
           commits++;
           if (losesAnswer) {
@@ -346,7 +347,8 @@ public final class MemoryStore implements Store {
         });
   }
 
-  private Outcome commit(Change change, Remarks remarks, List<RowStore.Update> rows) {
+  private Outcome commit(Change change, Remarks remarks, Attachments attachments) {
+    List<RowStore.Update> rows = attachments.rows();
     if (rejected.remove(change.actor())) {
       return new Outcome.Rejected(
           new IllegalArgumentException(
@@ -370,6 +372,7 @@ public final class MemoryStore implements Store {
       return new Outcome.NotOwner();
     }
     entry.apply(change, remarks);
+    attachments.ended().ifPresent(entry::markEnded);
     entry.maps.apply(rows, entry.state != null);
     remarks.events().ifPresent(it -> events.apply(change.actor(), it));
     remarks.taken().forEach(inbox.messages::remove);

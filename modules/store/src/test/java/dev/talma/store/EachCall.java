@@ -7,6 +7,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
@@ -167,6 +168,7 @@ final class EachCall implements References {
       var _ = admin.backlog(Set.of("account", "flow"), NOW);
       var _ = store.parkedAfter(Instant.MIN, "", PAGE);
     }
+    end(flows.stream().map(it -> new ActorId(it.type(), it.name() + " ended")).toList());
   }
 
   private static Draft draft(Draft draft, int step, ActorId actor) {
@@ -292,7 +294,26 @@ final class EachCall implements References {
         store.commit(
             changes,
             Collections.nCopies(size, Remarks.none()),
-            Collections.nCopies(size, List.of(update))));
+            Collections.nCopies(size, Attachments.none().withRows(List.of(update)))));
+  }
+
+  /// Lets actors end, and deletes them.
+  private void end(List<ActorId> actors) {
+    List<Loaded> loaded = store.load(actors, NOW, PAGE);
+    var journal =
+        new JournalChange(
+            false, List.of(new JournalEntry(1, "step", "1")), Optional.of("DONE"), false);
+    assertEquals(
+        Collections.nCopies(actors.size(), StoreFixture.STORED),
+        store.commit(
+            IntStream.range(0, actors.size())
+                .mapToObj(i -> Draft.after(actors.get(i), loaded.get(i), 1).state("1").change())
+                .toList(),
+            Collections.nCopies(
+                actors.size(), new Remarks(List.of(), List.of(), Map.of(), Optional.of(journal))),
+            Collections.nCopies(actors.size(), Attachments.none().withEnded(OLD))));
+    boolean _ = store.ended().orElseThrow().deleteUntil("flow", OLD);
+    assertEquals(Optional.empty(), store.read(actors.getFirst()));
   }
 
   private void operate(ActorId actor, ActorId flow) {

@@ -1,8 +1,10 @@
 package dev.talma.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.talma.durable.Attachments;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
@@ -10,6 +12,7 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.Store.Outcome;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,5 +92,54 @@ class JournalContractTest extends OnEachStore {
     assertInstanceOf(
         Outcome.Rejected.class, commit(Draft.after(ANN, load(ANN), 1).state("1"), remarks));
     assertEquals(Optional.empty(), load(ANN).state());
+  }
+
+  private void end(Draft draft, Instant time) {
+    List<Attachments> mark = List.of(Attachments.none().withEnded(time));
+    assertEquals(
+        List.of(STORED),
+        store.commit(List.of(draft.change()), List.of(journal(true, "DONE", entry(1, "a"))), mark));
+  }
+
+  private List<String> doneAfterSweep(Instant latest) {
+    assertFalse(store.ended().orElseThrow().deleteUntil("account", latest));
+    return store.labelled("account", "DONE", "", 9);
+  }
+
+  @Test
+  void sweepDeletesActorsByTimeOfTheirEndAndFencesTheirOwners() {
+    Loaded ann = load(ANN);
+    end(Draft.after(ANN, ann, 1).state("1"), NOW);
+    end(Draft.after(BOB, load(BOB), 1).state("2"), NOW.plusSeconds(1));
+    assertEquals(List.of("ann", "bob"), doneAfterSweep(NOW.minusSeconds(1)));
+    assertEquals(List.of("bob"), doneAfterSweep(NOW));
+    assertEquals(Optional.empty(), store.read(ANN));
+    assertEquals(List.of(), store.entries(ANN, 0, 9));
+    assertEquals(NOT_OWNER, commit(Draft.after(ANN, ann, 2).state("3"), Remarks.none()));
+  }
+
+  /// An older node restarts a workflow, and ends it again with a reminder for its deletion.
+  @Test
+  void sweepKeepsActorThatHasGoneOnOrHasToRun() {
+    Loaded ann = load(ANN);
+    Loaded bob = load(BOB);
+    end(Draft.after(ANN, ann, 1).state("1"), NOW);
+    end(Draft.after(BOB, bob, 1).state("2").wake(NOW.plusSeconds(60)), NOW);
+    assertEquals(STORED, commit(Draft.after(ANN, ann, 2), journal(true, "WAITING")));
+    assertEquals(List.of("bob"), doneAfterSweep(NOW));
+    assertEquals(Optional.of("1"), store.read(ANN).orElseThrow().state());
+    assertEquals(STORED, commit(Draft.after(BOB, bob, 2), Remarks.none()));
+    assertEquals(List.of(), doneAfterSweep(NOW));
+    end(Draft.after(ANN, ann, 3), NOW.plusSeconds(1));
+    assertEquals(List.of("ann"), doneAfterSweep(NOW));
+  }
+
+  @Test
+  void tagKeepsItsTimesAndItsNextStep() {
+    JournalEntry[] entries = {
+      entry(1, "a\u001f1 2 3\u001eSTEP b\u001ec"), entry(2, "a\u001eb"), entry(3, "a\u001f")
+    };
+    assertEquals(STORED, commit(Draft.after(ANN, load(ANN), 1), journal(false, "open", entries)));
+    assertEquals(List.of(entries), store.entries(ANN, 0, 9));
   }
 }

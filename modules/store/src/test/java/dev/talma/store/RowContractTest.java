@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RowStore;
@@ -33,7 +34,10 @@ class RowContractTest extends OnEachStore {
   private Store.Outcome put(Draft draft, Map<String, String> rows) {
     var update = new RowStore.Update("items", false, rows, Set.of());
     return store
-        .commit(List.of(draft.change()), List.of(Remarks.none()), List.of(List.of(update)))
+        .commit(
+            List.of(draft.change()),
+            List.of(Remarks.none()),
+            List.of(Attachments.none().withRows(List.of(update))))
         .getFirst();
   }
 

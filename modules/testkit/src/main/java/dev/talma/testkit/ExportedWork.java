@@ -3,6 +3,7 @@ package dev.talma.testkit;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
@@ -167,7 +168,8 @@ public final class ExportedWork {
     Store.Outcome outcome =
         (rows.isEmpty()
                 ? store.commit(List.of(change), remarks)
-                : store.commit(List.of(change), remarks, List.of(rows)))
+                : store.commit(
+                    List.of(change), remarks, List.of(Attachments.none().withRows(rows))))
             .getFirst();
     if (!(outcome instanceof Store.Outcome.Stored)) {
       throw new IllegalStateException("The store has refused the export " + file + ": " + outcome);

@@ -12,6 +12,7 @@ import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Limit;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -197,5 +198,41 @@ class DeployTest {
         load.join();
       }
     }
+  }
+
+  private static WorkflowType<String, String> charging(StepOptions<Object> options) {
+    return type(
+        (_, flow) -> {
+          flow.run("charge", _ -> {}, options);
+          flow.sleep("delivery", Duration.ofDays(1));
+          return "paid";
+        });
+  }
+
+  @Test
+  void lostUndoIsReportedUnlessTheStepIsNeverUndone() throws SQLException {
+    var before = charging(StepOptions.undo((_, _) -> {}));
+    try (var system = open(before.actors())) {
+      before.on(system, "1").start("in");
+      await(before, system, Phase.WAITING, 1);
+    }
+    assertOneBreak(
+        "has had an undo", rehearse(charging(StepOptions.retry(Retry.standard())).actors()));
+    assertEquals(List.of(), rehearse(charging(StepOptions.neverUndone()).actors()).findings());
+    assertEquals(List.of(), rehearse(before.actors()).findings());
+  }
+
+  @Test
+  void shorterRetentionIsWarningWithItsCount() throws SQLException {
+    var kept = type((input, _) -> input);
+    try (var system = open(kept.actors())) {
+      List.of("1", "2", "3").forEach(name -> kept.on(system, name).start("in").result(PATIENCE));
+    }
+    assertEquals(List.of(), rehearse(kept.actors()).findings());
+    RehearsalReport report = rehearse(kept.withRetention(Duration.ofNanos(1_000)).actors());
+    assertEquals(0, report.exitCode());
+    assertEquals(
+        List.of("3 ended workflows"),
+        report.findings().stream().map(it -> it.count() + " " + it.kind()).toList());
   }
 }

@@ -2,6 +2,7 @@ package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
@@ -348,5 +349,36 @@ class LimitsTest extends Office {
     limit.withMaxRunning(1).applyTo(system());
     await(Phase.CANCELLED, "");
     assertEquals(List.of("1", "undo"), effects);
+  }
+
+  @Test
+  void queuedParallelStepsShareOneValueOfTheStateAndNeedNoUndo() {
+    Limit closed = Limit.of("closed").withMaxRunning(0);
+    otherTypes.add(closed.actors());
+    var options = StepOptions.limit(closed).withUndo((_, _) -> effect("undo"));
+    start(
+        (_, flow) ->
+            flow.all(
+                    IntStream.range(0, 100)
+                        .mapToObj(
+                            i ->
+                                flow.async("item " + i, String.class, _ -> effect("item"), options))
+                        .toList())
+                .getFirst());
+    await(Phase.WAITING, "a permit of the limit \"closed\" for the step \"item 0\"");
+    String state =
+        system()
+            .settings()
+            .store()
+            .orElseThrow()
+            .read(new ActorId("job", "1"))
+            .orElseThrow()
+            .state()
+            .orElseThrow();
+    assertTrue(state.length() < 2_000, state);
+    crashAndRestart();
+    job().cancel();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of(), effects);
   }
 }

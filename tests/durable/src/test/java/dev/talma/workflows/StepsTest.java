@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.ActorSystem;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
@@ -336,5 +337,20 @@ class StepsTest extends Office {
     assertEquals(Optional.of(time.now().plusSeconds(4)), wait.until());
     pass(wait);
     assertEquals("survived", job().result(LONG));
+  }
+
+  @Test
+  void stepLeavesStateAsItIs() {
+    ActorId id = new ActorId("job", "1");
+    var store = system().settings().store().orElseThrow();
+    start(
+            (_, flow) -> {
+              for (String name : List.of("a", "b", "c")) {
+                flow.run(name, _ -> effect(store.read(id).orElseThrow().state().orElseThrow()));
+              }
+              return "done";
+            })
+        .result(LONG);
+    assertEquals(List.of(effects.getFirst(), effects.getFirst(), effects.getFirst()), effects);
   }
 }

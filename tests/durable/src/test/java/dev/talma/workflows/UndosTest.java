@@ -28,8 +28,10 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -402,5 +404,60 @@ class UndosTest extends Office {
     pass(wait);
     await(Phase.FAILED, "unknown customer");
     assertEquals(List.of("undo late"), effects);
+  }
+
+  private String chargeAndWait(Workflow flow, StepOptions<Object> options) {
+    flow.run("charge", _ -> effect("charge"), options);
+    return flow.receive(Note.class).text();
+  }
+
+  @Test
+  void undoThatNewCodeHasLostNeedsAnOperator() {
+    Workflow.Body<String, String> first =
+        (_, flow) -> chargeAndWait(flow, StepOptions.undo((_, _) -> effect("refund")));
+    start(first);
+    await(Phase.WAITING, "Note");
+    crash();
+    code = (_, flow) -> chargeAndWait(flow, StepOptions.retry(Retry.standard()));
+    job().cancel();
+    await(Phase.STUCK, "The step \"charge\" has had an undo, which the code no longer has");
+    code = first;
+    job().retry();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("charge", "refund"), effects);
+  }
+
+  @Test
+  void stepThatIsNeverUndoneMayLoseItsUndo() {
+    start((_, flow) -> chargeAndWait(flow, StepOptions.undo((_, _) -> effect("refund"))));
+    await(Phase.WAITING, "Note");
+    crash();
+    code = (_, flow) -> chargeAndWait(flow, StepOptions.neverUndone());
+    job().cancel();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("charge"), effects);
+  }
+
+  @Test
+  void badArgumentUndoesNothingAlthoughTheFunctionCatchesIt() {
+    Map<String, Consumer<Workflow>> misuses =
+        Map.of(
+            "The name of a step", flow -> flow.run("x".repeat(256), _ -> {}),
+            "The name of a workflow", flow -> flow.child(type, "", "input"),
+            "no promise", flow -> flow.any(List.of()),
+            "time", flow -> flow.sleep("pause", null),
+            "withProgress", flow -> flow.progress(1));
+    code =
+        (input, flow) -> {
+          flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> effect("refund")));
+          try {
+            misuses.get(input).accept(flow);
+            return "done";
+          } catch (RuntimeException any) {
+            throw new WorkflowFailedException("the order has failed");
+          }
+        };
+    misuses.keySet().forEach(each -> await(job(each).start(each), Phase.STUCK, each));
+    assertEquals(List.of(), effects);
   }
 }

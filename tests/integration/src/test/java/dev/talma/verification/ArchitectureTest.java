@@ -19,7 +19,10 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -143,19 +146,54 @@ class ArchitectureTest {
   }
 
   @Test
-  void decisionOnCommitsNeedsNoLockClockThreadOrStore() {
-    String commit = "dev.talma.internal.durable.commit";
+  void packagesOfWorkflowsHaveNoReferenceUpward() {
+    checkLayers(
+        "dev.talma.workflow.internal.", "model", "decide", "type", "limit", "tx", "run", "actor");
+  }
+
+  /// The public types and the engine have to know each other, so these types do not count.
+  @Test
+  void noCycleOfWorkflowsHasMoreThanTenClasses() {
+    Map<String, Set<String>> reached = new HashMap<>();
+    Predicate<JavaClass> counts = type -> type.getPackageName().startsWith("dev.talma.workflow.");
+    for (JavaClass each : MAIN.stream().filter(counts).toList()) {
+      Stream<JavaClass> used =
+          each.getDirectDependenciesFromSelf().stream()
+              .map(it -> it.getTargetClass().getBaseComponentType());
+      reached
+          .computeIfAbsent(topLevelNames(Stream.of(each)).iterator().next(), _ -> new HashSet<>())
+          .addAll(topLevelNames(used.filter(counts)));
+    }
+    reached.forEach(
+        (via, further) ->
+            reached.values().stream()
+                .filter(it -> it.contains(via))
+                .forEach(it -> it.addAll(Set.copyOf(further))));
+    assertTrue(reached.get("WorkflowActor").contains("Encoded"), "the classes were not found");
+    reached.forEach(
+        (name, others) -> {
+          List<String> cycle =
+              others.stream().filter(it -> reached.get(it).contains(name)).toList();
+          assertTrue(cycle.size() <= 10, cycle::toString);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"dev.talma.internal.durable.commit", "dev.talma.workflow.internal.decide"})
+  void decisionsNeedNoLockClockThreadOrStore(String decisions) {
     noClasses()
         .that()
-        .resideInAPackage(commit)
+        .resideInAPackage(decisions)
         .should()
         .dependOnClassesThat()
-        .haveNameMatching("java\\.util\\.concurrent\\..*|.*\\.(Thread|System|TimeSource|Store)")
+        .haveNameMatching(
+            "java\\.util\\.concurrent\\..*|.*\\.(Thread|System|TimeSource|Store|Context)")
         .check(MAIN);
     noMethods()
         .that()
         .areDeclaredInClassesThat()
-        .resideInAPackage(commit)
+        .resideInAPackage(decisions)
         .should()
         .haveModifier(JavaModifier.SYNCHRONIZED)
         .check(MAIN);

@@ -8,6 +8,13 @@ public interface Output {
   /// Called when the changes are stored. The call may wait for room in a mailbox.
   void release();
 
+  /// As [#release()], if that can neither wait nor run code of the program.
+  ///
+  /// @return false if nothing was done
+  default boolean tryRelease() {
+    return false;
+  }
+
   /// Called when the changes are lost: fails the ask, if an asker waits for this output.
   default void discard(AskFailure failure) {}
 

@@ -27,11 +27,12 @@ public record Step(
     int attempts,
     Optional<String> trace) {
   private static final Pattern TIMES =
-      Pattern.compile("\\x1f(-?\\d{1,18}) (\\d{1,18}) (\\d{1,9})\\z");
+      Pattern.compile("\\x1f(-?\\d{1,18}) (\\d{1,18}) (\\d{1,9})(?:\\x1e[^\\x1f]*)?\\z");
   private static final Set<String> NOTES =
       Set.of("!pivot", "!closed", "!overdue", "!returned", "!late");
 
-  /// The tag of an entry has the kind, the type of the value or a mark, the name, and the times.
+  /// The tag of an entry has the kind, the type of the value or a mark, the name, the times, and
+  /// perhaps the next step.
   public static Step of(JournalEntry entry) {
     var times = TIMES.matcher(entry.tag()).results().findFirst();
     String[] tag = TIMES.matcher(entry.tag()).replaceFirst("").split(" ", 3);

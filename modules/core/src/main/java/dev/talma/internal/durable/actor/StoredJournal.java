@@ -122,7 +122,8 @@ public final class StoredJournal implements Journal, StepPart {
             || hasWork != head.hasWork()
             || !label.equals(head.label());
     if (changes) {
-      end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork, ended);
+      end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
+      end.step().ended = ended.orElse(null);
       head = new JournalHead(size(), label, hasWork);
       discardStep();
     }

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.commit;
 
+import dev.talma.durable.Attachments;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.RequestNote;
@@ -50,6 +51,9 @@ public final class Step {
 
   /// The change of the journal; null if the journal stays.
   public @Nullable JournalChange journal;
+
+  /// When the actor has ended with the label of `journal`; null if this step marks no end.
+  public @Nullable Instant ended;
 
   /// The change of the events; null if they stay.
   public @Nullable EventChange events;
@@ -118,6 +122,8 @@ public final class Step {
     later.receipts.values().forEach(this::add);
     failures.putAll(later.failures);
     if (later.journal != null) {
+      boolean keepsLabel = journal != null && journal.label().equals(later.journal.label());
+      ended = later.ended == null && keepsLabel ? ended : later.ended;
       journal = journal == null ? later.journal : merged(journal, later.journal);
     }
     if (later.events != null) {
@@ -172,10 +178,7 @@ public final class Step {
             earlier.clears(),
             Stream.concat(earlier.entries().stream(), later.entries().stream()).toList(),
             later.label(),
-            later.hasWork(),
-            later
-                .ended()
-                .or(() -> earlier.ended().filter(_ -> earlier.label().equals(later.label()))));
+            later.hasWork());
   }
 
   /// {@return one change with the effects of two}
@@ -185,5 +188,12 @@ public final class Step {
         : new EventChange(
             earlier.deletesUpTo(),
             Stream.concat(earlier.events().stream(), later.events().stream()).toList());
+  }
+
+  /// {@return the parts of this step that only some stores keep}
+  public Attachments attachments() {
+    Attachments some =
+        rows == null ? Attachments.none() : Attachments.none().withRows(rows.updates());
+    return ended == null ? some : some.withEnded(ended);
   }
 }

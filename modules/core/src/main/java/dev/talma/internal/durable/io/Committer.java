@@ -5,7 +5,6 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
-import dev.talma.durable.RowStore;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
@@ -280,12 +279,9 @@ public final class Committer {
             host.inBackground("talma-output", () -> write(batch));
           }
         }
-        case CommitCommand.StartSender() -> host.inBackground("talma-output", this::send);
+        case CommitCommand.StartSender() -> startSender(event);
         case CommitCommand.StopSender() -> goesOn = false;
-        case CommitCommand.Release(Step batch) -> {
-          batch.outputs.forEach(Output::release);
-          report(new CommitEvent.Released(batch));
-        }
+        case CommitCommand.Release(Step batch) -> goesOn = release(batch, mayRunProgram);
         case CommitCommand.Bypass(Step step) -> step.outputs.forEach(Output::release);
         case CommitCommand.Wake(Runnable waiter) -> waiter.run();
         case CommitCommand.StartTimer() -> {
@@ -311,6 +307,42 @@ public final class Committer {
       }
     }
     return goesOn;
+  }
+
+  /// The thread that has stored a batch sends its outputs itself, as long as none may wait.
+  private void startSender(CommitEvent answer) {
+    if (answer instanceof CommitEvent.Stored && !Boolean.getBoolean("plain")) {
+      while (run(new CommitEvent.SenderFree(), false)) {
+        // the store may have answered again meanwhile
+      }
+    } else {
+      host.inBackground("talma-output", this::send);
+    }
+  }
+
+  /// {@return false if another thread goes on as the sender}
+  private boolean release(Step batch, boolean mayWait) {
+    int sent = 0;
+    while (!mayWait && sent < batch.outputs.size() && batch.outputs.get(sent).tryRelease()) {
+      sent++;
+    }
+    List<Output> rest = batch.outputs.subList(sent, batch.outputs.size());
+    if (mayWait || rest.isEmpty()) {
+      release(batch, rest);
+      return true;
+    }
+    host.inBackground(
+        "talma-output",
+        () -> {
+          release(batch, rest);
+          send();
+        });
+    return false;
+  }
+
+  private void release(Step batch, List<Output> rest) {
+    rest.forEach(Output::release);
+    report(new CommitEvent.Released(batch));
   }
 
   private void send() {
@@ -345,8 +377,9 @@ public final class Committer {
       return;
     }
     writer.noteSize(commit.change(), type);
-    List<RowStore.Update> updates = batch.rows == null ? List.of() : batch.rows.updates();
-    reportAnswer(writer.save(commit.change(), commit.remarks(), updates), batch, commit.next());
+
+    reportAnswer(
+        writer.save(commit.change(), commit.remarks(), batch.attachments()), batch, commit.next());
   }
 
   private void reportAnswer(CompletableFuture<Store.Outcome> call, Step batch, StoredHead next) {

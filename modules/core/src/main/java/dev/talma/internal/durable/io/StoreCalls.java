@@ -2,6 +2,7 @@ package dev.talma.internal.durable.io;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
 import dev.talma.durable.JournalHead;
@@ -217,22 +218,23 @@ final class StoreCalls {
   private void save(List<StoreTask.Save> saves) {
     List<Change> changes = saves.stream().map(StoreTask.Save::change).toList();
     List<Remarks> remarks = saves.stream().map(StoreTask.Save::remarks).toList();
-    List<List<RowStore.Update>> rows = saves.stream().map(StoreTask.Save::rows).toList();
-    List<Store.Outcome> outcomes = outage.insistUnlessBlocked(() -> commit(changes, remarks, rows));
+    List<Attachments> attachments = saves.stream().map(StoreTask.Save::attachments).toList();
+    List<Store.Outcome> outcomes =
+        outage.insistUnlessBlocked(() -> commit(changes, remarks, attachments));
     for (int i = 0; i < saves.size(); i++) {
       saves.get(i).result().complete(outcomes.get(i));
     }
   }
 
   private List<Store.Outcome> commit(
-      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
+      List<Change> changes, List<Remarks> remarks, List<Attachments> attachments) {
     long begin = System.nanoTime();
     boolean succeeded = false;
     try {
       List<Store.Outcome> outcomes =
-          rows.stream().allMatch(List::isEmpty)
+          attachments.stream().allMatch(Attachments::isEmpty)
               ? store.commit(changes, remarks)
-              : store.commit(changes, remarks, rows);
+              : store.commit(changes, remarks, attachments);
       succeeded = true;
       return outcomes;
     } finally {

@@ -2,6 +2,7 @@ package dev.talma.internal.durable.io;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Remarks;
 import dev.talma.durable.RowStore;
@@ -37,7 +38,7 @@ sealed interface StoreTask {
       ActorId actor,
       Change change,
       Remarks remarks,
-      List<RowStore.Update> rows,
+      Attachments attachments,
       CompletableFuture<Store.Outcome> result)
       implements Shared {}
 

@@ -2,6 +2,7 @@ package dev.talma.internal.durable.io;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.JournalHead;
 import dev.talma.durable.Loaded;
@@ -154,10 +155,11 @@ public final class StoreWriter {
     return add(actor, new StoreTask.Load(actor, type, new CompletableFuture<>())).result();
   }
 
-  CompletableFuture<Store.Outcome> save(
-      Change change, Remarks remarks, List<RowStore.Update> rows) {
+  CompletableFuture<Store.Outcome> save(Change change, Remarks remarks, Attachments attachments) {
     ActorId actor = change.actor();
-    return add(actor, new StoreTask.Save(actor, change, remarks, rows, new CompletableFuture<>()))
+    return add(
+            actor,
+            new StoreTask.Save(actor, change, remarks, attachments, new CompletableFuture<>()))
         .result();
   }
 

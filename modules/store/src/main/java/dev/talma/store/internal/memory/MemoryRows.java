@@ -115,6 +115,10 @@ public final class MemoryRows {
     }
   }
 
+  public void markEnded(Instant time) {
+    ended = Optional.of(Texts.kept(time));
+  }
+
   /// Forgets an actor that has ended by a time, unless it has to run. Its replies stay.
   public void deleteIfEnded(Instant latest) {
     if (wake == null && ended.filter(it -> !it.isAfter(latest)).isPresent()) {
@@ -178,8 +182,7 @@ public final class MemoryRows {
       journal.clear();
     }
     journal.addAll(change.entries());
-    ended =
-        change.ended().map(Texts::kept).or(() -> ended.filter(_ -> label.equals(change.label())));
+    ended = ended.filter(_ -> label.equals(change.label()));
     label = change.label();
     hasWork = change.hasWork();
   }

@@ -47,7 +47,7 @@ public final class RehearsalRows {
   /// One statement, so that the state and the journal fit together while the service runs.
   private static final String JOURNAL =
       """
-      select e.number, e.tag, e.body, e.times, s.name,
+      select e.number, e.tag, e.body, e.times, e.next, s.name,
         case when coalesce(e.number, 1) = 1 then s.body end
       from $rows as r join talma_state as s on s.type = r.type and s.name = r.name
       left join talma_entry as e on e.type = s.type and e.name = s.name
@@ -100,7 +100,7 @@ public final class RehearsalRows {
   private final Sessions sessions;
   private final Database database;
   private final Set<String> tables = new HashSet<>();
-  private final boolean hasTimes;
+  private final String journalSql;
   private final Instant now = Instant.now();
 
   public RehearsalRows(Sessions sessions, Database database, Set<String> types) {
@@ -119,7 +119,14 @@ public final class RehearsalRows {
               .formatted(database.name()));
     }
     int _ = Tables.requireKnown(sessions, database);
-    hasTimes = sessions.read("read its tables", Tables::hasEntryTimes);
+    String sql =
+        sessions.read("read its tables", Tables::hasNextSteps)
+            ? JOURNAL
+            : JOURNAL.replace("e.next", "null");
+    journalSql =
+        sessions.read("read its tables", Tables::hasEntryTimes)
+            ? sql
+            : sql.replace("e.times", "null");
   }
 
   /// A reader of one row.
@@ -302,11 +309,11 @@ public final class RehearsalRows {
     Map<String, String> states = new HashMap<>();
     Map<String, List<JournalEntry>> journals = new HashMap<>();
     session.read(
-        hasTimes ? JOURNAL : JOURNAL.replace("e.times", "null"),
+        journalSql,
         ActorRows.names(actors.subList(0, count)),
         row -> {
-          String name = Texts.read(row.getString(5));
-          Optional.ofNullable(row.getString(6)).ifPresent(state -> states.put(name, state));
+          String name = Texts.read(row.getString(6));
+          Optional.ofNullable(row.getString(7)).ifPresent(state -> states.put(name, state));
           if (row.getLong(1) > 0) {
             journals
                 .computeIfAbsent(name, _ -> new ArrayList<>())

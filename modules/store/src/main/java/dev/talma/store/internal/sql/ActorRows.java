@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Reads the states, timers and messages of actors.
 public final class ActorRows {
@@ -45,6 +46,21 @@ public final class ActorRows {
           + "select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r $order\n"
           + OR_TAKE_OVER.formatted("greatest($epoch, s.epoch + 1)") // see Sequences
           + "returning type, name, epoch, revision, body";
+
+  /// As [#LOAD], but an actor without a row only gets an epoch.
+  private static final String LOAD_STORED =
+      PostgresSession.BY_KEY
+          + """
+          with taken as (
+            update talma_state as s set epoch = greatest($epoch, s.epoch + 1),
+              body = case when s.expires <= r.now then null else s.body end,
+              expires = case when s.expires <= r.now or s.body is null then r.lease else s.expires end
+            from (select * from $rows as r $order) as r where s.type = $type and s.name = r.name
+            returning s.type, s.name, s.epoch, s.revision, s.body)
+          select * from taken union all
+          select r.type, r.name, $epoch, 0, null from $rows as r
+          where (r.type, r.name) not in (select type, name from taken)\
+          """;
 
   /// As [#LOAD], for one row, and without a result. SQLite is faster with this and a [#READ].
   private static final String LOAD_ONE =
@@ -103,8 +119,35 @@ public final class ActorRows {
       session.write(LOAD_ONE, rows);
     }
     Map<ActorId, Loaded> loaded =
-        read(session, isOneStatement ? LOAD : READ, actors, rows, mostMessages, skipsNew);
+        read(
+            session,
+            reader -> session.read(isOneStatement ? LOAD : READ, rows, reader),
+            actors,
+            mostMessages,
+            skipsNew);
     return actors.stream().map(loaded::get).toList();
+  }
+
+  /// As [#load], on PostgreSQL, and adds no row.
+  static List<Loaded> loadStored(
+      Session session, List<ActorId> actors, Instant now, int mostMessages) throws SQLException {
+    Rows rows = rows(actors, now);
+    Map<ActorId, Loaded> loaded =
+        read(
+            session,
+            reader -> session.read(LOAD_STORED, List.of(rows, rows), reader),
+            actors,
+            mostMessages,
+            true);
+    return actors.stream().map(loaded::get).toList();
+  }
+
+  /// {@return the actors that have no row}
+  static Set<Owned> withoutRow(Session session, List<Owned> owned) throws SQLException {
+    Set<ActorId> known = new HashSet<>();
+    session.read(
+        KNOWN, names(owned.stream().map(Owned::actor).toList()), row -> known.add(actor(row)));
+    return owned.stream().filter(it -> !known.contains(it.actor())).collect(Collectors.toSet());
   }
 
   /// Gives an actor a new epoch, and locks its row until the end of the transaction.
@@ -118,7 +161,13 @@ public final class ActorRows {
   static Optional<Loaded> read(Session session, ActorId actor) throws SQLException {
     List<ActorId> one = List.of(actor);
     return Optional.ofNullable(
-        read(session, READ, one, rows(one, Instant.now()), Integer.MAX_VALUE, false).get(actor));
+        read(
+                session,
+                reader -> session.read(READ, rows(one, Instant.now()), reader),
+                one,
+                Integer.MAX_VALUE,
+                false)
+            .get(actor));
   }
 
   /// {@return the actors, each with the present time and the end of a new lease}
@@ -129,21 +178,17 @@ public final class ActorRows {
     return rows;
   }
 
+  /// Runs a statement that returns states.
+  private interface States {
+    void read(Session.RowReader reader) throws SQLException;
+  }
+
   /// {@return the data of the actors that the store knows}
-  ///
-  /// @param states the statement that returns the states
   private static Map<ActorId, Loaded> read(
-      Session session,
-      String states,
-      List<ActorId> actors,
-      Rows rows,
-      int mostMessages,
-      boolean skipsNew)
+      Session session, States states, List<ActorId> actors, int mostMessages, boolean skipsNew)
       throws SQLException {
     Map<ActorId, Loaded> loaded = HashMap.newHashMap(actors.size());
-    session.read(
-        states,
-        rows,
+    states.read(
         row ->
             loaded.put(
                 actor(row),

@@ -1,9 +1,9 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Remarks;
-import dev.talma.durable.RowStore;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.durable.Store.RequestId;
 import dev.talma.store.internal.sql.Session.Mode;
@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Divides the changes of one commit into transactions, so that a refused change fails alone.
 final class ChangeGroups {
@@ -31,17 +32,23 @@ final class ChangeGroups {
   }
 
   /// See [dev.talma.durable.Store#commit(List, List, List)].
+  ///
+  /// @param addedLater the types whose loads add no row
   static List<Outcome> commit(
       Sessions sessions,
       Database database,
       List<Change> changes,
       List<Remarks> remarks,
-      List<List<RowStore.Update>> rows) {
-    return new ChangeGroups(sessions, database).commit(changes, remarks, rows);
+      List<Attachments> attachments,
+      Set<String> addedLater) {
+    return new ChangeGroups(sessions, database).commit(changes, remarks, attachments, addedLater);
   }
 
   private List<Outcome> commit(
-      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
+      List<Change> changes,
+      List<Remarks> remarks,
+      List<Attachments> attachments,
+      Set<String> addedLater) {
     List<ChangeRows.Entry> group = new ArrayList<>();
     long size = 0;
     for (int i = 0; i < changes.size(); i++) {
@@ -52,13 +59,18 @@ final class ChangeGroups {
         outcomes.put(change.actor(), new Outcome.Rejected(e));
         continue;
       }
-      long more = Limits.size(change, remarks.get(i)) + Limits.size(rows.get(i));
+      long more = Limits.size(change, remarks.get(i)) + Limits.size(attachments.get(i).rows());
       if (size + more > MOST && !group.isEmpty()) {
         write(group, size);
         group.clear();
         size = 0;
       }
-      group.add(new ChangeRows.Entry(change, remarks.get(i), rows.get(i)));
+      group.add(
+          new ChangeRows.Entry(
+              change,
+              remarks.get(i),
+              attachments.get(i),
+              change.revision() == 1 && addedLater.contains(change.actor().type())));
       size += more;
     }
     if (!group.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.JournalChange;
@@ -40,13 +41,19 @@ final class ChangeRows {
 
   private static final String CHANGE = PostgresSession.BY_KEY + UPDATE.formatted("");
 
-  /// As [#CHANGE], with journals and new timers, in one round trip. `is true` lets the server hash
+  /// As [#CHANGE], with new rows, journals and new timers, in one round trip.
+  /// `is true` lets the server hash
   /// the names, instead of comparing each pair.
   private static final String CHANGE_WITH_JOURNALS =
       PostgresSession.BY_KEY
           + """
-      with changed as (%s),
-      entries as (insert into talma_entry (type, name, number, tag, body, times) select * from $rows as e
+      with updated as (%s),
+          added as (insert into talma_state
+              (type, name, epoch, revision, wake, expires, changed, body, label, has_work)
+            select r.type, r.name, r.epoch, 1, r.wake, r.expires, r.changed, r.body, r.label, r.has_work
+            from $rows as r $order on conflict do nothing returning type, name),
+          changed as (select * from updated union all select * from added),
+      entries as (insert into talma_entry (type, name, number, tag, body, times, next) select * from $rows as e
         where ((e.type, e.name) in (select type, name from changed)) is true),
       timers as (insert into talma_timer (type, name, key, due, period, message)
         select * from $rows as t where ((t.type, t.name) in (select type, name from changed)) is true
@@ -62,6 +69,13 @@ final class ChangeRows {
                   has_work = coalesce(r.has_work, talma_state.has_work),\
                   """),
                   EndedRows.MARK_CHANGED);
+
+  /// The rows that a load would have added, for the other statements.
+  private static final String ADD_EMPTY =
+      """
+      insert into talma_state (type, name, epoch, revision, changed, expires)
+      select r.type, r.name, r.epoch, 0, r.changed, r.expires from $rows as r $order on conflict do nothing\
+      """;
 
   private static final String[] COLUMNS = {
     "type text",
@@ -119,8 +133,14 @@ final class ChangeRows {
 
   private ChangeRows() {}
 
-  /// A change with its remarks and its changed maps.
-  record Entry(Change change, Remarks remarks, List<RowStore.Update> rows) {}
+  /// A change with all its parts.
+  ///
+  /// @param mayBeNew whether the change adds the row of its actor if there is none
+  record Entry(Change change, Remarks remarks, Attachments attachments, boolean mayBeNew) {
+    List<RowStore.Update> rows() {
+      return attachments.rows();
+    }
+  }
 
   /// {@return whether one statement writes a group of changes}
   static boolean isOneStatement(Database database, List<Entry> group) {
@@ -132,18 +152,19 @@ final class ChangeRows {
 
   /// Whether [MapRows#CHANGE_AND_PUT] writes all of a group.
   private static boolean onlyPutsRows(List<Entry> group) {
-    return group.stream().anyMatch(entry -> !entry.rows.isEmpty())
+    return group.stream().anyMatch(entry -> !entry.rows().isEmpty())
         && group.stream().noneMatch(entry -> hasPartsBesideRows(entry) || MapRows.deletes(entry));
   }
 
   private static boolean fitsChangeWithJournals(List<Entry> group) {
     return group.stream().anyMatch(entry -> entry.remarks.journal().isPresent())
-        && group.stream().allMatch(entry -> entry.rows.isEmpty() && !needsFurtherStatements(entry));
+        && group.stream()
+            .allMatch(entry -> entry.rows().isEmpty() && !needsFurtherStatements(entry));
   }
 
   /// {@return whether a change writes more than the state of its actor}
   private static boolean hasParts(Entry entry) {
-    return !entry.rows.isEmpty() || hasPartsBesideRows(entry);
+    return !entry.rows().isEmpty() || hasPartsBesideRows(entry);
   }
 
   private static boolean hasPartsBesideRows(Entry entry) {
@@ -174,10 +195,19 @@ final class ChangeRows {
     Rows rows = states(entries, hasAll);
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
     Session.RowReader stored = row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored());
+    List<Entry> first = entries.stream().filter(Entry::mayBeNew).toList();
+    if (!hasAll) {
+      session.write(ADD_EMPTY, states(first, false));
+    }
     if (hasAll) {
       session.read(
           CHANGE_WITH_JOURNALS,
-          List.of(rows, JournalRows.entries(entries), timers(entries), EndedRows.marks(entries)),
+          List.of(
+              rows,
+              states(first, true),
+              JournalRows.entries(entries),
+              timers(entries),
+              EndedRows.marks(entries)),
           stored);
     } else if (putsRows) {
       Rows withPuts = rows.plus("puts boolean", i -> MapRows.puts(entries.get(i)));

@@ -49,17 +49,19 @@ public final class EndedRows implements EndedActors {
           + "select s.type, s.name from $rows as r join talma_state as s on s.type = $type and s.name = r.name $skip";
 
   private static final String FREE =
-      """
+      PostgresSession.PLANNED
+          + """
           select r.type, r.name from $rows as r
           where (select e.at <= r.latest and %s from talma_ended as e
                  join talma_state as s on s.type = e.type and s.name = e.name
                  where e.type = r.type and e.name = r.name)\
           """
-          .formatted(IS_FREE);
+              .formatted(IS_FREE);
 
   /// Keeps a mark that counts, and one that a commit has renewed meanwhile.
   private static final String UNMARK =
-      """
+      PostgresSession.PLANNED
+          + """
           delete from talma_ended as e where $keys and at <= ? and not exists
             (select 1 from talma_state as s where s.type = e.type and s.name = e.name
                and s.label is not distinct from e.label)\
@@ -79,12 +81,12 @@ public final class EndedRows implements EndedActors {
     for (ChangeRows.Entry each : changes) {
       ActorId actor = each.change().actor();
       JournalChange journal = each.remarks().journal().orElse(null);
-      if (journal != null && journal.ended().isPresent()) {
+      if (journal != null && each.attachments().ended().isPresent()) {
         rows.add(
             actor.type(),
             Texts.write(actor.name()),
             journal.label().map(Texts::write).orElse(null),
-            journal.ended().get());
+            each.attachments().ended().get());
       }
     }
     return rows;

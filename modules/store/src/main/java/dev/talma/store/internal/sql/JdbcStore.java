@@ -3,6 +3,7 @@ package dev.talma.store.internal.sql;
 import dev.talma.ActorType;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Attachments;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
 import dev.talma.durable.EndedActors;
@@ -64,6 +65,10 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   /// The types with a journal. Most of their actors are new, and load in one round trip.
   private final Set<String> withJournal = ConcurrentHashMap.newKeySet();
 
+  /// The types of workflows on PostgreSQL. The load of a new one writes nothing: its first change
+  /// adds the row, unless another owner has done that.
+  private final Set<String> addedLater = ConcurrentHashMap.newKeySet();
+
   /// The types that declare rows. Only they may load an actor that has rows.
   private final Set<String> withRows = ConcurrentHashMap.newKeySet();
 
@@ -102,6 +107,9 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   public Translator translator(ActorType<?> type, References references) {
     if (type.hasJournal()) {
       withJournal.add(type.name());
+      if (type.companion().isPresent() && database.writesGroupsAtOnce()) {
+        addedLater.add(type.name());
+      }
     }
     if (!type.rows().isEmpty()) {
       withRows.add(type.name());
@@ -146,9 +154,13 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     actors.forEach(actor -> tables.require(actor.type()));
     boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
+    boolean addsNoRow = actors.stream().allMatch(actor -> addedLater.contains(actor.type()));
     List<ActorId> ofRows = actors.stream().filter(it -> withRows.contains(it.type())).toList();
     Sessions.Work<List<Loaded>> load =
-        session -> ActorRows.load(session, actors, now, mostMessages, haveJournals);
+        session ->
+            addsNoRow
+                ? ActorRows.loadStored(session, actors, now, mostMessages)
+                : ActorRows.load(session, actors, now, mostMessages, haveJournals);
     try {
       return forActors(
           actors.stream(),
@@ -174,15 +186,15 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
 
   @Override
   public List<Outcome> commit(List<Change> changes, List<Remarks> remarks) {
-    return commit(changes, remarks, Collections.nCopies(changes.size(), List.of()));
+    return commit(changes, remarks, Collections.nCopies(changes.size(), Attachments.none()));
   }
 
   @Override
   public List<Outcome> commit(
-      List<Change> changes, List<Remarks> remarks, List<List<RowStore.Update>> rows) {
+      List<Change> changes, List<Remarks> remarks, List<Attachments> attachments) {
     return forActors(
         changes.stream().map(Change::actor),
-        () -> ChangeGroups.commit(sessions, database, changes, remarks, rows));
+        () -> ChangeGroups.commit(sessions, database, changes, remarks, attachments, addedLater));
   }
 
   @Override
@@ -208,8 +220,22 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   @Override
   public List<Boolean> isCurrent(List<Owned> owned, List<Long> revisions) {
     Map<Owned, Long> stored = revisions(owned);
+    List<Owned> unchanged =
+        IntStream.range(0, owned.size())
+            .filter(i -> revisions.get(i) == 0 && !stored.containsKey(owned.get(i)))
+            .mapToObj(owned::get)
+            .filter(it -> addedLater.contains(it.actor().type()))
+            .toList();
+    Set<Owned> withoutRow =
+        unchanged.isEmpty()
+            ? Set.of()
+            : readFor(
+                "check the owners of actors", session -> ActorRows.withoutRow(session, unchanged));
     return IntStream.range(0, owned.size())
-        .mapToObj(i -> revisions.get(i).equals(stored.get(owned.get(i))))
+        .mapToObj(
+            i ->
+                revisions.get(i).equals(stored.get(owned.get(i)))
+                    || withoutRow.contains(owned.get(i)))
         .toList();
   }
 

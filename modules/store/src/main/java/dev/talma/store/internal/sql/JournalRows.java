@@ -4,6 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
+import dev.talma.durable.Store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class JournalRows {
       """;
   private static final String PAGE =
       """
-      select number, tag, body, times from talma_entry where type = ? and name = ? and number > ?
+      select number, tag, body, times, next from talma_entry where type = ? and name = ? and number > ?
       order by number limit ?\
       """;
   private static final String LABELLED =
@@ -37,11 +38,14 @@ public final class JournalRows {
       """;
   private static final String CLEAR = "delete from talma_entry where $keys";
   private static final String APPEND =
-      "insert into talma_entry (type, name, number, tag, body, times) $values";
+      "insert into talma_entry (type, name, number, tag, body, times, next) $values";
 
   /// A workflow appends the times of an entry to its tag. They get a column of their own, because a
   /// node of `95c412dd` would take them for a part of the step's name.
   private static final char BEFORE_TIMES = 0x1f;
+
+  /// The name of the next step may follow the times. A node of `a6cd283a` must not get it.
+  private static final char BEFORE_NEXT = 0x1e;
 
   private JournalRows() {}
 
@@ -67,7 +71,7 @@ public final class JournalRows {
     return readPage(PAGE, session, actor, after, limit);
   }
 
-  /// As [#page]. A tool migrates nothing, so it may meet the table of `95c412dd`, without times.
+  /// As [#page]. A tool migrates nothing, so it may meet a table without some columns.
   static List<JournalEntry> pageForTool(Session session, ActorId actor, long after, int limit)
       throws SQLException {
     List<String> columns = new ArrayList<>();
@@ -78,7 +82,10 @@ public final class JournalRows {
             columns.add(row.getMetaData().getColumnName(i));
           }
         });
-    String sql = columns.contains("times") ? PAGE : PAGE.replace("times", "null");
+    String sql = PAGE;
+    for (String added : List.of("times", "next")) {
+      sql = columns.contains(added) ? sql : sql.replace(added, "null");
+    }
     return readPage(sql, session, actor, after, limit);
   }
 
@@ -97,7 +104,10 @@ public final class JournalRows {
 
   public static String tagOf(ResultSet row) throws SQLException {
     String times = row.getString(4);
-    return Texts.read(row.getString(2)) + (times == null ? "" : BEFORE_TIMES + Texts.read(times));
+    String next = row.getString(5);
+    return Texts.read(row.getString(2))
+        + (times == null ? "" : BEFORE_TIMES + Texts.read(times))
+        + (next == null ? "" : BEFORE_NEXT + Texts.read(next));
   }
 
   /// See [Store#labelled].
@@ -142,20 +152,29 @@ public final class JournalRows {
   /// {@return the new entries of changes}
   static Rows entries(List<ChangeRows.Entry> changes) {
     Rows rows =
-        new Rows("type text", "name text", "number bigint", "tag text", "body json", "times text");
+        new Rows(
+            "type text",
+            "name text",
+            "number bigint",
+            "tag text",
+            "body json",
+            "times text",
+            "next text");
     for (ChangeRows.Entry each : changes) {
       ActorId actor = each.change().actor();
       for (JournalEntry entry :
           each.remarks().journal().map(JournalChange::entries).orElse(List.of())) {
         String tag = entry.tag();
         int end = tag.lastIndexOf(BEFORE_TIMES);
+        int next = end < 0 ? -1 : tag.indexOf(BEFORE_NEXT, end);
         rows.add(
             actor.type(),
             Texts.write(actor.name()),
             entry.number(),
             Texts.write(end < 0 ? tag : tag.substring(0, end)),
             entry.json(),
-            end < 0 ? null : Texts.write(tag.substring(end + 1)));
+            end < 0 ? null : Texts.write(tag.substring(end + 1, next < 0 ? tag.length() : next)),
+            next < 0 ? null : Texts.write(tag.substring(next + 1)));
       }
     }
     return rows;

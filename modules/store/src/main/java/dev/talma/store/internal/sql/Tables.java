@@ -204,7 +204,7 @@ public final class Tables {
       $rowsEpoch\
       """;
 
-  private static final String ENDED =
+  private static final String ENDS_AND_NEXT_STEPS =
       """
       create table if not exists talma_ended (
         type $name not null,
@@ -219,7 +219,15 @@ public final class Tables {
 
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, MAPS, ENDED);
+      List.of(
+          FIRST,
+          FAILURES,
+          JOURNALS,
+          INDEXES_EVENTS_AND_INBOX,
+          ENTRY_TIMES,
+          OPEN_WORK,
+          MAPS,
+          ENDS_AND_NEXT_STEPS);
 
   private static final String BEGIN =
       """
@@ -302,6 +310,10 @@ public final class Tables {
 
   public static boolean hasEntryTimes(Session session) throws SQLException {
     return applied(session) > MIGRATIONS.indexOf(ENTRY_TIMES);
+  }
+
+  public static boolean hasNextSteps(Session session) throws SQLException {
+    return applied(session) > MIGRATIONS.indexOf(ENDS_AND_NEXT_STEPS);
   }
 
   private static int applied(Session session) throws SQLException {

@@ -46,14 +46,14 @@ final class StoredWorkflow implements Rules.Values {
   /// {@return a machine that begins with the stored data}
   WorkflowMachine machine() {
     Definition<?, ?> type = self.type();
-    boolean isSwept = ctx.system().settings().store().flatMap(Store::ended).isPresent();
+    boolean isNewStore = ctx.system().settings().store().flatMap(Store::ended).isPresent();
     var rules =
         new Rules(
             self.id(),
             type.maxEntries(),
             type.deadline(),
             type.retention(),
-            isSwept,
+            isNewStore,
             type.stopTimeout(),
             this);
     Map<Reminder, Instant> reminders = new EnumMap<>(Reminder.class);

@@ -186,7 +186,7 @@ final class FunctionScheduler {
               .pending()
               .map(it -> it.failure().isPresent() ? it.with(Optional.of(state.now())) : it);
       state.change(it -> it.withPending(due).with(frontier));
-      state.become(Activity.RUNNING);
+      state.become(new Activity.Running());
       resume();
     }
   }
@@ -230,7 +230,8 @@ final class FunctionScheduler {
       }
       run = new LiveRun();
       state.emit(
-          new Action.StartFunction(state.progress(), List.copyOf(state.history.entries()), known));
+          new Action.StartFunction(
+              state.withFrontier(), List.copyOf(state.history.entries()), known));
     } else {
       state.emit(new Action.FreeThreadAfter(Optional.empty()));
     }
@@ -241,7 +242,7 @@ final class FunctionScheduler {
   /// A stuck workflow stays so until it makes progress.
   private void markRunning() {
     if (state.phase() != Phase.STUCK) {
-      state.become(Activity.RUNNING);
+      state.become(new Activity.Running());
     }
     state.cancel(Reminder.WAKE);
     state.markWork(true);
@@ -259,7 +260,7 @@ final class FunctionScheduler {
     if (state.activity() instanceof Activity.Stuck(String why, _)) {
       stuck(why);
     } else if (!isQueued()) {
-      pause(Activity.QUEUED);
+      pause(new Activity.Queued());
       state.remind(Reminder.WAKE, state.now().plus(LONGEST_QUEUE));
     }
   }

@@ -32,6 +32,7 @@ public final class History {
   private final Set<String> messageIds = new HashSet<>();
   private final Map<Call, Integer> starts = new HashMap<>();
   private final Map<Encoded, String> notes = new HashMap<>();
+  private Optional<Call> next = Optional.empty();
   private long calls;
   private int cancellations;
   private boolean hasEnding;
@@ -70,6 +71,7 @@ public final class History {
   }
 
   private void count(Entry entry) {
+    next = entry.next(next);
     if (entry.call().kind() == Kind.MESSAGE) {
       messageIds.add(entry.messageId());
     } else if (entry.isNote()) {
@@ -100,6 +102,12 @@ public final class History {
   long calls() {
     read();
     return calls;
+  }
+
+  /// {@return see [Entry#next()]}
+  Optional<Call> next() {
+    read();
+    return next;
   }
 
   /// {@return how often the function has started another workflow}
@@ -160,6 +168,7 @@ public final class History {
     messageIds.clear();
     starts.clear();
     notes.clear();
+    next = Optional.empty();
     calls = 0;
     cancellations = 0;
     hasEnding = false;

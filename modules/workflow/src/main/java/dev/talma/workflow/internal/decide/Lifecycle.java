@@ -85,8 +85,8 @@ final class Lifecycle {
   /// parent waits for the end of its cancelled child, each run of that child is cancelled (law 2).
   void begin(String id, Map<String, String> trace, List<Recipient> waiting, Lineage lineage) {
     Extras extras = Extras.NONE.withLineage(lineage).withPermit(state.extras().permit());
-    state.change(_ -> Progress.of(id, trace, Activity.RUNNING).with(waiting).with(extras));
-    state.become(Activity.RUNNING);
+    state.change(_ -> Progress.of(id, trace, new Activity.Running()).with(waiting).with(extras));
+    state.become(new Activity.Running());
     if (waiting.stream().anyMatch(Recipients::hasCancelled)) {
       state.change(Progress::cancelled);
     }
@@ -115,8 +115,8 @@ final class Lifecycle {
     state.cancel(Reminder.DEADLINE);
     state.extras().permit().ifPresent(permit -> state.emit(new Action.ReleasePermit(permit)));
     state.become(new Activity.Ended(end.status()));
-    state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isSwept())));
-    if (rules.isSwept()) {
+    state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isNewStore())));
+    if (rules.isNewStore()) {
       state.emit(new Action.MarkEnded(state.now()));
     } else {
       state.remind(Reminder.EXPIRE, state.now().plus(Durations.bounded(rules.retention())));

@@ -174,7 +174,7 @@ final class ParallelScheduler {
     }
     if (code != null && !state.isDraining()) {
       Progress own =
-          Progress.of(state.progress().id(), state.progress().trace(), Activity.RUNNING)
+          Progress.of(state.progress().id(), state.progress().trace(), new Activity.Running())
               .withPending(Optional.of(step.pending))
               .with(state.extras());
       step.hasRun = true;

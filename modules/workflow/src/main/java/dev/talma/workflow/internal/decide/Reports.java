@@ -18,6 +18,7 @@ import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +55,7 @@ final class Reports {
   void reported(RunNews news) {
     LiveRun run = function.run().orElseThrow();
     Report report = news.report().orElseThrow();
-    store(news);
+    store(news, withNextStep(news));
     parallel.add(news.codes());
     if (!(report instanceof Report.Stepped)) {
       state.changeExtras(Extras::withoutWait);
@@ -160,15 +161,30 @@ final class Reports {
 
   /// Stores the news of a run, apart from its report.
   void store(RunNews news) {
+    store(news, news.entries());
+  }
+
+  private void store(RunNews news, List<Entry> entries) {
     function.reached(news.next());
     publish(news.published());
-    append(news.entries());
+    append(entries);
     if (!news.tied().isEmpty()) {
       state.change(it -> it.withTiedUndos(news.tied()));
     }
     if (news.begun().isPresent()) { // the commit of a start has no name of its step
       state.changeFrontier(it -> it.reached(news.begun()));
     }
+  }
+
+  /// {@return the entries of a run, of which the last names the step that begins after the commit}
+  private List<Entry> withNextStep(RunNews news) {
+    List<Entry> entries = new ArrayList<>(news.entries());
+    if (state.rules.isNewStore()
+        && !entries.isEmpty()
+        && news.report().orElse(null) instanceof Report.Stepped(Optional<Call> step)) {
+      step.ifPresent(it -> entries.add(entries.removeLast().before(it)));
+    }
+    return entries;
   }
 
   private void publish(Optional<Encoded> progress) {
@@ -195,7 +211,7 @@ final class Reports {
     }
     if (state.progress().pending().isPresent() || state.phase() == Phase.STUCK) {
       state.change(it -> it.withPending(Optional.empty()));
-      state.become(Activity.RUNNING);
+      state.become(new Activity.Running());
     }
   }
 

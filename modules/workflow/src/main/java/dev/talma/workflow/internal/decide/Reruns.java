@@ -111,7 +111,7 @@ record Reruns(
     List<Effect> effects =
         Effect.of(
             fork.journal(),
-            state.progress(),
+            state.withFrontier(),
             lineage(),
             it -> state.rules.values().failure(it).isFinal());
     var keys = new Keys(fork, effects, lineage(), request, fork.hasEnding() && hasFinishedUndos());
@@ -177,7 +177,7 @@ record Reruns(
   private Lineage nextLineage(Plan plan) {
     boolean hasBegunNext =
         state.progress().pending().isPresent() || state.frontier().next() != Next.NOT_BEGUN;
-    return plan.keys.lineage(state.rules.workflow().name(), state.progress(), hasBegunNext);
+    return plan.keys.lineage(state.rules.workflow().name(), state.withFrontier(), hasBegunNext);
   }
 
   private void restart(Plan plan, String request, Map<String, String> trace) {

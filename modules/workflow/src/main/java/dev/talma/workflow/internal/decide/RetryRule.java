@@ -27,6 +27,8 @@ public record RetryRule(Kind kind, Retry retry, Last last) {
     WAIT_FOR_HELP
   }
 
+  /// {@return the rule of a call}
+  ///
   /// @param typeWaits see [WorkflowType#withWaitingForHelp()]
   public static RetryRule of(
       Kind kind, StepRules<?> options, boolean isPastPivot, boolean typeWaits) {

@@ -10,13 +10,14 @@ import java.util.Optional;
 
 /// What a [WorkflowMachine] knows of its workflow's type. See [WorkflowType] for the components.
 ///
-/// @param isSwept whether the store deletes ended workflows by the time of their end
+/// @param isNewStore whether the store deletes ended workflows by the time of their end, and keeps
+///   the next step of an entry from older nodes
 public record Rules(
     ActorId workflow,
     int maxEntries,
     Optional<Duration> deadline,
     Duration retention,
-    boolean isSwept,
+    boolean isNewStore,
     Duration stopTimeout,
     Values values) {
 

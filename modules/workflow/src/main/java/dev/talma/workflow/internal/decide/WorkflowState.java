@@ -198,7 +198,12 @@ final class WorkflowState {
 
   /// {@return what the store knows of the next call} Reads the journal.
   Frontier frontier() {
-    return progress.frontierAt(history.calls());
+    return withFrontier().frontierAt(history.calls());
+  }
+
+  /// {@return the state of the function, also with a frontier that only the journal has}
+  Progress withFrontier() {
+    return progress.knowing(history.calls(), history.next());
   }
 
   /// Changes the state only if the journal does not imply the new frontier.
@@ -280,7 +285,7 @@ final class WorkflowState {
   }
 
   void delete() {
-    become(Activity.NOT_STARTED);
+    become(new Activity.NotStarted());
     change(_ -> Progress.NONE);
     clearJournal();
   }

@@ -31,6 +31,8 @@ public final class Permits {
   private final Map<Long, Integer> offersByKey = new HashMap<>();
   private int offers;
 
+  /// A permit that is offered or taken.
+  ///
   /// @param since when the permit was offered or taken
   /// @param until when the time limit of its attempt is over
   public record Holder(

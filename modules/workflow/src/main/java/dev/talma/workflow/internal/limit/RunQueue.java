@@ -127,6 +127,8 @@ public final class RunQueue {
     change(() -> needsSearch = true);
   }
 
+  /// Takes a page of the search.
+  ///
   /// @param own the workflows of the page that belong to this system
   /// @param last the last name of the page; empty if no page follows
   public void found(List<String> own, Optional<String> last) {

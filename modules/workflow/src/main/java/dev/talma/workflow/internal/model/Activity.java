@@ -9,14 +9,14 @@ import java.util.Optional;
 /// What the function of a workflow, or one of its parallel steps, is doing. Decisions look at this
 /// value. The [WorkflowStatus] is made from it, and [ActivityReader] reads a stored one back.
 public sealed interface Activity {
-  Activity NOT_STARTED = new NotStarted();
-  Activity RUNNING = new Running(Optional.empty());
-  Activity QUEUED = new Queued();
-
   record NotStarted() implements Activity {}
 
   /// Code runs, or is due.
-  record Running(Optional<Call> step) implements Activity {}
+  record Running(Optional<Call> step) implements Activity {
+    public Running() {
+      this(Optional.empty());
+    }
+  }
 
   /// The function waits for [room][WorkflowType#withMaxRunning] on its node.
   record Queued() implements Activity {}

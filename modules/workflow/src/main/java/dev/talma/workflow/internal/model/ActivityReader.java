@@ -19,10 +19,10 @@ public final class ActivityReader {
     Progress own = stored.ofFunction();
     WorkflowStatus status = own.status();
     return switch (status.phase()) {
-      case NOT_STARTED -> Activity.NOT_STARTED;
+      case NOT_STARTED -> new Activity.NotStarted();
       case RUNNING ->
-          status.equals(Activity.QUEUED.status())
-              ? Activity.QUEUED
+          status.equals(new Activity.Queued().status())
+              ? new Activity.Queued()
               : running(status, own.frontier().flatMap(Frontier::finishing));
       case WAITING ->
           pauseWithoutCall(status)
@@ -55,7 +55,7 @@ public final class ActivityReader {
   private static Activity running(WorkflowStatus status, Optional<Frontier.Finishing> elsewhere) {
     return elsewhere.isPresent()
         ? new Activity.Finishing(status.detail().replaceFirst("^the ", ""))
-        : Activity.RUNNING;
+        : new Activity.Running();
   }
 
   private static Optional<Activity> pauseWithoutCall(WorkflowStatus status) {

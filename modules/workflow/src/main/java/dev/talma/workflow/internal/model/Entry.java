@@ -7,22 +7,55 @@ import java.util.List;
 import java.util.Optional;
 
 /// A row of a workflow's journal. Its tag has the kind of the call, the type of the value, and the
-/// name of the call: `STEP com.example.Room hotel`. Its [Timing] follows.
+/// name of the call: `STEP com.example.Room hotel`. Its [Timing] follows, and then `next`.
+///
+/// @param next the step that may have begun after the commit of this entry. So a step leaves the
+///   state as it is
 @KnownAs("dev.talma.workflow.Entry")
-public record Entry(Call call, Encoded value, Optional<Timing> timing) {
-  /// The keeper gives such an entry the time of its commit.
+public record Entry(Call call, Encoded value, Optional<Timing> timing, Optional<Call> next) {
+  private static final char BEFORE_NEXT = 0x1e;
+
+  public Entry(Call call, Encoded value, Optional<Timing> timing) {
+    this(call, value, timing, Optional.empty());
+  }
+
+  /// Makes an entry that gets the time of its commit.
   public Entry(Call call, Encoded value) {
     this(call, value, Optional.empty());
   }
 
   public static Entry of(JournalEntry stored) {
-    Optional<Timing> timing = Timing.in(stored.tag());
-    int end = stored.tag().length() - timing.map(Timing::suffix).orElse("").length();
-    String[] parts = stored.tag().substring(0, end).split(" ", 3);
+    String tag = stored.tag();
+    int times = tag.lastIndexOf(Timing.SEPARATOR);
+    int cut = times < 0 ? -1 : tag.indexOf(BEFORE_NEXT, times);
+    Optional<Call> next = Optional.empty();
+    if (cut >= 0 && Timing.in(tag.substring(0, cut)).isPresent()) {
+      String[] step = tag.substring(cut + 1).split(" ", 2);
+      next = Optional.of(new Call(Call.Kind.valueOf(step[0]), step[1]));
+      tag = tag.substring(0, cut);
+    }
+    Optional<Timing> timing = Timing.in(tag);
+    int end = tag.length() - timing.map(Timing::suffix).orElse("").length();
+    String[] parts = tag.substring(0, end).split(" ", 3);
     return new Entry(
         new Call(Call.Kind.valueOf(parts[0]), parts[2]),
         new Encoded(parts[1], stored.json()),
-        timing);
+        timing,
+        next);
+  }
+
+  /// {@return this entry, with the step that begins after its commit, if the tag can have its name}
+  public Entry before(Call step) {
+    return step.name().indexOf(Timing.SEPARATOR) < 0 && timing.isPresent()
+        ? new Entry(call, value, timing, Optional.of(step))
+        : this;
+  }
+
+  /// {@return what the journal says of the step after its last call, with this entry}
+  ///
+  /// @param earlier the result for the entries before this one
+  public Optional<Call> next(Optional<Call> earlier) {
+    return next.or(() -> earlier.filter(_ -> !call.kind().isOfFunction()));
   }
 
   /// Whether two entries differ only in their times.
@@ -30,6 +63,8 @@ public record Entry(Call call, Encoded value, Optional<Timing> timing) {
     return call.equals(other.call) && value.equals(other.value);
   }
 
+  /// {@return the entry of a delivered message}
+  ///
   /// @param type the simple name of the message's class
   public static Entry ofMessage(String type, String id, Encoded message) {
     return new Entry(new Call(Call.Kind.MESSAGE, type + " " + id), message);
@@ -83,7 +118,7 @@ public record Entry(Call call, Encoded value, Optional<Timing> timing) {
 
   /// {@return the entry with this time, unless it has one}
   public Entry at(Instant now) {
-    return new Entry(call, value, timing.or(() -> Optional.of(Timing.of(now, now, 0))));
+    return new Entry(call, value, timing.or(() -> Optional.of(Timing.of(now, now, 0))), next);
   }
 
   public String tag() {
@@ -92,7 +127,8 @@ public record Entry(Call call, Encoded value, Optional<Timing> timing) {
         + value.type()
         + " "
         + call.name()
-        + timing.map(Timing::suffix).orElse("");
+        + timing.map(Timing::suffix).orElse("")
+        + next.map(it -> BEFORE_NEXT + it.kind().name() + " " + it.name()).orElse("");
   }
 
   public String messageClass() {

@@ -32,6 +32,8 @@ public record Frontier(
     UNKNOWN
   }
 
+  /// A step that still runs on the node from which the workflow has moved.
+  ///
   /// @param id names the attempt
   /// @param until when the former node cuts the step off
   /// @param isExtended whether the wait was extended after an outage

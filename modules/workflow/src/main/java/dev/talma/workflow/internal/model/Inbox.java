@@ -64,7 +64,7 @@ public final class Inbox {
     return messages.values().stream().allMatch(Deque::isEmpty);
   }
 
-  /// Whether the keeper refuses further messages.
+  /// Whether the workflow's actor refuses further messages.
   public boolean isClosed() {
     return hasNote(Encoded.CLOSED);
   }

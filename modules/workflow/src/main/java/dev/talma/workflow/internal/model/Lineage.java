@@ -44,6 +44,8 @@ public record Lineage(
     YES,
     SKIPPED;
 
+    /// {@return what a finished undo has done}
+    ///
     /// @param result the value of an undo in the journal
     public static Undone of(Encoded result) {
       return result.type().equals(Encoded.SKIPPED) ? SKIPPED : YES;

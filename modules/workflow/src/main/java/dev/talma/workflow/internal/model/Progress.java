@@ -38,7 +38,7 @@ public record Progress(
     Optional<Instant> ended,
     Optional<String> tied) {
 
-  public static final Progress NONE = of("", Map.of(), Activity.NOT_STARTED);
+  public static final Progress NONE = of("", Map.of(), new Activity.NotStarted());
 
   /// Counts the runs that were cut off without progress: a step may kill its process.
   ///
@@ -101,11 +101,23 @@ public record Progress(
         .isPresent();
   }
 
+  /// {@return the stored frontier at a place, or the implied one}
+  ///
   /// @param place the number of the function's calls in the journal
   public Frontier frontierAt(long place) {
     return frontier
         .filter(stored -> stored.place() == place)
         .orElseGet(() -> Frontier.implied(place, phase() == Phase.STUCK));
+  }
+
+  /// {@return this state, with the frontier that an entry has stored, unless the state has its own}
+  ///
+  /// @param place as for [#frontierAt]
+  /// @param step see [Entry#next()]
+  public Progress knowing(long place, Optional<Call> step) {
+    return step.isPresent() && isOpen() && frontier.filter(it -> it.place() == place).isEmpty()
+        ? with(Frontier.implied(place, false).reached(step))
+        : this;
   }
 
   /// {@return the cancellations of a cancelled workflow}

@@ -3,7 +3,7 @@ package dev.talma.workflow.internal.model;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a `Runner` tells its `WorkflowActor`. The keeper first appends the new entries of the `Run`.
+/// What a `Runner` tells its `WorkflowActor`. That actor first appends the new entries of the `Run`.
 public sealed interface Report {
 
   /// The function has reached its next step or wait, and goes on when the entries are stored.

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// @param attempts 0 for an entry that is no step, but see [Entry#pivot]
 @KnownAs("dev.talma.workflow.Timing")
 public record Timing(long begin, long millis, int attempts) {
-  private static final char SEPARATOR = 0x1f;
+  static final char SEPARATOR = 0x1f;
   private static final Pattern SUFFIX =
       Pattern.compile(SEPARATOR + "(-?\\d{1,18}) (\\d{1,18}) (\\d{1,9})\\z");
 

@@ -94,7 +94,8 @@ final class Attempts<T> {
         }
         return hasUndo ? Encoded.CANCELLED_BEFORE : Encoded.CANCELLED;
       }
-      context.announce(call); // the keeper has to know that a cancellation has come too late
+      context.announce(
+          call); // the workflow's actor has to know that a cancellation has come too late
       if (rule.isDue(pending, calls.time.now())) {
         options.limit().ifPresent(this::acquire);
         OuterTransaction.Way way =
@@ -261,7 +262,7 @@ final class Attempts<T> {
       try {
         context.run.remind(); // a step that ignores its interrupt delays the end of the runner
       } catch (TalmaException _) {
-        // The keeper takes the report at its next message, or when the runner has ended.
+        // The workflow's actor takes the report at its next message, or when the runner has ended.
       }
     }
   }

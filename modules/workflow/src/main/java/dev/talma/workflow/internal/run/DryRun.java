@@ -4,6 +4,7 @@ import dev.talma.durable.JournalEntry;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
@@ -16,6 +17,7 @@ import dev.talma.workflow.internal.type.Outcomes;
 import dev.talma.workflow.internal.type.StoredTypes;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.List;
+import java.util.Optional;
 
 /// Executes the function of a stored workflow as a [Runner] does, in the calling thread.
 /// [Calls#stored] ends the execution at the first call without a stored result, so no step runs.
@@ -32,7 +34,13 @@ public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
       }
       List<Entry> journal = rows.stream().map(Entry::of).toList();
 
-      replay(new RunStart(self, stored.ofFunction(), journal, runs));
+      Optional<Call> next = Optional.empty();
+      for (Entry each : journal) {
+        next = each.next(next);
+      }
+      replay(
+          new RunStart(
+              self, stored.ofFunction().knowing(Entry.callsIn(journal), next), journal, runs));
       extras.checkpoints().values().forEach(this::readCheckpoint);
       for (Entry message : Inbox.unread(journal)) {
         self.type()

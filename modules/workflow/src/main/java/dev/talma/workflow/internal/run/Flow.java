@@ -404,7 +404,9 @@ final class Flow implements Workflow {
     }
     var _ =
         context.converted(
-            () -> translatorOf(other.type().actors(), other.name())); // the keeper sends to it
+            () ->
+                translatorOf(
+                    other.type().actors(), other.name())); // the workflow's actor sends to it
     return call;
   }
 

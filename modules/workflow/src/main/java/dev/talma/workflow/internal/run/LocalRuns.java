@@ -133,7 +133,7 @@ public final class LocalRuns {
     runs.remove(run);
   }
 
-  /// When a run has ended, gives its last entries to the workflow's next keeper.
+  /// When a run has ended, gives its last entries to the workflow's next actor.
   ///
   /// @param id see `Frontier.Finishing.id()`
   public void handOff(WorkflowRef<?, ?> workflow, Run run, String id) {

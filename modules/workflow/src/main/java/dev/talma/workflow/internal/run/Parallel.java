@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/// The promises of one execution of the function. The keeper's [Branches] run the parallel steps.
+/// The promises of one execution of the function. The workflow's actor runs the parallel steps.
 ///
 /// The function learns that a promise has ended only through a stored wait. So each replay takes
 /// the same way, although it finds more results in its [Inbox].

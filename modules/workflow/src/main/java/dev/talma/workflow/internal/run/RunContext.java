@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The runner's side of a [Run]: sends reports, waits for the keeper, and ends the run.
+/// The runner's side of a [Run]: sends reports, waits for the workflow's actor, and ends the run.
 ///
 /// *Threading*: the runner; any thread may call [#fault].
 final class RunContext {
@@ -99,7 +99,7 @@ final class RunContext {
   /// function has thrown.
   private @Nullable Consumer<Throwable> outside;
 
-  /// The context of a [DryRun], which has no runner and no keeper.
+  /// The context of a [DryRun], which has no runner and no actor.
   RunContext(RunStart start, Run run, Cancels cancel) {
     this(start, run, null, null);
     this.cancel = cancel;
@@ -276,7 +276,7 @@ final class RunContext {
     }
   }
 
-  /// Returns when the keeper has stored a report, and lets the function go on.
+  /// Returns when the workflow's actor has stored a report, and lets the function go on.
   void report(Report report) {
     outsideTransaction(() -> exchange(report));
   }
@@ -303,11 +303,11 @@ final class RunContext {
     } else {
       isAnnounced = true;
     }
-    awaitKeeper();
+    awaitCommit();
   }
 
-  /// Waits until the keeper has stored all reports, or the beginning of the run.
-  void awaitKeeper() {
+  /// Waits until the workflow's actor has stored all reports, or the beginning of the run.
+  void awaitCommit() {
     Objects.requireNonNull(mailbox);
     try {
       Optional<Run.Signal> signal;

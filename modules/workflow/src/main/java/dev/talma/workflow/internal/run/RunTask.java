@@ -13,11 +13,11 @@ import dev.talma.workflow.internal.type.WorkflowRef;
 interface RunTask {
   void run(RunContext context, Instruments instruments) throws Throwable;
 
-  /// Runs the function or a parallel step, as soon as the keeper has stored the begin of the run.
+  /// Runs the function or a parallel step, as soon as the workflow's actor has stored the begin of the run.
   static void perform(RunStart start, RunContext context, Context<Run.Signal> ctx, RunTask task) {
     WorkflowRef<?, ?> self = start.self();
     try {
-      context.awaitKeeper();
+      context.awaitCommit();
       task.run(
           context,
           new Instruments(

@@ -69,7 +69,7 @@ final class Waits {
     return Optional.of(context.converted(() -> calls.codecs.read(ValueType.of(type), message)));
   }
 
-  /// The keeper closes the inbox, because only it knows whether a message is on its way.
+  /// The workflow's actor closes the inbox, because only it knows whether a message is on its way.
   boolean tryCloseInbox() {
     Encoded result =
         calls.resultOf(

@@ -62,6 +62,8 @@ public final class OuterTransaction {
     return SPRING.isPresent() && SPRING.get().isActive();
   }
 
+  /// {@return how the SQL of the next step gets committed}
+  ///
   /// @param hasLostCommit whether a [Commit] has not reached this transaction before
   public static Way way(boolean hasLostCommit) {
     if (!isActive()) {

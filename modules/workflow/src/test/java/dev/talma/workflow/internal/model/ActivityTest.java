@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ActivityTest {
   private static final Instant LATER = Instant.EPOCH.plusSeconds(60);
-  private static final Progress OPEN = Progress.of("id", Map.of(), Activity.RUNNING);
+  private static final Progress OPEN = Progress.of("id", Map.of(), new Activity.Running());
   private static final Pending FAILED =
       Pending.of(new Call(Call.Kind.STEP, "charge"), "key", Instant.EPOCH, Optional.empty())
           .failed(Failure.of("declined"), 1, Optional.of(LATER));
@@ -22,9 +22,9 @@ class ActivityTest {
   static Stream<Arguments> activities() {
     var finishing = Optional.of(new Frontier.Finishing("id", LATER, false));
     return Stream.of(
-        Arguments.of(Activity.NOT_STARTED, "NOT_STARTED", OPEN),
-        Arguments.of(Activity.RUNNING, "RUNNING", AT_STEP),
-        Arguments.of(Activity.QUEUED, "RUNNING: queued by withMaxRunning", AT_STEP),
+        Arguments.of(new Activity.NotStarted(), "NOT_STARTED", OPEN),
+        Arguments.of(new Activity.Running(), "RUNNING", AT_STEP),
+        Arguments.of(new Activity.Queued(), "RUNNING: queued by withMaxRunning", AT_STEP),
         Arguments.of(
             new Activity.BackingOff(4, LATER),
             "WAITING: the next run, after 4 runs without progress",

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgressTest {
   private static final Progress RUNNING =
-      Progress.of("order", Map.of("traceparent", "1"), Activity.RUNNING);
+      Progress.of("order", Map.of("traceparent", "1"), new Activity.Running());
   private static final WorkflowStatus WAITING =
       new WorkflowStatus(Phase.WAITING, "the sleep", Optional.empty());
   private static final Optional<Pending> SLEEP =

@@ -1,0 +1,371 @@
+package dev.talma.workflow.internal.decide;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.JournalEntry;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.ActivityReader;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.RunNews;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// Stands for all around one [WorkflowMachine]: its store, its runners, a queue and a limit. An actor
+/// starts only for a reason that a real system would have.
+final class ModelWorld implements Rules.Values {
+  private static final Command.Deliver MAIL = new Command.Deliver("1", "Mail", Encoded.NOTHING);
+
+  final List<Call> script;
+  final Set<String> backlog = new TreeSet<>();
+  final Set<String> offers = new HashSet<>();
+  Instant now = Instant.EPOCH;
+
+  private final Random random;
+  private final Rules rules;
+
+  /// The actions that a planted fault loses.
+  private final Predicate<Action> isLost;
+
+  private final SortedMap<Integer, ModelRun> runs = new TreeMap<>();
+  private final List<Command> travelling = new ArrayList<>();
+  private Stored stored = new Stored();
+  private Optional<WorkflowMachine> actor = Optional.empty();
+  private boolean hasFaults = true;
+
+  private static final class Stored {
+    Progress state = Progress.NONE;
+    final List<Entry> journal = new ArrayList<>();
+    final Map<Reminder, Instant> reminders = new EnumMap<>(Reminder.class);
+    boolean hasWork;
+    boolean isMarkedAsEnded;
+
+    Stored copy() {
+      var copy = new Stored();
+      copy.state = state;
+      copy.journal.addAll(journal);
+      copy.reminders.putAll(reminders);
+      copy.hasWork = hasWork;
+      copy.isMarkedAsEnded = isMarkedAsEnded;
+      return copy;
+    }
+
+    void run(Action.OnStore action) {
+      switch (action) {
+        case Action.Save(Progress next) -> state = next;
+        case Action.MarkWork(boolean value) -> hasWork = value;
+        case Action.MarkEnded _ -> isMarkedAsEnded = true;
+        case Action.Append(Entry entry) ->
+            journal.add(Entry.of(new JournalEntry(1, entry.tag(), entry.value().json())));
+        case Action.ClearJournal() -> journal.clear();
+        case Action.Remind(Reminder reminder, Instant due) -> reminders.put(reminder, due);
+        case Action.CancelReminder(Reminder reminder) -> reminders.remove(reminder);
+      }
+    }
+  }
+
+  ModelWorld(long seed, Predicate<Action> isLost) {
+    this.random = new Random(seed);
+    this.isLost = isLost;
+    this.rules =
+        new Rules(
+            new ActorId("job", "1"),
+            1_000,
+            Optional.empty(),
+            Duration.ofDays(30),
+            random.nextBoolean(),
+            Duration.ofSeconds(10),
+            this);
+    List<Kind> kinds =
+        List.of(Kind.STEP, Kind.STEP, Kind.SLEEP, Kind.RECEIVE, Kind.ASYNC, Kind.ASYNC, Kind.JOIN);
+    this.script =
+        Stream.concat(
+                random.ints(random.nextInt(8), 0, kinds.size()).mapToObj(kinds::get),
+                Stream.of(Kind.JOIN))
+            .map(kind -> new Call(kind, kind == Kind.RECEIVE ? "Mail" : "call " + random.nextInt()))
+            .distinct()
+            .toList();
+  }
+
+  boolean hasFault(int oneIn) {
+    return hasFaults && random.nextInt(oneIn) == 0;
+  }
+
+  /// Runs the workflow through faults, and then without faults to its end.
+  void run() {
+    while (stored.state.phase() == Phase.NOT_STARTED) {
+      send(
+          new Event.MayBegin(new Command.Start(Encoded.NOTHING, Optional.empty()), "id", Map.of()));
+    }
+    for (int move = 0; stored.state.isOpen(); move++) {
+      assertTrue(move < 2_000, () -> "It does not end: " + stored.state);
+      hasFaults = move < 150;
+      List<Runnable> moves = hasFault(4) ? disturbances() : continuations();
+      assertFalse(moves.isEmpty(), () -> "Nothing continues " + stored.state);
+      moves.get(random.nextInt(moves.size())).run();
+    }
+    assertEquals(rules.isNewStore(), stored.isMarkedAsEnded);
+    assertEquals(
+        rules.isNewStore() ? Set.of() : Set.of(Reminder.EXPIRE), stored.reminders.keySet());
+    assertFalse(stored.hasWork);
+    if (stored.state.phase() == Phase.DONE) {
+      assertEquals(
+          script,
+          stored.journal.stream().map(Entry::call).filter(it -> it.kind().isOfFunction()).toList());
+    }
+  }
+
+  // --- moves
+
+  private List<Runnable> disturbances() {
+    return List.of(
+        this::kill,
+        this::leave,
+        travelling::clear,
+        () -> send(new Command.Show()),
+        () -> send(new Command.Admit()),
+        () -> send(new Command.RetryNow()),
+        () -> send(MAIL),
+        () -> send(hasFault(8) ? new Command.Cancel() : new Command.FreeThread()));
+  }
+
+  private List<Runnable> continuations() {
+    List<Runnable> moves = new ArrayList<>();
+    runs.forEach(
+        (slot, run) -> {
+          if (run.hasReport()) {
+            moves.add(() -> handle(List.of()));
+          } else if (run.isOver) {
+            moves.add(() -> handle(List.of(new Event.RunEnded(slot, run.take()))));
+          } else if (run.mayGo) {
+            moves.add(run::work);
+          }
+        });
+    travelling.forEach(it -> moves.add(() -> send(travelling.removeFirst())));
+    if (actor.isEmpty() && stored.hasWork) {
+      moves.add(() -> handle(List.of()));
+    }
+    moves.addAll(storedContinuations());
+    return moves;
+  }
+
+  /// {@return what the store has for a workflow without the mark "has work"}
+  private List<Runnable> storedContinuations() {
+    List<Runnable> moves = new ArrayList<>();
+    boolean isQueued = ActivityReader.of(stored.state) instanceof Activity.Queued;
+    if (isQueued && stored.state.phase() == Phase.RUNNING) { // the search reads only this label
+      moves.add(() -> send(new Command.Admit()));
+    }
+    stored.reminders.entrySet().stream()
+        .filter(it -> !(isQueued && it.getKey() == Reminder.WAKE)) // it serves older versions
+        .min(Map.Entry.comparingByValue())
+        .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
+    backlog.forEach(ticket -> moves.add(() -> offer(ticket)));
+    if (stored.state.pending().filter(it -> it.toCall().kind() == Kind.RECEIVE).isPresent()
+        && stored.journal.stream().noneMatch(it -> it.call().kind() == Kind.MESSAGE)) {
+      moves.add(() -> send(MAIL));
+    }
+    return moves;
+  }
+
+  private void remind(Reminder reminder, Instant due) {
+    now = due.isAfter(now) ? due : now;
+    handle(List.of()); // a load or a report may replace the reminder
+    if (due.equals(stored.reminders.get(reminder))) {
+      send(reminder.message());
+    }
+  }
+
+  /// The limit repeats its offer until the workflow has taken or refused it.
+  private void offer(String ticket) {
+    var question = new Command.NeedsPermit(ticket, true, Optional.of(ModelRun.LIMIT));
+    for (Action each : send(new Event.PermitAsked(question, false, false))) {
+      if (each.equals(new Action.Reply<>(question, false))) {
+        backlog.remove(ticket);
+      } else if (each instanceof Action.Reply) {
+        offers.add(ticket);
+      }
+    }
+  }
+
+  private void kill() {
+    actor = Optional.empty();
+    runs.clear();
+  }
+
+  private void leave() {
+    if (actor.isPresent()) {
+      SortedMap<Integer, RunNews> news = new TreeMap<>();
+      runs.forEach((slot, run) -> news.put(slot, run.take()));
+      var _ =
+          commit(
+              List.of(
+                  new Event.Leaving(
+                      news,
+                      Optional.of("move " + random.nextInt()).filter(_ -> random.nextBoolean()))));
+      kill();
+    }
+  }
+
+  /// Called when an attempt begins.
+  void begins(int slot, long callsBefore) {
+    if (slot == Event.FUNCTION) {
+      assertEquals(callsBefore, Entry.callsIn(stored.journal), "the stored calls before a step");
+      assertFalse(stored.state.saysNotBegun(callsBefore), "the store denies a step that begins");
+    }
+  }
+
+  // --- the actor
+
+  private void send(Command message) {
+    var _ = send(new Event.Received(message));
+  }
+
+  /// {@return the outputs; none if a kill has come before the commit}
+  private List<Action> send(Event event) {
+    return deliver(List.of(event));
+  }
+
+  private void handle(List<Event> events) {
+    var _ = deliver(events);
+  }
+
+  private List<Action> deliver(List<Event> message) {
+    List<Event> events = new ArrayList<>();
+    if (actor.isEmpty()) {
+      List<Entry> journal = List.copyOf(stored.journal);
+      actor =
+          Optional.of(
+              new WorkflowMachine(
+                  rules,
+                  stored.state,
+                  new History(journal.size(), _ -> journal),
+                  stored.reminders));
+      events.add(new Event.Loaded());
+    }
+    SortedMap<Integer, RunNews> news = new TreeMap<>();
+    runs.entrySet().stream()
+        .filter(it -> it.getValue().hasReport())
+        .forEach(it -> news.put(it.getKey(), it.getValue().take()));
+    if (!news.isEmpty()) {
+      events.add(new Event.Reported(news));
+    }
+    events.addAll(message);
+    return commit(events);
+  }
+
+  /// A kill can come before the commit, or between the commit and its outputs.
+  private List<Action> commit(List<Event> given) {
+    Stored next = stored.copy();
+    List<Action> outputs = new ArrayList<>();
+    for (Event first : given) {
+      if (first instanceof Event.Received(Command message)) {
+        next.reminders
+            .entrySet()
+            .removeIf(
+                it ->
+                    it.getKey().message().equals(message)
+                        && it.getValue().equals(stored.reminders.get(it.getKey())));
+      }
+      for (Deque<Event> events = new ArrayDeque<>(List.of(first)); !events.isEmpty(); ) {
+        var conditions = new Conditions(now, false, random.nextBoolean(), Optional.empty());
+        for (Action action : actor.orElseThrow().on(events.remove(), conditions)) {
+          if (!isLost.test(action)) {
+            run(action, next, events, outputs);
+          }
+        }
+      }
+    }
+    boolean isKilled = hasFault(8);
+    if (!isKilled || random.nextBoolean()) {
+      stored = next;
+      assertTrue(
+          !stored.state.isOpen() || stored.hasWork || !storedContinuations().isEmpty(),
+          () -> "Nothing in the store continues " + stored.state);
+    }
+    if (isKilled) {
+      kill();
+      return List.of();
+    }
+    for (Action each : outputs) {
+      if (each instanceof Action.Go go && runs.containsKey(go.slot())) {
+        runs.get(go.slot()).go(go);
+      }
+    }
+    return outputs;
+  }
+
+  private void run(Action action, Stored next, Deque<Event> answers, List<Action> outputs) {
+    switch (action) {
+      case Action.OnStore change -> next.run(change);
+      case Action.AskForRoom _ -> answers.add(new Event.Room(!hasFault(3)));
+      case Action.StartFunction start ->
+          start(
+              Event.FUNCTION,
+              new ModelRun(this, Event.FUNCTION, start.state(), start.journal(), start.next()));
+      case Action.StartStep start ->
+          start(
+              start.slot(),
+              new ModelRun(this, start.slot(), start.state(), List.of(), start.next()));
+      case Action.Signal(int slot, Action.Signal.Kind kind)
+          when kind == Action.Signal.Kind.FORGET -> {
+        runs.remove(slot);
+        outputs.removeIf(it -> it instanceof Action.Go go && go.slot() == slot);
+      }
+      case Action.HandOff(int slot, String id) ->
+          travelling.add(
+              new Command.StepEnded(id, runs.get(slot).finishElsewhere(), Optional.empty()));
+      default -> outputs.add(action);
+    }
+  }
+
+  private void start(int slot, ModelRun run) {
+    assertTrue(runs.put(slot, run) == null, "two runs in one slot");
+  }
+
+  // --- values
+
+  @Override
+  public boolean isSameInput(Encoded first, Encoded second) {
+    return first.equals(second);
+  }
+
+  @Override
+  public Encoded write(Failure failure) {
+    return new Encoded(Encoded.FAILED, failure.message());
+  }
+
+  @Override
+  public Failure failure(Encoded value) {
+    return Failure.of(value.json());
+  }
+
+  @Override
+  public Encoded skipped(String request) {
+    return new Encoded(Encoded.SKIPPED, request);
+  }
+}

@@ -1,0 +1,52 @@
+package dev.talma.workflow.internal.decide;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.workflow.internal.model.Entry;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// After each commit, something in the store continues an open workflow, and each step is stored
+/// before the next begins. Kills come at any commit, also at that of an admission.
+class WorkflowMachineTest {
+  private static final long FIRST = Long.getLong("talma.seed", 1) * 1_000_000;
+  private static final int SEEDS = 5_000 * Integer.getInteger("talma.rounds", 1);
+
+  private static void check(Predicate<Action> isLost) {
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+      try {
+        new ModelWorld(seed, isLost).run();
+      } catch (AssertionError | RuntimeException failure) {
+        throw new AssertionError("The model fails with the seed " + seed, failure);
+      }
+    }
+  }
+
+  @Test
+  void workflowEndsThroughKillsMovesAndQueues() {
+    check(_ -> false);
+  }
+
+  static Stream<Named<Predicate<Action>>> faults() {
+    return Stream.of(
+        Named.of("a running workflow has no mark", new Action.MarkWork(true)::equals),
+        Named.of(
+            "a paused step has no reminder",
+            it -> it instanceof Action.Remind set && set.reminder() == Reminder.PARALLEL),
+        Named.of(
+            "a step's result is not stored",
+            it -> it instanceof Action.Append(Entry entry) && entry.next().isPresent()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("faults")
+  void modelFindsPlantedFault(Predicate<Action> isLost) {
+    Throwable found = assertThrows(AssertionError.class, () -> check(isLost)).getCause();
+    assertInstanceOf(AssertionError.class, found);
+  }
+}

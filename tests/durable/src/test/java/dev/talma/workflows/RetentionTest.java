@@ -1,0 +1,113 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Store;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+@ParameterizedClass
+@MethodSource("setups")
+class RetentionTest extends Office {
+  private void deploy(int days) {
+    crash();
+    type = type.withRetention(Duration.ofDays(days));
+  }
+
+  private void passDays(int days) {
+    time.advance(Duration.ofDays(days));
+  }
+
+  private void awaitDone(String... names) {
+    advanceUntil(
+        "the others are deleted",
+        () -> type.list(system(), Phase.DONE, "", 9).equals(List.of(names)));
+  }
+
+  private Store store() {
+    return system().settings().store().orElseThrow();
+  }
+
+  @Test
+  void shorterRetentionDeletesWorkflowsThatHaveEndedBefore() {
+    assertEquals("in", job("old").start("in").result(LONG));
+    passDays(3);
+    assertEquals("in", job("young").start("in").result(LONG));
+    assertEquals(List.of(), store().read(new ActorId("job", "old")).orElseThrow().timers());
+    deploy(2);
+    awaitDone("young");
+    assertEquals(List.of(), store().entries(new ActorId("job", "old"), 0, 9));
+    assertEquals("again", job("old").start("again").result(LONG));
+  }
+
+  @Test
+  void longerRetentionKeepsWorkflowsThatHaveEndedBefore() {
+    assertEquals("in", job().start("in").result(LONG));
+    deploy(60);
+    passDays(59);
+    assertEquals(Phase.DONE, job().status().phase());
+    passDays(1);
+    assertEquals(Phase.NOT_STARTED, job().status().phase());
+  }
+
+  @Test
+  void restartedWorkflowOutlivesRetentionOfItsFirstEnd() {
+    var _ =
+        start(
+            (_, _) -> {
+              throw new WorkflowFailedException("no");
+            });
+    assertThrows(WorkflowFailedException.class, () -> job().result(LONG));
+    code = (input, flow) -> input.equals("in") ? flow.receive(Note.class).text() : input;
+    job().restart();
+    var _ = await(Phase.WAITING, "Note");
+    assertEquals("other", job("2").start("other").result(LONG));
+    passDays(31);
+    awaitDone();
+    job().deliver("1", new Note("late"));
+    assertEquals("late", job().result(LONG));
+  }
+
+  /// A store of the program, or an older node, deletes by a reminder.
+  @Test
+  void workflowWithReminderKeepsItsStoredTime() {
+    Supplier<Store> own = stores;
+    stores = () -> withoutSweep(own.get());
+    assertEquals("in", job("old").start("in").result(LONG));
+    stores = own;
+    deploy(1);
+    assertEquals("in", job("new").start("in").result(LONG));
+    passDays(29);
+    awaitDone("old");
+    assertEquals(Phase.DONE, job("old").status().phase());
+    passDays(1);
+    awaitDone();
+  }
+
+  private static Store withoutSweep(Store store) {
+    return (Store)
+        Proxy.newProxyInstance(
+            Store.class.getClassLoader(),
+            new Class<?>[] {Store.class},
+            (_, method, arguments) -> {
+              try {
+                return method.getName().equals("ended")
+                    ? Optional.empty()
+                    : method.invoke(store, arguments);
+              } catch (InvocationTargetException thrown) {
+                throw thrown.getCause();
+              }
+            });
+  }
+}
