@@ -57,8 +57,11 @@ public final class MemoryMaps {
 
   /// {@return the rows of a map, from a key on}
   Stream<RowStore.Row> from(String map, String key, boolean isIncluded) {
-    return Stream.ofNullable(maps.get(map))
-        .flatMap(rows -> rows.tailMap(key, isIncluded).entrySet().stream())
+    return maps
+        .getOrDefault(map, new TreeMap<>(RowStore.ORDER))
+        .tailMap(key, isIncluded)
+        .entrySet()
+        .stream()
         .map(row -> new RowStore.Row(map, row.getKey(), row.getValue()));
   }
 
