@@ -152,6 +152,9 @@ public interface Cluster extends ActorSystem {
   /// this method waits up to 5 s more for the moves of earlier changes. If a busy actor holds them
   /// up for longer, or the timeout ends first, the result is still true.
   ///
+  /// With seeds alone, a wait for three or more members also lasts until three members vote, or the
+  /// timeout ends. Only then does the cluster survive the loss of any node.
+  ///
   /// @param members the number of members, including this node
   /// @param timeout how long to wait at most
   /// @return whether there are enough members

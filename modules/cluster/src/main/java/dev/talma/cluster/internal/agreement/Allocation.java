@@ -3,6 +3,8 @@ package dev.talma.cluster.internal.agreement;
 import dev.talma.cluster.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Where the actors of one type live. Types with the same hosts usually have equal allocations.
 ///
@@ -14,5 +16,21 @@ public record Allocation(String role, List<NodeId> hosts, Map<Integer, Move> mov
   public Allocation {
     hosts = List.copyOf(hosts);
     moves = Map.copyOf(moves);
+  }
+
+  /// Leaves the moves out. They can be thousands, and the thread that renews the lease hashes each
+  /// allocation for each plan and for each view that it sends.
+  @Override
+  public int hashCode() {
+    return Objects.hash(role, hosts, moves.size());
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return this == other
+        || (other instanceof Allocation that
+            && role.equals(that.role)
+            && hosts.equals(that.hosts)
+            && moves.equals(that.moves));
   }
 }

@@ -31,6 +31,9 @@ public record View(
     Map<String, Allocation> types,
     Map<String, Grant> leases,
     long lastToken) {
+  /// So many voters keep their quorum if one of them is lost.
+  public static final int ROBUST_VOTERS = 3;
+
   /// Refuses null, and copies the collections.
   public View {
     Objects.requireNonNull(origin, "origin");
@@ -48,6 +51,16 @@ public record View(
   /// @param shards into how many shards the names of actors are divided
   public static View founding(Origin origin, List<NodeId> voters, int shards) {
     return new View(origin, 0, voters, List.of(), shards, Map.of(), Map.of(), origin.founded());
+  }
+
+  /// {@return whether the loss of one member can still end the quorum, although there are enough
+  /// members} New members get their votes one after the other, after they have joined. With a
+  /// database, and in a development cluster, no member votes, so no vote is missing.
+  public boolean lacksVoters() {
+    long voting = voters.stream().filter(this::contains).count();
+    return voting > 0
+        && voting < ROBUST_VOTERS
+        && members.stream().filter(AgreedMember::serves).count() >= ROBUST_VOTERS;
   }
 
   /// {@return a member; empty if the node is no member}

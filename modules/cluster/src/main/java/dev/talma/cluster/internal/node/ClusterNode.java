@@ -197,9 +197,17 @@ public final class ClusterNode implements Cluster, Extension {
     if (!await(() -> parts.isFormed(members), timeout)) {
       return false;
     }
+    if (members >= View.ROBUST_VOTERS) {
+      boolean _ = await(this::hasEnoughVoters, timeout.minusNanos(System.nanoTime() - begin));
+    }
     Duration rest = timeout.minusNanos(System.nanoTime() - begin);
     boolean _ = awaitFinalOwners(rest.compareTo(QUEUED_MOVES) < 0 ? rest : QUEUED_MOVES);
     return true;
+  }
+
+  private boolean hasEnoughVoters() {
+    parts.mover.requireOpen();
+    return parts.mover.routing().owners().map(Owners::view).filter(View::lacksVoters).isEmpty();
   }
 
   /// Waits until no name waits for a further move. A shard makes one move at a time, so after two
