@@ -7,13 +7,18 @@ import dev.talma.Context
 import dev.talma.Request
 import dev.talma.cluster.DevelopmentCluster
 import dev.talma.store.Stores
+import dev.talma.workflow.Limit
+import dev.talma.workflow.StepOptions
+import dev.talma.workflow.WorkflowFailedException
 import dev.talma.workflow.WorkflowType
 import java.nio.file.Path
 import java.time.Duration
+import java.util.concurrent.CopyOnWriteArrayList
 import kotlin.random.Random
 import org.junit.jupiter.api.Assertions.assertEquals
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 
 class TheatreTest {
@@ -38,6 +43,23 @@ class TheatreTest {
             listOf("Seat(number=1), 1 sold", "Seat(number=2), 2 sold", "Seat(number=1), 2 sold", "SoldOut, 2 sold"),
             listOf("a", "b", "a", "c").map { book(folder, Guest(it)) },
         )
+    }
+
+    @Test
+    fun `step with a limit has an undo`() {
+        val calls = CopyOnWriteArrayList<String>()
+        val bank = Limit.of("bank").withMaxRunning(1)
+        val payment =
+            WorkflowType.of("payment", String::class.java, String::class.java) { _, flow ->
+                flow.run("charge", { _ -> calls.add("charge") },
+                    StepOptions.limit<Any>(bank).withUndo { _, _ -> calls.add("refund") })
+                error("sold out")
+            }
+        ActorSystem.create("shop") { it.withStore(Stores.sqlite(folder.resolve("shop.db"))).withTypes(payment.actors(), bank.actors()) }.use { system ->
+            val order = payment.on(system, "4711").start("tea")
+            assertThrows<WorkflowFailedException> { order.result(Duration.ofSeconds(30)) }
+            assertEquals(listOf("charge", "refund"), calls)
+        }
     }
 
     @Test
