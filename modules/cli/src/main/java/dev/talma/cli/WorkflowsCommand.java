@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -281,6 +283,8 @@ final class WorkflowsCommand {
               description = "A fork gets the name of its origin and this text.")
           String suffix,
       @Mixin Answers answers,
+      @Option(names = "--dry-run", description = "Only shows how many workflows it would change.")
+          boolean isPreview,
       @Mixin Database database,
       @Mixin Requests requests,
       @Mixin Output output)
@@ -288,12 +292,19 @@ final class WorkflowsCommand {
     Remedy remedy = new Remedy(action, step, suffix);
     check(remedy, matches, answers);
     try (StoreAdmin store = database.open()) {
-      return requests.makeAll(
-          matches
-              .pages(store, Optional.of(type), "", Requests.BATCH)
-              .map(rows -> changes(remedy, answers, rows, store)),
-          store,
-          output);
+      Supplier<Stream<List<Requests.Change>>> batches =
+          () ->
+              matches
+                  .pages(store, Optional.of(type), "", Requests.BATCH)
+                  .map(rows -> changes(remedy, answers, rows, store));
+      long count = batches.get().mapToLong(List::size).sum();
+      String forecast = "Workflows of the type %s to %s: %d.".formatted(type, action, count);
+      if (isPreview) {
+        output.result(new Fields().and("matches", count), List.of(forecast));
+        return 0;
+      }
+      output.remark(forecast);
+      return requests.makeAll(batches.get(), store, output);
     }
   }
 

@@ -199,6 +199,8 @@ class MendingCommandsTest {
     run("workflows all fork order --name a --step ship").fails(2, "needs a suffix");
     run("workflows all retry order --name x").fails(3, "Nothing matches");
     run("workflows all skip-undo order --name b --step charge").fails(1, "order:b2");
+    run("workflows all abandon order --name * --dry-run").prints("order to abandon: 6.");
+    run("workflows all skip-undo order --name b --step charge").fails(1, "to skip-undo: 2.");
     for (int i = 0; i < 2; i++) { // a repeat forks no fork
       run("workflows all fork order --name a --step ship --suffix=-2")
           .prints("Done: 2. Not done: 0.");

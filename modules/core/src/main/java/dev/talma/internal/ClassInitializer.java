@@ -93,6 +93,7 @@ final class ClassInitializer implements Runnable {
       internal.durable.jobs.IndexFiller
       internal.durable.jobs.JobScheduler
       internal.durable.jobs.StoreMonitor
+      internal.durable.jobs.StuckCause
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.support.Deadline

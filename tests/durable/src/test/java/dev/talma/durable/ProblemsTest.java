@@ -188,6 +188,14 @@ class ProblemsTest {
     StoreAdmin admin = start(store(store));
     var trip = trips.on(system, "4711").start("Rome");
     await(Kind.STUCK_WORKFLOWS, true);
+    assertEquals(
+        List.of(
+            "Workflows of the type trip are stuck: 1. The cause for \"4711\": "
+                + trip.status().detail()),
+        system.problems().now().stream()
+            .filter(problem -> problem.kind() == Kind.STUCK_WORKFLOWS)
+            .map(problem -> problem.detail())
+            .toList());
     assertEquals(List.of(new StoreAdmin.Group("trip", Optional.of("STUCK"), 1)), admin.groups(10));
     assertThrows(
         IllegalArgumentException.class,

@@ -2,7 +2,7 @@
 // The timeline of one workflow, and its actions.
 
 import { changeOne } from "./mend.js";
-import { count, duration, stackTrace, tag } from "./parts.js";
+import { clock, count, duration, stackTrace, tag } from "./parts.js";
 import { rerun } from "./rerun.js";
 
 const { button, code, div, h3, li, ol, p, pre, section, span, strong } = tag;
@@ -122,7 +122,7 @@ function forkButton(act, { actorType, name }, step) {
 // --- entries
 
 /** @param {number} time */
-const date = (time) => new Date(time).toLocaleString("sv-SE");
+const date = (time) => new Date(time).toLocaleString("sv-SE") + " " + clock(time).replace(/^\S+ /, "");
 
 /**
  * The begin and the end of a step; nothing if it has no times.

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Asks the store regularly for the work that needs attention, and reports it as problems and
 /// gauges. The numbers come from the store, so they are right after a restart, and on each node.
@@ -73,6 +74,11 @@ final class StoreMonitor {
     }
 
     void update(Map<String, Long> counts, Instant now) {
+      update(counts, now, _ -> "");
+    }
+
+    /// @param cause gives the end of the sentence for a type
+    void update(Map<String, Long> counts, Instant now, UnaryOperator<String> cause) {
       Set<String> all = new HashSet<>(types);
       all.addAll(counts.keySet());
       all.addAll(firstSeen.keySet());
@@ -83,7 +89,7 @@ final class StoreMonitor {
           firstSeen.remove(type);
           host.problems().clear(kind, type);
         } else if (!firstSeen.computeIfAbsent(type, _ -> now).plus(patience).isAfter(now)) {
-          host.problems().report(kind, type, sentence.formatted(type, count));
+          host.problems().report(kind, type, sentence.formatted(type, count) + cause.apply(type));
         }
       }
     }
@@ -108,7 +114,10 @@ final class StoreMonitor {
       if (found.isPresent() && !host.isClosing()) {
         parked.update(found.get().backlog.parked(), now);
         overdue.update(found.get().backlog.overdue(), now);
-        stuck.update(found.get().backlog.stuck(), now);
+        stuck.update(
+            found.get().backlog.stuck(),
+            now,
+            type -> call(admin -> StuckCause.of(admin, type)).orElse(""));
         found.get().requested.stream()
             .filter(it -> own.contains(it.type()) || isForProjection(it))
             .forEach(this::take);
