@@ -8,7 +8,8 @@ module dev.talma.codec {
 
   exports dev.talma.codec;
   exports dev.talma.codec.format to
-      dev.talma.cluster;
+      dev.talma.cluster,
+      dev.talma.store;
 
   provides dev.talma.spi.ClassCheck with
       dev.talma.codec.format.CodecCheck;

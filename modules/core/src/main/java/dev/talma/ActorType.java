@@ -3,6 +3,8 @@ package dev.talma;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
 import dev.talma.durable.Retries;
+import dev.talma.durable.SqlCall;
+import dev.talma.durable.ValueType;
 import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
@@ -324,6 +326,44 @@ public final class ActorType<M> {
     return with(copy -> copy.eventRetention = Optional.of(limited));
   }
 
+  /// {@return a copy of this type whose actors accept these messages from the SQL function
+  /// `talma_send`} By default, they accept none. Only a store on PostgreSQL has the function; other
+  /// stores ignore this setting.
+  ///
+  /// @param classes classes of the protocol; a sealed interface stands for all its parts. They
+  ///   replace those of an earlier call
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  /// @throws IllegalArgumentException if a class is no part of the protocol
+  public ActorType<M> withSqlMessages(Class<?>... classes) {
+    requireDurable("messages from SQL", "withSqlMessages");
+    for (Class<?> each : classes) {
+      if (!protocol.isAssignableFrom(each)) {
+        throw new IllegalArgumentException(
+            "The type %s cannot take %s from SQL: its messages are of %s"
+                .formatted(name, each.getName(), protocol.getName()));
+      }
+    }
+    return withSqlCalls(
+        Stream.of(classes)
+            .map(each -> new SqlCall(SqlCall.Kind.SEND, ValueType.of(protocol), each))
+            .toList());
+  }
+
+  /// {@return what the type accepts from SQL; nothing by default}
+  public List<SqlCall> sqlCalls() {
+    return options.sqlCalls;
+  }
+
+  /// {@return a copy of this type that accepts exactly these calls from SQL} This method is for
+  /// libraries, such as the workflows.
+  ///
+  /// @param calls the calls
+  /// @throws IllegalStateException if the type is not [durable][#durable()]
+  public ActorType<M> withSqlCalls(List<SqlCall> calls) {
+    requireDurable("calls from SQL", "withSqlCalls");
+    return with(copy -> copy.sqlCalls = List.copyOf(calls));
+  }
+
   /// {@return the result of [#withRetries(Retries)]; empty by default: [Retries#standard()]}
   public Optional<Retries> retries() {
     return options.retries;
@@ -436,6 +476,7 @@ public final class ActorType<M> {
     private boolean comparesRequests;
     private Optional<Duration> stateExpiry = Optional.empty();
     private List<String> kept = List.of();
+    private List<SqlCall> sqlCalls = List.of();
 
     Options() {}
 
@@ -456,6 +497,7 @@ public final class ActorType<M> {
       comparesRequests = from.comparesRequests;
       stateExpiry = from.stateExpiry;
       kept = from.kept;
+      sqlCalls = from.sqlCalls;
     }
   }
 }

@@ -110,6 +110,12 @@ final class ActorContext<M> implements BehaviourContext<M> {
   }
 
   @Override
+  public void reject(RuntimeException cause) {
+    begin("Context.reject");
+    StoredWork.reject(cell, cause);
+  }
+
+  @Override
   public boolean isReplyWanted() {
     cell.requireSelf("Context.isReplyWanted");
     return cell.latest() instanceof AskEnvelope;

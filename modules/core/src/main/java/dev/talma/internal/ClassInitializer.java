@@ -24,6 +24,7 @@ final class ClassInitializer implements Runnable {
       SystemSettings
       durable.Intervention$Action
       durable.OwnTransaction$Manager
+      durable.SqlCall$Kind
       durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef

@@ -66,6 +66,15 @@ final class StoredWork {
     }
   }
 
+  /// See [dev.talma.spi.BehaviourContext#reject].
+  static void reject(ActorRuntime<?> cell, RuntimeException cause) {
+    DurableActor durable = DurableGate.of(cell);
+    if (durable == null || !(cell.latest() instanceof Delivered stored)) {
+      throw cause;
+    }
+    durable.data().incoming.reject(stored.work, cause);
+  }
+
   /// Called when a run has ended before the actor has handled a message completely.
   static void fail(ActorRuntime<?> cell, Envelope inHand, ExitReason reason) {
     if (DurableGate.of(cell) == null

@@ -108,6 +108,16 @@ public interface BehaviourContext<M> extends Context<M> {
   /// last. False if the actor is handling no message.
   boolean isReplyWanted();
 
+  /// Fails this attempt of the current message without a crash, if the message is stored and this
+  /// actor is durable. The message is [retried][dev.talma.durable.Retries], and then parked with the
+  /// cause. The changes of the present step stay, so make none for the message. For any other
+  /// message, this method throws the cause.
+  ///
+  /// @param cause why the actor cannot take the message
+  default void reject(RuntimeException cause) {
+    throw cause;
+  }
+
   /// Puts the current message on hold, with its sender and its pending reply. The actor can later
   /// put the message back into its mailbox: see [Held#redeliver()]. [dev.talma.Stash] uses this
   /// method.

@@ -192,6 +192,7 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_failure");
     execute("drop table talma_migration");
     execute("drop table talma_entry");
+    execute("drop view if exists talma_workflows");
     execute("drop index talma_state_label");
     execute("alter table talma_state drop column label");
     execute("alter table talma_state drop column has_work");

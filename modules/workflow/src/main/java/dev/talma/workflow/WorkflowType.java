@@ -5,11 +5,13 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.SqlCall;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
 import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,8 +63,29 @@ public final class WorkflowType<I, R> {
             .withIdleTimeout(IDLE)
             .durable()
             .withJournal()
+            .withSqlCalls(sqlCalls())
             .withCompanion(this::beginIn);
     this.keepers = options.role.map(anywhere::withRole).orElse(anywhere);
+  }
+
+  private List<SqlCall> sqlCalls() {
+    List<SqlCall> calls = new ArrayList<>();
+    if (options.startsFromSql) {
+      calls.add(new SqlCall(SqlCall.Kind.START, input, Object.class));
+    }
+    for (Class<?> each : options.sqlMessages) {
+      Class<?> declared =
+          options.messages.values().stream()
+              .filter(it -> it.isAssignableFrom(each))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new IllegalArgumentException(
+                          "The workflow type %s cannot take %s from SQL. First name the class in withMessages"
+                              .formatted(name, each.getName())));
+      calls.add(new SqlCall(SqlCall.Kind.DELIVER, ValueType.of(declared), each));
+    }
+    return calls;
   }
 
   private LocalRuns beginIn(ActorSystem system) {
@@ -75,7 +98,8 @@ public final class WorkflowType<I, R> {
   }
 
   private Actor<Command> keeper(String workflow) {
-    return Actor.handler(Command.class, () -> Keeper.handler(this, workflow))
+    return Actor.handler(
+            Command.class, () -> new SqlArrivals(this, workflow, Keeper.handler(this, workflow)))
         .stopTimeout(options.stopTimeout.plus(LAST_COMMIT));
   }
 
@@ -133,6 +157,22 @@ public final class WorkflowType<I, R> {
       byName.put(each.getSimpleName(), each);
     }
     return with(copy -> copy.messages = byName);
+  }
+
+  /// {@return a copy of this type whose workflows the SQL function `talma_start` can start} The view
+  /// `talma_workflows` then shows all workflows of the type. Only a store on PostgreSQL has them.
+  public WorkflowType<I, R> withSqlStart() {
+    return with(copy -> copy.startsFromSql = true);
+  }
+
+  /// {@return a copy of this type whose workflows accept these messages from the SQL function
+  /// `talma_deliver`} The view `talma_workflows` then shows all workflows of the type.
+  ///
+  /// @param classes classes of [#withMessages], or parts of its sealed interfaces; they replace
+  ///   those of an earlier call
+  /// @throws IllegalArgumentException if the workflows do not receive one of the classes
+  public WorkflowType<I, R> withSqlMessages(Class<?>... classes) {
+    return with(copy -> copy.sqlMessages = List.of(classes));
   }
 
   /// {@return a copy of this type with a limit for the functions that run on each node} Waiting
@@ -431,6 +471,8 @@ public final class WorkflowType<I, R> {
   /// The optional settings of a type. The fields do not change after the type has been created.
   private static final class Options<I> {
     private boolean waitsForHelp;
+    private boolean startsFromSql;
+    private List<Class<?>> sqlMessages = List.of();
     private Optional<Duration> deadline = Optional.empty();
     private Optional<Function<? super I, Limit>> limit = Optional.empty();
     private Optional<Class<?>> progress = Optional.empty();
@@ -453,6 +495,8 @@ public final class WorkflowType<I, R> {
 
     Options(Options<I> from) {
       waitsForHelp = from.waitsForHelp;
+      startsFromSql = from.startsFromSql;
+      sqlMessages = from.sqlMessages;
       deadline = from.deadline;
       limit = from.limit;
       progress = from.progress;

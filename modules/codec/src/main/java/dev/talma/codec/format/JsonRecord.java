@@ -87,7 +87,7 @@ final class JsonRecord implements JsonConverter {
 
   /// The field [#TYPE] contains the class name. So a component with the name `type` gets the field
   /// `type_`, a component `type_` gets the field `type__`, and so on.
-  private static String inUnion(String name) {
+  static String inUnion(String name) {
     return isLikeType(name) ? name + "_" : name;
   }
 

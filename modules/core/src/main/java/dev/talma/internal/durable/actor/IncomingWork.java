@@ -68,6 +68,14 @@ public final class IncomingWork implements StepPart {
     finished.add(work);
   }
 
+  /// Fails the attempt of a message, although the present step is stored.
+  public void reject(Work.Message message, RuntimeException cause) {
+    if (!message.isFinished) {
+      message.isFinished = true;
+      deduplicator.failed(message, cause, false);
+    }
+  }
+
   List<Work> finished() {
     return finished;
   }

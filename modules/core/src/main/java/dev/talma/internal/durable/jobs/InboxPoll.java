@@ -15,12 +15,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// these messages into its own outbox: see `OutputBuffer.takeInbox()`.
 ///
 /// A commit of the program cannot be observed, so this class polls: often while this process sends
-/// or finds messages, and otherwise with the searches of [JobScheduler]. All times are real times,
-/// as those of the transactions are.
+/// or finds messages, and otherwise with the searches of [JobScheduler]. If other programs may send
+/// by SQL, the polls never pause for long. All times are real times, as those of the transactions
+/// are.
 ///
 /// *Threading*: any thread may call [#expect()]; one thread at a time runs [#run()].
 final class InboxPoll {
   private static final Duration PERIOD = Duration.ofMillis(50);
+
+  /// The period of an idle system that accepts calls from SQL.
+  private static final Duration IDLE_PERIOD = Duration.ofMillis(100);
 
   /// How long the short period lasts after the last message.
   private static final long ATTENTION = Duration.ofSeconds(30).toNanos();
@@ -35,6 +39,7 @@ final class InboxPoll {
   private final Runnable request;
   private final AtomicBoolean hasTimer = new AtomicBoolean();
   private volatile long attentiveUntil = System.nanoTime();
+  private volatile boolean expectsSql;
 
   /// When the actors of the last poll were told.
   private Map<InboxStore.Waiting, Long> told = Map.of();
@@ -49,15 +54,21 @@ final class InboxPoll {
   /// Called when a message may be committed soon.
   void expect() {
     attentiveUntil = System.nanoTime() + ATTENTION;
-    pollSoon();
+    pollAfter(PERIOD);
   }
 
-  private void pollSoon() {
+  /// Called when other programs may commit messages at any time.
+  void expectSql() {
+    expectsSql = true;
+    pollAfter(IDLE_PERIOD);
+  }
+
+  private void pollAfter(Duration pause) {
     if (!host.isClosing() && hasTimer.compareAndSet(false, true)) {
       Cancellable _ =
           TimeSource.system()
               .schedule(
-                  PERIOD,
+                  pause,
                   () -> {
                     hasTimer.set(false);
                     request.run();
@@ -85,7 +96,9 @@ final class InboxPoll {
     }
     told = next;
     if (attentiveUntil - System.nanoTime() > 0) {
-      pollSoon();
+      pollAfter(PERIOD);
+    } else if (expectsSql) {
+      pollAfter(IDLE_PERIOD);
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.jdbc.CalledFromSql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -126,6 +127,11 @@ public final class JobScheduler {
   /// run, at once and then regularly.
   public void add(ActorType<?> type) {
     monitor.add(type.name());
+    if (!type.sqlCalls().isEmpty()
+        && writer.adapter.store() instanceof CalledFromSql store
+        && store.hasFunctions()) {
+      inbox.expectSql();
+    }
     var search = new DueSearch(type, writer, host, log, outboxes);
     if (!type.indexes().isEmpty()) {
       var filler = new IndexFiller(type, writer, host, log);

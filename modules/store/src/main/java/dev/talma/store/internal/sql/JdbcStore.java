@@ -23,6 +23,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.jdbc.CalledFromSql;
 import dev.talma.jdbc.Migrating;
 import dev.talma.jdbc.Replicated;
 import dev.talma.jdbc.Vacuumed;
@@ -45,7 +46,7 @@ import java.util.stream.Stream;
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
 /// a failure concerns.
-public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
+public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, CalledFromSql {
   /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
   private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
 
@@ -117,6 +118,9 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
               var result = Schemas.compare(session, database, type.name(), key, translator);
               if (key.equals(type.name())) {
                 IndexRows.noteUnknown(session, type);
+                if (hasFunctions() && type.isDurable() && result.problem().isEmpty()) {
+                  SqlFunctions.publish(session, type);
+                }
               }
               return result;
             });
@@ -388,6 +392,11 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed {
   @Override
   public InboxStore inbox() {
     return inbox;
+  }
+
+  @Override
+  public boolean hasFunctions() {
+    return database instanceof Postgres;
   }
 
   @Override

@@ -165,6 +165,7 @@ public final class Postgres implements Database {
       case "random" -> "(random() * 1e15)::bigint";
       case "schema" -> "select quote_ident(current_schema)";
       case "column" -> "column if not exists";
+      case "functions" -> SqlFunctions.migration();
       case "impatient" -> "set local lock_timeout = '5s'";
       // a waiting change of a table blocks all other nodes
       case "brief" -> "set local lock_timeout = '200ms'";

@@ -120,6 +120,7 @@ public final class Sqlite implements Database {
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "brief", "writable" ->
           "select 1"; // only one transaction writes at a time
+      case "functions" -> "select 1"; // only PostgreSQL has them
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
           """

@@ -189,9 +189,13 @@ public final class Tables {
         where status in ('PARKED', 'PARTLY_DONE')\
       """;
 
+  /// See [SqlFunctions].
+  private static final String FUNCTIONS = "$functions";
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK);
+      List.of(
+          FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, FUNCTIONS);
 
   private static final String BEGIN =
       """

@@ -1,0 +1,81 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.ActorType;
+import dev.talma.codec.format.JsonForm;
+import dev.talma.durable.SqlCall;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+
+/// The functions through which other programs fill the inbox on PostgreSQL, and the table
+/// `talma_call`, against which they check each call. The process that has started last decides what
+/// a type accepts.
+final class SqlFunctions {
+  private static final String MAY_CHANGE =
+      "select 1 where has_table_privilege('talma_call', 'delete')";
+  private static final String FORGET = "delete from talma_call where type = ?";
+  private static final String ADD =
+      """
+      insert into talma_call (type, kind, message, declared, stored_as, is_part, form, example)
+      values (?, ?, ?, ?, ?, ?, ?::jsonb, ?)""";
+
+  private SqlFunctions() {}
+
+  /// {@return the migration, as one statement for [Tables]} That class ends a statement at a
+  /// semicolon before a line break, which a function has many of.
+  static String migration() {
+    try (InputStream in = SqlFunctions.class.getResourceAsStream("functions.sql")) {
+      byte[] script = Objects.requireNonNull(in, "functions.sql").readAllBytes();
+      return new String(script, StandardCharsets.UTF_8).strip().replaceAll(";\\R", "; \n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /// Replaces the calls of a type. A program without such calls needs no right on the table.
+  ///
+  /// @throws IllegalArgumentException if a class cannot be stored, or two have the same name
+  static void publish(Session session, ActorType<?> type) throws SQLException {
+    if (type.sqlCalls().isEmpty() && !session.finds(MAY_CHANGE)) {
+      return;
+    }
+    int _ = session.write(FORGET, type.name());
+    Map<String, SqlCall> published = new HashMap<>();
+    for (SqlCall call : type.sqlCalls()) {
+      String kind = call.kind().name().toLowerCase(Locale.ROOT);
+      for (JsonForm.Message message : messages(call)) {
+        SqlCall other = published.putIfAbsent(kind + " " + message.name(), call);
+        if (other == null) {
+          int _ =
+              session.write(
+                  ADD,
+                  type.name(),
+                  kind,
+                  message.name(),
+                  call.declared().type() instanceof Class<?> plain ? plain.getSimpleName() : "",
+                  call.declared().name(),
+                  message.isPart(),
+                  message.form(),
+                  message.example());
+        } else if (!other.declared().equals(call.declared())) {
+          throw new IllegalArgumentException(
+              "SQL cannot tell the messages of the type %s apart: both %s and %s have a %s. Name only one of them in withSqlMessages"
+                  .formatted(type.name(), other.declared(), call.declared(), message.name()));
+        }
+      }
+    }
+  }
+
+  private static List<JsonForm.Message> messages(SqlCall call) {
+    return call.kind() == SqlCall.Kind.START
+        ? List.of(JsonForm.whole(call.declared().type()))
+        : JsonForm.parts(call.declared().type(), call.accepted());
+  }
+}
