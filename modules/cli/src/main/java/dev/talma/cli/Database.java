@@ -51,6 +51,13 @@ final class Database {
                 () -> CommandFailure.wrongUse("Name the store: --postgres URL or --sqlite FILE")));
   }
 
+  /// {@return the database, for a command that SQLite does not have}
+  DataSource postgres() {
+    return postgres(postgres)
+        .filter(_ -> sqlite == null)
+        .orElseThrow(() -> CommandFailure.wrongUse("This command needs --postgres URL"));
+  }
+
   /// {@return the database of an option, or else of the environment; empty if neither has one}
   static Optional<DataSource> postgres(@Nullable String option) {
     return Optional.ofNullable(option)

@@ -31,6 +31,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       WorkflowsCommand.class,
       LimitsCommand.class,
       ProjectionsCommand.class,
+      MessagesCommand.class,
       SqlCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
