@@ -53,7 +53,7 @@ class TheatreTest {
             WorkflowType.of("payment", String::class.java, String::class.java) { _, flow ->
                 flow.run("charge", { _ -> calls.add("charge") },
                     StepOptions.limit<Any>(bank).withUndo { _, _ -> calls.add("refund") })
-                error("sold out")
+                throw WorkflowFailedException("sold out")
             }
         ActorSystem.create("shop") { it.withStore(Stores.sqlite(folder.resolve("shop.db"))).withTypes(payment.actors(), bank.actors()) }.use { system ->
             val order = payment.on(system, "4711").start("tea")
