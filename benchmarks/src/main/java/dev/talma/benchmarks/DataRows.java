@@ -16,7 +16,7 @@ final class DataRows {
   private DataRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(events(), inPlace(), find(), rehearsal());
+    return Stream.of(events(), kafka(), inPlace(), find(), rehearsal());
   }
 
   private static Row events() {
@@ -38,6 +38,22 @@ final class DataRows {
             Line.of("durable-events-behind", "  the projection is done after", "ms")
                 .with(EVENTS, job, "behind")
                 .target(EVENTS, new Target.AtMost(200))));
+  }
+
+  private static Row kafka() {
+    var job = new Job.Probe(KafkaProbe.class.getName(), List.of(), List.of());
+    String name = "durable-kafka";
+    return new Row(
+        name,
+        "records from a Kafka broker to 1,000 durable actors, beside plain changes",
+        Row.Group.DURABLE,
+        Row.Processes.ONE,
+        List.of(
+            DurableRows.line(name, job, "plain", "PostgreSQL, plain changes", "1/s"),
+            DurableRows.line(name, job, "single", "  records from Kafka, one in a change", "1/s"),
+            DurableRows.line(name, job, "cost", "  time of one, in plain changes", "x")
+                .target(EVENTS, new Target.AtMost(2)),
+            DurableRows.line(name, job, "usual", "  records, with the recipe's defaults", "1/s")));
   }
 
   private static Row inPlace() {

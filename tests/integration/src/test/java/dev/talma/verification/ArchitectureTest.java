@@ -262,6 +262,7 @@ class ArchitectureTest {
     for (JavaClass each : MAIN) {
       if (each.getPackageName().startsWith("dev.talma.benchmarks")
           || each.getPackageName().startsWith("dev.talma.cli")
+          || each.getPackageName().startsWith("dev.talma.examples.kafka")
           || each.getPackageName().startsWith("dev.talma.sample")
           || each.getPackageName().startsWith("dev.talma.spring")) {
         continue; // the libraries of these classes are not on the class path of this test

@@ -1,0 +1,287 @@
+package dev.talma.examples.kafka;
+
+import static dev.talma.examples.kafka.Accounts.ACCOUNT;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.store.MemoryStore;
+import dev.talma.support.JavaProcess;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+@Timeout(600)
+class FeedTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+  /// The size of the test with killed nodes.
+  private static final int RECORDS = Integer.getInteger("talma.records", 4_000);
+
+  private static final int KEYS = 200;
+
+  @TempDir static Path folder;
+  private static LocalBroker broker;
+
+  @BeforeAll
+  static void startBroker() throws Exception {
+    broker = new LocalBroker(folder);
+  }
+
+  @AfterAll
+  static void stopBroker() {
+    broker.close();
+  }
+
+  private static Map<String, Object> settings(String group) {
+    return Map.of(
+        "bootstrap.servers", broker.address(), "group.id", group, "heartbeat.interval.ms", 100);
+  }
+
+  private static KafkaProducer<String, String> producer() {
+    return new KafkaProducer<>(settings(""), new StringSerializer(), new StringSerializer());
+  }
+
+  private static KafkaConsumer<String, String> reader(String topic) {
+    var reader =
+        new KafkaConsumer<>(
+            Map.<String, Object>of("bootstrap.servers", broker.address()),
+            new StringDeserializer(),
+            new StringDeserializer());
+    reader.assign(List.of(new TopicPartition(topic, 0)));
+    reader.seekToBeginning(reader.assignment());
+    return reader;
+  }
+
+  private static void send(String topic, int partition, String key, String... values)
+      throws ExecutionException, InterruptedException {
+    try (var producer = producer()) {
+      for (String value : values) {
+        producer.send(new ProducerRecord<>(topic, partition, key, value)).get();
+      }
+    }
+  }
+
+  private static ActorSystem system() {
+    return ActorSystem.create("bank", s -> s.withStore(new MemoryStore()).withTypes(ACCOUNT));
+  }
+
+  private static Accounts.Account show(ActorSystem system, String key) {
+    return system.actor(ACCOUNT, key).ask(new Accounts.Show());
+  }
+
+  private static void awaitCents(ActorSystem system, String key, long cents) {
+    Await.untilPasses(PATIENCE, () -> assertEquals(cents, show(system, key).cents()));
+  }
+
+  /// {@return the committed offsets of a group, by partition}
+  private static Map<Integer, Long> committed(String group, String topic)
+      throws ExecutionException, InterruptedException {
+    var id =
+        broker.admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).topicId();
+    Map<TopicPartition, OffsetAndMetadata> all =
+        broker
+            .admin()
+            .listConsumerGroupOffsets(group + "-" + id)
+            .partitionsToOffsetAndMetadata()
+            .get();
+    Map<Integer, Long> offsets = new HashMap<>();
+    all.forEach((partition, offset) -> offsets.put(partition.partition(), offset.offset()));
+    return offsets;
+  }
+
+  private static String header(ConsumerRecord<?, ?> record, String name) {
+    return new String(record.headers().lastHeader(name).value(), UTF_8);
+  }
+
+  @Test
+  void badRecordsGoToTheirOwnTopic() throws Exception {
+    broker.create("mixed", 1);
+    broker.create("mixed.bad", 1);
+    send("mixed", 0, "ada", "1", "ten", null, "2");
+    send("mixed", 0, null, "4");
+    try (var system = system();
+        var _ = Accounts.feed(system, settings("bad"), "mixed");
+        var reader = reader("mixed.bad")) {
+      Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(0, 5L), committed("bad", "mixed")));
+      assertEquals(3, show(system, "ada").cents());
+      List<ConsumerRecord<String, String>> bad = new ArrayList<>();
+      Await.untilPasses(
+          PATIENCE,
+          () -> {
+            reader.poll(Duration.ofMillis(100)).forEach(bad::add);
+            assertEquals(3, bad.size());
+          });
+      assertEquals("ten", bad.getFirst().value());
+      assertTrue(header(bad.getFirst(), "source").endsWith("/0/1"));
+      assertTrue(header(bad.getLast(), "error").contains("The key is no name"));
+    }
+  }
+
+  @Test
+  void failingActorHoldsOnlyItsPartitionAndNothingIsSkipped() throws Exception {
+    broker.create("held", 2);
+    send("held", 0, "ada", "1");
+    send("held", 0, "eve", "2");
+    send("held", 1, "bob", "4");
+    var fails = new AtomicBoolean(true);
+    try (var system = system();
+        var _ =
+            Feed.<Long>start(
+                settings("held"),
+                "held",
+                value -> Long.valueOf(new String(value, UTF_8)),
+                (key, batch) ->
+                    key.equals("ada") && fails.get()
+                        ? CompletableFuture.failedFuture(new IllegalStateException("a bug"))
+                        : system.actor(ACCOUNT, key).askAsync(new Accounts.Deposits(batch)))) {
+      awaitCents(system, "eve", 2);
+      send("held", 1, "bob", "8");
+      Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(1, 2L), committed("held", "held")));
+      fails.set(false);
+      Await.untilPasses(
+          PATIENCE, () -> assertEquals(Map.of(0, 2L, 1, 2L), committed("held", "held")));
+      assertEquals(
+          List.of(1L, 2L, 12L),
+          List.of("ada", "eve", "bob").stream().map(key -> show(system, key).cents()).toList());
+    }
+  }
+
+  @Test
+  void recreatedTopicCountsFromItsBeginning() throws Exception {
+    broker.create("again", 1);
+    send("again", 0, "ada", "1", "2", "4");
+    try (var system = system();
+        var _ = Accounts.feed(system, settings("again"), "again")) {
+      awaitCents(system, "ada", 7);
+      broker.admin().deleteTopics(List.of("again")).all().get();
+      broker.create("again", 1);
+      send("again", 0, "ada", "8", "16");
+      awaitCents(system, "ada", 31);
+      assertEquals(2, show(system, "ada").offsets().last().size());
+    }
+  }
+
+  /// A second group reads everything again, as a consumer does that has lost its partitions.
+  @Test
+  void rebalancesAndRivalsApplyNothingTwice() throws Exception {
+    broker.create("shared", 2);
+    String[] ones = IntStream.range(0, 20).mapToObj(_ -> "1").toArray(String[]::new);
+    try (var system = system();
+        var _ = Accounts.feed(system, settings("first"), "shared");
+        var _ = Accounts.feed(system, settings("rival"), "shared")) {
+      send("shared", 0, "ada", ones);
+      try (var _ = Accounts.feed(system, settings("first"), "shared")) {
+        send("shared", 1, "bob", ones);
+        awaitCents(system, "bob", 20);
+      }
+      send("shared", 0, "ada", ones);
+      for (String group : List.of("first", "rival")) {
+        Await.untilPasses(
+            PATIENCE, () -> assertEquals(Map.of(0, 40L, 1, 20L), committed(group, "shared")));
+      }
+      assertEquals(40, show(system, "ada").cents());
+      assertEquals(20, show(system, "bob").cents());
+    }
+  }
+
+  /// Each key gets the deposits 1, 2, 3 and so on. So a lost, repeated or overtaken record changes
+  /// the sequence of its balances.
+  @Test
+  void eachRecordCountsOnceWhileTwoNodesAreKilledInTurn() throws Exception {
+    broker.create("deposits", 4);
+    broker.create("balances", 1);
+    String url = TestPostgres.newSchema().getUrl() + "&user=postgres";
+    int rounds = RECORDS / KEYS;
+    Map<String, List<Long>> balances = new HashMap<>();
+    Process[] nodes = {node(0, url), node(1, url)};
+    try (var producer = producer();
+        var reader = reader("balances")) {
+      for (int part = 0; part < 3; part++) {
+        for (int round = rounds * part / 3; round < rounds * (part + 1) / 3; round++) {
+          for (int key = 0; key < KEYS; key++) {
+            var _ = producer.send(new ProducerRecord<>("deposits", "k" + key, "" + (round + 1)));
+          }
+        }
+        producer.flush();
+        if (part < 2) {
+          awaitBalances(reader, balances, rounds * part / 3 * KEYS + 1);
+          nodes[part].destroyForcibly().waitFor();
+          nodes[part] = node(part, url);
+        }
+      }
+      Await.untilPasses(
+          PATIENCE,
+          () ->
+              assertEquals(
+                  rounds * KEYS,
+                  committed("accounts", "deposits").values().stream().mapToLong(it -> it).sum()));
+      awaitBalances(reader, balances, rounds * KEYS);
+    } finally {
+      for (Process each : nodes) {
+        each.destroyForcibly().waitFor();
+      }
+    }
+    List<Long> sums = LongStream.rangeClosed(1, rounds).map(n -> n * (n + 1) / 2).boxed().toList();
+    assertEquals(KEYS, balances.size());
+    balances.forEach((key, all) -> assertEquals(sums, all, key));
+  }
+
+  private static Process node(int number, String url) throws IOException {
+    return new ProcessBuilder(
+            JavaProcess.command(
+                System.getProperty("java.class.path"),
+                Node.class,
+                "node-" + number,
+                url,
+                broker.address()))
+        .redirectErrorStream(true)
+        .redirectOutput(
+            ProcessBuilder.Redirect.appendTo(Path.of("target", "node-" + number + ".log").toFile()))
+        .start();
+  }
+
+  /// Reads events as a consumer should: it takes only the next number of each key.
+  private static void awaitBalances(
+      KafkaConsumer<String, String> reader, Map<String, List<Long>> balances, int count) {
+    Await.until(
+        count + " balances are published",
+        PATIENCE,
+        () -> {
+          for (var record : reader.poll(Duration.ofMillis(100))) {
+            List<Long> known = balances.computeIfAbsent(record.key(), _ -> new ArrayList<>());
+            if (Long.parseLong(header(record, "number")) == known.size() + 1) {
+              known.add(Long.valueOf(record.value()));
+            }
+          }
+          return balances.values().stream().mapToInt(List::size).sum() >= count;
+        });
+  }
+}
