@@ -16,9 +16,9 @@ import java.time.Duration
 import java.util.concurrent.CopyOnWriteArrayList
 import kotlin.random.Random
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertThrows
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
-import org.junit.jupiter.api.assertThrows
 import org.junit.jupiter.api.io.TempDir
 
 class TheatreTest {
@@ -53,12 +53,14 @@ class TheatreTest {
             WorkflowType.of("payment", String::class.java, String::class.java) { _, flow ->
                 flow.run("charge", { _ -> calls.add("charge") },
                     StepOptions.limit<Any>(bank).withUndo { _, _ -> calls.add("refund") })
+                flow.step("book", String::class.java, { _ -> "room" },
+                    StepOptions.limit<Any>(bank).withUndo { _, room -> calls.add(room.get().uppercase()) })
                 throw WorkflowFailedException("sold out")
             }
         ActorSystem.create("shop") { it.withStore(Stores.sqlite(folder.resolve("shop.db"))).withTypes(payment.actors(), bank.actors()) }.use { system ->
             val order = payment.on(system, "4711").start("tea")
-            assertThrows<WorkflowFailedException> { order.result(Duration.ofSeconds(30)) }
-            assertEquals(listOf("charge", "refund"), calls)
+            assertThrows(WorkflowFailedException::class.java) { order.result(Duration.ofSeconds(30)) }
+            assertEquals(listOf("charge", "ROOM", "refund"), calls)
         }
     }
 

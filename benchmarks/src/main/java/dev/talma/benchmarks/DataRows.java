@@ -6,6 +6,7 @@ import static dev.talma.benchmarks.Side.PEKKO_EVENTS;
 import dev.talma.benchmarks.durable.EventsProbe;
 import dev.talma.benchmarks.durable.FindProbe;
 import dev.talma.benchmarks.durable.InPlaceProbe;
+import dev.talma.benchmarks.durable.KafkaProbe;
 import dev.talma.benchmarks.durable.RehearsalProbe;
 import java.time.Duration;
 import java.util.List;
