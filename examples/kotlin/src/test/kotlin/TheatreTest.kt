@@ -7,11 +7,16 @@ import dev.talma.Context
 import dev.talma.Request
 import dev.talma.cluster.DevelopmentCluster
 import dev.talma.store.Stores
+import dev.talma.workflow.Limit
+import dev.talma.workflow.StepOptions
+import dev.talma.workflow.WorkflowFailedException
 import dev.talma.workflow.WorkflowType
 import java.nio.file.Path
 import java.time.Duration
+import java.util.concurrent.CopyOnWriteArrayList
 import kotlin.random.Random
 import org.junit.jupiter.api.Assertions.assertEquals
+import org.junit.jupiter.api.Assertions.assertThrows
 import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.io.TempDir
@@ -38,6 +43,25 @@ class TheatreTest {
             listOf("Seat(number=1), 1 sold", "Seat(number=2), 2 sold", "Seat(number=1), 2 sold", "SoldOut, 2 sold"),
             listOf("a", "b", "a", "c").map { book(folder, Guest(it)) },
         )
+    }
+
+    @Test
+    fun `step with a limit has an undo`() {
+        val calls = CopyOnWriteArrayList<String>()
+        val bank = Limit.of("bank").withMaxRunning(1)
+        val payment =
+            WorkflowType.of("payment", String::class.java, String::class.java) { _, flow ->
+                flow.run("charge", { _ -> calls.add("charge") },
+                    StepOptions.limit<Any>(bank).withUndo { _, _ -> calls.add("refund") })
+                flow.step("book", String::class.java, { _ -> "room" },
+                    StepOptions.limit<Any>(bank).withUndo { _, room -> calls.add(room.get().uppercase()) })
+                throw WorkflowFailedException("sold out")
+            }
+        ActorSystem.create("shop") { it.withStore(Stores.sqlite(folder.resolve("shop.db"))).withTypes(payment.actors(), bank.actors()) }.use { system ->
+            val order = payment.on(system, "4711").start("tea")
+            assertThrows(WorkflowFailedException::class.java) { order.result(Duration.ofSeconds(30)) }
+            assertEquals(listOf("charge", "ROOM", "refund"), calls)
+        }
     }
 
     @Test

@@ -25,6 +25,7 @@ final class ClassInitializer implements Runnable {
       durable.Intervention$Action
       durable.OwnTransaction$Manager
       durable.RowStore
+      durable.SqlCall$Kind
       durable.Store
       durable.StoredFailure$Status
       internal.AbstractActorRef
@@ -94,6 +95,7 @@ final class ClassInitializer implements Runnable {
       internal.durable.jobs.IndexFiller
       internal.durable.jobs.JobScheduler
       internal.durable.jobs.StoreMonitor
+      internal.durable.jobs.StuckCause
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.support.Deadline

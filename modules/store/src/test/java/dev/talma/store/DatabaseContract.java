@@ -193,8 +193,10 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_migration");
     execute("drop table talma_entry");
     execute("drop table talma_row");
+    execute("drop table talma_ended");
     execute("alter table talma_state drop column rows_epoch");
     execute("alter table talma_state drop column rows_expire");
+    execute("drop view if exists talma_workflows");
     execute("drop index talma_state_label");
     execute("alter table talma_state drop column label");
     execute("alter table talma_state drop column has_work");

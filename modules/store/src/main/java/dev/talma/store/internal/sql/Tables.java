@@ -217,6 +217,9 @@ public final class Tables {
       alter table talma_entry add $column next text\
       """;
 
+  /// See [SqlFunctions].
+  private static final String FUNCTIONS = "$functions";
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
       List.of(
@@ -227,7 +230,8 @@ public final class Tables {
           ENTRY_TIMES,
           OPEN_WORK,
           MAPS,
-          ENDS_AND_NEXT_STEPS);
+          ENDS_AND_NEXT_STEPS,
+          FUNCTIONS);
 
   private static final String BEGIN =
       """

@@ -6,6 +6,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,17 +97,52 @@ public final class WorkflowActor {
       case Command.TakeReport() -> {}
       case Command.RunEnded(long number) -> runners.ended(number).ifPresent(this::decide);
       case Command.NeedsPermit question -> decide(runners.asked(question));
-      default ->
-          decide(
-              WorkflowMachine.mayBegin(message)
-                  ? new Event.MayBegin(
-                      message, UUID.randomUUID().toString(), Instruments.currentTrace(ctx.system()))
-                  : new Event.Received(message));
+      case Command _ when SqlValues.isFromSql(message) -> fromSql(message);
+      default -> decide(eventOf(message));
     }
   }
 
+  private Event eventOf(Command message) {
+    return WorkflowMachine.mayBegin(message)
+        ? new Event.MayBegin(
+            message, UUID.randomUUID().toString(), Instruments.currentTrace(ctx.system()))
+        : new Event.Received(message);
+  }
+
+  /// The transaction of a call from SQL has ended, so no caller would hear a refusal. The call is
+  /// parked instead. This actor does not crash for that, so a running step goes on.
+  private void fromSql(Command message) {
+    Command checked;
+    try {
+      checked = new SqlValues<>(self).checked(message);
+    } catch (UnreadableStateException | IllegalArgumentException unreadable) {
+      BehaviourContext.of(ctx).reject(unreadable);
+      return;
+    }
+    decide(
+        eventOf(checked),
+        action ->
+            refusalIn(action)
+                .ifPresentOrElse(
+                    why -> BehaviourContext.of(ctx).reject(new IllegalStateException(why)),
+                    () -> run(action)));
+  }
+
+  private static Optional<String> refusalIn(Action action) {
+    return switch (action) {
+      case Action.Notice.NotLaunched(String refusal) -> Optional.of(refusal);
+      case Action.Reply<?> reply when reply.value() instanceof Command.Answer answer ->
+          answer.refusal();
+      default -> Optional.empty();
+    };
+  }
+
+  private void decide(Event event) {
+    decide(event, this::run);
+  }
+
   /// Gives the machine an event, and then the answers to its actions.
-  private void decide(Event first) {
+  private void decide(Event first, Consumer<Action> actions) {
     try {
       for (Event event = first; event != null; event = events.poll()) {
         var conditions =
@@ -114,7 +151,7 @@ public final class WorkflowActor {
                 companion.runs.isDraining(),
                 companion.runs.beginsWithStep(),
                 runners.step());
-        machine.on(event, conditions).forEach(this::run);
+        machine.on(event, conditions).forEach(actions);
       }
     } finally {
       runners.freeUnusedRoom();

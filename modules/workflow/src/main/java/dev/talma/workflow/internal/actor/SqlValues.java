@@ -1,0 +1,43 @@
+package dev.talma.workflow.internal.actor;
+
+import dev.talma.durable.ValueType;
+import dev.talma.spi.PlainText;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.util.Optional;
+
+/// Checks the values of the starts and messages that come from SQL. SQL uses the messages that all
+/// releases know, and puts a space before the JSON of their value.
+record SqlValues<I>(WorkflowRef<I, ?> self) {
+  static boolean isFromSql(Command message) {
+    return switch (message) {
+      case Command.Launch(Encoded input, _) -> input.json().startsWith(" ");
+      case Command.Deliver(_, _, Encoded value) -> value.json().startsWith(" ");
+      default -> false;
+    };
+  }
+
+  /// {@return a message from SQL, with an input as Java would have written it}
+  ///
+  /// @throws UnreadableStateException if the classes cannot read its value
+  /// @throws IllegalArgumentException if the type does not take its value
+  Command checked(Command message) {
+    if (message instanceof Command.Launch(Encoded input, Optional<Recipient> starter)) {
+      return new Command.Launch(
+          self.encodedInput(self.codecs().read(self.type().input(), input)), starter);
+    }
+    var deliver = (Command.Deliver) message;
+    Class<?> declared =
+        self.type()
+            .messageClass(deliver.messageClass())
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "The workflow %s receives no %s. Name the class in withMessages"
+                            .formatted(self, PlainText.of(deliver.messageClass()))));
+    Object _ = self.codecs().read(ValueType.of(declared), deliver.message());
+    return deliver;
+  }
+}
