@@ -311,7 +311,7 @@ public final class Committer {
 
   /// The thread that has stored a batch sends its outputs itself, as long as none may wait.
   private void startSender(CommitEvent answer) {
-    if (answer instanceof CommitEvent.Stored && !Boolean.getBoolean("plain")) {
+    if (answer instanceof CommitEvent.Stored) {
       while (run(new CommitEvent.SenderFree(), false)) {
         // the store may have answered again meanwhile
       }
