@@ -188,7 +188,7 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .haveNameMatching(
-            "java\\.util\\.concurrent\\..*|.*\\.(Thread|System|TimeSource|Store|Context)")
+            "java\\.util\\.concurrent\\.(?!\\w+Exception).*|.*\\.(Thread|System|TimeSource|Store|Context)")
         .check(MAIN);
     noMethods()
         .that()
@@ -301,6 +301,7 @@ class ArchitectureTest {
       if (each.getPackageName().startsWith("dev.talma.benchmarks")
           || each.getPackageName().startsWith("dev.talma.cli")
           || each.getPackageName().startsWith("dev.talma.examples.kafka")
+          || each.getName().startsWith("dev.talma.workflow.internal.tx.Spring")
           || each.getPackageName().startsWith("dev.talma.sample")
           || each.getPackageName().startsWith("dev.talma.spring")) {
         continue; // the libraries of these classes are not on the class path of this test

@@ -11,6 +11,7 @@ import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunNews;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -168,7 +169,7 @@ final class Parallel {
   record Started<T>(Promise<T> promise, Supplier<Encoded> outcome) {}
 
   <T> Started<T> step(
-      Call call, boolean isInterruptible, ParallelCode code, Function<Encoded, T> decode) {
+      Call call, boolean isInterruptible, RunNews.StepCode code, Function<Encoded, T> decode) {
     // A step that an earlier run has begun needs its undo, so it is cancelled after its start.
     boolean isNew = !context.lineage.effects().containsKey(calls.replay.nextKeyOf(call));
     Encoded _ =

@@ -22,6 +22,7 @@ import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunNews;
 import dev.talma.workflow.internal.tx.OuterTransaction;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
@@ -187,7 +188,7 @@ final class RunContext {
     }
   }
 
-  void offer(int branch, ParallelCode code) {
+  void offer(int branch, RunNews.StepCode code) {
     if (branch > offered) {
       offered = branch;
       run.offer(branch, code);
