@@ -181,7 +181,10 @@ final class ModelWorld implements Rules.Values {
       moves.add(() -> send(new Command.Admit()));
     }
     stored.reminders.entrySet().stream()
-        .filter(it -> !(isQueued && it.getKey() == Reminder.WAKE)) // it serves older versions
+        .filter(
+            it ->
+                it.getValue()
+                    .isBefore(now.plusSeconds(3_600))) // a later one serves only older versions
         .min(Map.Entry.comparingByValue())
         .ifPresent(first -> moves.add(() -> remind(first.getKey(), first.getValue())));
     backlog.forEach(ticket -> moves.add(() -> offer(ticket)));
