@@ -110,6 +110,7 @@ final class ClassInitializer implements Runnable {
       internal.work.Steps
       jdbc.PoolBypass
       jdbc.RecordTable
+      jdbc.Standby
       jdbc.WriteLimit
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
