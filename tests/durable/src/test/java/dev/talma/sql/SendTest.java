@@ -179,8 +179,10 @@ class SendTest extends OnPostgres {
     sql(Stores.postgresSql());
     var caller = caller();
     start(ACCOUNT);
+    system.close();
     sql(Stores.postgresSql());
     sql(caller, deposit("account", "ada", 1));
+    start(ACCOUNT);
     awaitHistory(system, ACCOUNT, "ada", "+1");
   }
 

@@ -49,7 +49,15 @@ final class Modules {
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),
           entry(
               "benchmarks",
-              Set.of("core", "otp", "cluster", "store", "postgres", "observer", "workflow")));
+              Set.of(
+                  "examples",
+                  "core",
+                  "otp",
+                  "cluster",
+                  "store",
+                  "postgres",
+                  "observer",
+                  "workflow")));
 
   /// The packages of core, below `dev.talma`.
   private static final Set<String> CORE_PACKAGES =

@@ -111,13 +111,8 @@ public final class Feed<T> implements AutoCloseable {
   }
 
   private String topicId() throws ExecutionException, InterruptedException {
-    return admin
-        .describeTopics(List.of(topic))
-        .topicNameValues()
-        .get(topic)
-        .get()
-        .topicId()
-        .toString();
+    var topics = admin.describeTopics(List.of(topic)).allTopicNames().get();
+    return Objects.requireNonNull(topics.get(topic)).topicId().toString();
   }
 
   /// Returns when the feed is closed, or the topic was recreated. The name of the group contains the

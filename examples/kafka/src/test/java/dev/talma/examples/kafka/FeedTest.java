@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(600)
 class FeedTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   /// The size of the test with killed nodes.
   private static final int RECORDS = Integer.getInteger("talma.records", 4_000);
@@ -241,7 +241,7 @@ class FeedTest {
           PATIENCE,
           () ->
               assertEquals(
-                  rounds * KEYS,
+                  (long) rounds * KEYS,
                   committed("accounts", "deposits").values().stream().mapToLong(it -> it).sum()));
       awaitBalances(reader, balances, rounds * KEYS);
     } finally {
