@@ -24,6 +24,7 @@ final class ClassInitializer implements Runnable {
       SystemSettings
       durable.Intervention$Action
       durable.OwnTransaction$Manager
+      durable.RowStore
       durable.SqlCall$Kind
       durable.Store
       durable.StoredFailure$Status
@@ -111,6 +112,7 @@ final class ClassInitializer implements Runnable {
       internal.work.Steps
       jdbc.PoolBypass
       jdbc.RecordTable
+      jdbc.Standby
       jdbc.WriteLimit
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style
