@@ -209,7 +209,15 @@ public final class Tables {
 
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
-      List.of(FIRST, FAILURES, JOURNALS, INDEXES_EVENTS_AND_INBOX, ENTRY_TIMES, OPEN_WORK, MAPS, FUNCTIONS);
+      List.of(
+          FIRST,
+          FAILURES,
+          JOURNALS,
+          INDEXES_EVENTS_AND_INBOX,
+          ENTRY_TIMES,
+          OPEN_WORK,
+          MAPS,
+          FUNCTIONS);
 
   private static final String BEGIN =
       """
