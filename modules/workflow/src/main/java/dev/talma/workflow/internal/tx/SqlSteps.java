@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.tx;
 import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueCodec;
 import dev.talma.jdbc.RecordTable;
+import dev.talma.jdbc.Standby;
 import dev.talma.workflow.internal.type.Codecs;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -14,7 +15,13 @@ import javax.sql.DataSource;
 /// Runs the SQL of a step once. The transaction of that SQL also stores the key and the result of
 /// the step, in the table `talma_step` of the same database.
 public final class SqlSteps {
+  private static final Standby STANDBY = new Standby();
+
   private SqlSteps() {}
+
+  /// @param result the JSON of a committed attempt
+  /// @param hasStandby whether commits wait for a standby
+  private record Found(Optional<String> result, boolean hasStandby) {}
 
   /// {@return the result of the code, or that of an earlier attempt}
   ///
@@ -26,34 +33,54 @@ public final class SqlSteps {
       ValueCodec<T> codec,
       OwnTransaction.Work<T> code)
       throws Exception {
-    Optional<T> earlier = find(manager, source, key, codec);
-    if (earlier.isPresent()) {
-      return earlier.get();
+    Found earlier = read(manager, source, key);
+    if (earlier.result.isPresent()) {
+      return codec.read(earlier.result.get());
     }
-    return OwnTransaction.run(
-        manager,
-        source,
-        connection -> {
-          // First, so that an attempt that runs at the same time waits here, and then fails.
-          write(connection, "insert into talma_step (id, done) values (?, current_timestamp)", key);
-          T result = code.run(connection);
-          if (result == null) {
-            throw new IllegalArgumentException(
-                "The code has returned null. Return a value, such as Done.DONE");
-          }
-          String json = Codecs.checked(result.getClass().getName(), codec.write(result)).json();
-          write(connection, "update talma_step set result = ? where id = ?", json, key);
-          return result;
-        });
+    T committed =
+        OwnTransaction.run(
+            manager,
+            source,
+            connection -> {
+              // First, so that an attempt that runs at the same time waits here, and then fails.
+              write(
+                  connection,
+                  "insert into talma_step (id, done) values (?, current_timestamp)",
+                  key);
+              T result = code.run(connection);
+              if (result == null) {
+                throw new IllegalArgumentException(
+                    "The code has returned null. Return a value, such as Done.DONE");
+              }
+              String json = Codecs.checked(result.getClass().getName(), codec.write(result)).json();
+              write(connection, "update talma_step set result = ? where id = ?", json, key);
+              return result;
+            });
+    if (earlier.hasStandby && !OuterTransaction.isActive()) {
+      STANDBY.await(source, RecordTable.STEP); // a cancelled wait for the standby reports success
+    }
+    return committed;
   }
 
   /// {@return the result of a committed attempt; empty if there is none}
   public static <T> Optional<T> find(
       OwnTransaction.Manager manager, DataSource source, String key, ValueCodec<T> codec)
       throws Exception {
-    return RecordTable.STEP
-        .read(manager, source, connection -> resultOf(connection, key))
-        .map(codec::read);
+    return read(manager, source, key).result.map(codec::read);
+  }
+
+  /// The commit of a visible result may have missed the standby, so this waits for it.
+  private static Found read(OwnTransaction.Manager manager, DataSource source, String key)
+      throws Exception {
+    Found found =
+        RecordTable.STEP.read(
+            manager,
+            source,
+            connection -> new Found(resultOf(connection, key), Standby.isAwaited(connection)));
+    if (found.result.isPresent() && found.hasStandby) {
+      STANDBY.await(source, RecordTable.STEP);
+    }
+    return found;
   }
 
   private static Optional<String> resultOf(Connection connection, String key) throws SQLException {
