@@ -31,6 +31,20 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param limit the greatest number of actors
   List<Row> actors(String type, Optional<String> label, String after, int limit);
 
+  /// As [#actors], for a type of workflows. The page may leave out those that have ended before a
+  /// time, so that a store need not read them. By default, it leaves out none.
+  ///
+  /// @param type the name of the type
+  /// @param label the label; empty for all workflows of the type
+  /// @param since the time
+  /// @param after the page begins after this name
+  /// @param limit the greatest number of workflows
+  /// @return the page
+  default List<Row> recent(
+      String type, Optional<String> label, Instant since, String after, int limit) {
+    return actors(type, label, after, limit);
+  }
+
   /// {@return the data of an actor; empty if the store does not know the actor}
   ///
   /// @param actor the actor

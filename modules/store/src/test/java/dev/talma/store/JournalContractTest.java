@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
@@ -141,5 +142,27 @@ class JournalContractTest extends OnEachStore {
     };
     assertEquals(STORED, commit(Draft.after(ANN, load(ANN), 1), journal(false, "open", entries)));
     assertEquals(List.of(entries), store.entries(ANN, 0, 9));
+  }
+
+  @Test
+  void recentWorkflowsAreOpenOrHaveEndedSinceOrHaveNoMark() {
+    ActorId eve = new ActorId("account", "eve");
+    ActorId old = new ActorId("account", "old");
+    end(Draft.after(ANN, load(ANN), 1).state("1"), NOW.minusSeconds(1));
+    end(Draft.after(BOB, load(BOB), 1).state("2"), NOW);
+    assertEquals(
+        STORED, commit(Draft.after(eve, load(eve), 1).state("3"), journal(true, "WAITING")));
+    assertEquals(
+        STORED, commit(Draft.after(old, load(old), 1).state("4").wake(NOW), journal(true, "DONE")));
+    assertEquals(List.of("bob", "eve", "old"), recent(Optional.empty(), "", 9));
+    assertEquals(List.of("old"), recent(Optional.of("DONE"), "bob", 1));
+  }
+
+  /// The store in memory also lists "ann", which has ended earlier.
+  private List<String> recent(Optional<String> label, String after, int limit) {
+    return store.admin().orElseThrow().recent("account", label, NOW, after, limit).stream()
+        .map(row -> row.actor().name())
+        .filter(name -> !(name.equals("ann") && store instanceof MemoryStore))
+        .toList();
   }
 }

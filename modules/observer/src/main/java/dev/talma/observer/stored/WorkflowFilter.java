@@ -67,7 +67,10 @@ public record WorkflowFilter(
         String from =
             Collections.max(
                 List.of(justBefore(prefix), type.equals(last.type()) ? last.name() : ""));
-        List<StoreAdmin.Row> rows = store.actors(type, phase, from, CHUNK);
+        List<StoreAdmin.Row> rows =
+            since.isPresent()
+                ? store.recent(type, phase, since.get(), from, CHUNK)
+                : store.actors(type, phase, from, CHUNK);
         for (StoreAdmin.Row row : rows) {
           boolean isMatch = matches(row);
           if (read++ == MOST_READ || (isMatch && found.size() == count)) {

@@ -5,6 +5,7 @@ import dev.talma.durable.StoreAdmin.Backlog;
 import dev.talma.durable.StoreAdmin.Group;
 import dev.talma.durable.StoreAdmin.Reminder;
 import dev.talma.durable.StoreAdmin.Row;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -115,15 +116,18 @@ public final class AdminRows {
         from talma_state where type = ? and %s and name > ? order by name limit ?\
         """
             .formatted(LONGEST_STATE, label.isPresent() ? "label = ?" : hasData(session)),
-        row ->
-            rows.add(
-                new Row(
-                    ActorRows.actor(row),
-                    Optional.ofNullable(row.getString(3)).map(Texts::read),
-                    Optional.ofNullable(row.getString(5)),
-                    Optional.of(session.database.instant(row, 4)))),
+        row -> rows.add(row(session, row)),
         parameters.toArray());
     return rows;
+  }
+
+  /// {@return the actor in the first five columns}
+  static Row row(Session session, ResultSet row) throws SQLException {
+    return new Row(
+        ActorRows.actor(row),
+        Optional.ofNullable(row.getString(3)).map(Texts::read),
+        Optional.ofNullable(row.getString(5)),
+        Optional.of(session.database.instant(row, 4)));
   }
 
   /// See [StoreAdmin#reminders].

@@ -93,6 +93,15 @@ public final class JdbcAdmin implements StoreAdmin {
   }
 
   @Override
+  public List<Row> recent(
+      String type, Optional<String> label, Instant since, String after, int limit) {
+    return show(
+        "list workflows",
+        List.of(),
+        session -> RecentWorkflows.page(session, type, label, since, after, limit));
+  }
+
+  @Override
   public Optional<Loaded> read(ActorId actor) {
     return show("read an actor", Optional.empty(), session -> ActorRows.read(session, actor));
   }

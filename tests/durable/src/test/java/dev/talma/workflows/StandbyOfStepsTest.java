@@ -1,0 +1,87 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.ActorSystem;
+import dev.talma.postgres.PostgresServer;
+import dev.talma.store.MemoryStore;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+@Tag("long")
+class StandbyOfStepsTest {
+  private static final String WAITING = " from pg_stat_activity where wait_event = 'SyncRep'";
+
+  private final PGSimpleDataSource source = new PGSimpleDataSource();
+
+  private String sql(String text) {
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(text);
+      try (ResultSet row = statement.getResultSet()) {
+        return row != null && row.next() ? row.getString(1) : "";
+      }
+    } catch (SQLException failure) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  @Test
+  void transactionWhoseCommitHasMissedTheStandbyHasNoResultYet() throws Exception {
+    var type =
+        WorkflowType.of(
+            "pay",
+            String.class,
+            String.class,
+            (input, flow) -> flow.transaction("book", String.class, source, _ -> input));
+    try (PostgresServer primary = TestPostgres.start();
+        var system =
+            ActorSystem.create(
+                "shop", s -> s.withStore(new MemoryStore()).withTypes(type.actors()))) {
+      source.setUrl(primary.url());
+      assertEquals("first", type.on(system, "1").start("first").result(Office.PATIENCE));
+      var _ = sql("alter system set synchronous_standby_names = '*'");
+      primary.restartAfterKill();
+      Thread probe = Thread.startVirtualThread(this::commitUntilOneWaits);
+      awaitWaiting("create");
+
+      var second = type.on(system, "2").start("second");
+      awaitWaiting("COMMIT");
+      var _ = sql("select pg_cancel_backend(pid)" + WAITING + " and query like '%COMMIT%'");
+      Await.until(
+          "the step waits again",
+          Office.PATIENCE,
+          () -> !sql("select 1" + WAITING + " and query like '%commit'").isEmpty());
+      assertEquals("2", sql("select count(*) from talma_step"));
+      assertEquals(Phase.RUNNING, second.status().phase());
+
+      var _ = sql("alter system reset synchronous_standby_names");
+      var _ = sql("select pg_reload_conf()");
+      assertEquals("second", second.result(Office.PATIENCE));
+      probe.join();
+    }
+  }
+
+  /// The server takes up the setting a moment after its start.
+  private void commitUntilOneWaits() {
+    for (int i = 0; !sql("show synchronous_standby_names").isEmpty(); i++) {
+      var _ = sql("create table probe" + i + " (n int)");
+    }
+  }
+
+  private void awaitWaiting(String statement) {
+    Await.until(
+        statement + " waits",
+        Office.PATIENCE,
+        () -> !sql("select 1" + WAITING + " and query like '%" + statement + "%'").isEmpty());
+  }
+}
