@@ -29,6 +29,7 @@ const PARTS = {
     Artifacts: 'docs/reference/artifacts.md',
     Examples: 'docs/reference/examples.md',
     Glossary: 'docs/reference/glossary.md',
+    'What differs between releases': 'docs/reference/releases.md',
     'Stored data': {
       'Durable actors': 'docs/reference/durable.md',
       Workflows: 'docs/reference/workflows.md',

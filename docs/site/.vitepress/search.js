@@ -25,7 +25,7 @@ export const search = {
         /** Shows the manual before the reference, and promises before the history of the project. */
         boostDocument(id) {
           if (/\/(adr|benchmarks|CHANGELOG|CONTRIBUTING)/.test(id)) return 0.2
-          if (/promises|coming-from|performance|upgrading|contributors/.test(id)) return 0.4
+          if (/promises|coming-from|performance|upgrading|releases|contributors/.test(id)) return 0.4
           return id.includes('/manual/') ? 1.5 : 1
         },
       },
