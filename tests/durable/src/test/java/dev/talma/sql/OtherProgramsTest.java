@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -68,6 +69,7 @@ class OtherProgramsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-8")
   void nodeJsStartsSignalsAndReadsAWorkflow() throws Exception {
     assumeTrue(
         Files.exists(EXAMPLES.resolve("node_modules/pg")),
@@ -79,6 +81,7 @@ class OtherProgramsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-1")
   void triggerSendsAMessage() throws Exception {
     start(ACCOUNT);
     sql(Files.readString(EXAMPLES.resolve("trigger.sql")));

@@ -21,6 +21,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SendTest extends OnPostgres {
@@ -36,6 +37,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-1")
   void sendTakesEffectOnlyWithItsCommit() throws SQLException {
     start(ACCOUNT, LOOP);
     var caller = caller();
@@ -54,6 +56,7 @@ class SendTest extends OnPostgres {
 
   /// The clock stands still, so no regular search runs, and no earlier message keeps the poll awake.
   @Test
+  @Tag("SQ-1")
   void idleSystemNeedsNoSearchToFindAMessage() throws SQLException {
     try (var idle =
         TestSystem.create(
@@ -69,6 +72,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-1")
   void systemThatWasDownTakesABacklogInOrder() throws SQLException {
     start(LOOP);
     system.close();
@@ -83,6 +87,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-2")
   void idMakesARepeatHarmless() throws SQLException {
     start(ACCOUNT);
     String send = "select talma_send('account', '%s', 'Deposit', '{\"cents\": 1}', id => 'pay 1')";
@@ -102,6 +107,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-3")
   void jsonIsWhatAPersonWrites() throws SQLException {
     start(ACCOUNT);
     sql("select talma_send('account', 'ada', 'Invoice', '" + INVOICE + "')");
@@ -121,6 +127,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-3")
   void mistakeFailsTheCallAndNamesWhatIsKnown() throws SQLException {
     start(ACCOUNT);
     Map.ofEntries(
@@ -154,6 +161,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-4")
   void messageThatOnlyJavaRefusesIsParked() throws SQLException {
     start(LOOP);
     sql(deposit("loop", "ada", -1) + "; " + deposit("loop", "ada", 2));
@@ -163,6 +171,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-5")
   void roleNeedsTheGrantAndReachesNoTable() throws SQLException {
     start(ACCOUNT);
     var caller = caller();
@@ -175,6 +184,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-5")
   void scriptOfTheOwnerCanRunAgainAndKeepsGrants() throws SQLException {
     sql(Stores.postgresSql());
     var caller = caller();
@@ -187,6 +197,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-6")
   void deployTakesAMessageBack() {
     start(ACCOUNT);
     start(ACCOUNT.withSqlMessages());
@@ -194,6 +205,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-1")
   void messagesCountOnceThroughAMoveACrashAndAnOutage() throws SQLException {
     String toAll =
         "select talma_send(t, 'n' || i, 'Deposit', '{\"cents\": %d}') from generate_series(1, 20) as i, unnest(array['account', 'loop']) as t";
@@ -239,6 +251,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-6")
   void otherStoresIgnoreTheSetting() {
     try (var plain =
         ActorSystem.create("plain", s -> s.withStore(new MemoryStore()).withTypes(ACCOUNT))) {
@@ -247,6 +260,7 @@ class SendTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-6")
   void typeRefusesAClassThatItCannotTake() {
     assertThrows(IllegalArgumentException.class, () -> ACCOUNT.withSqlMessages(String.class));
     assertThrows(IllegalArgumentException.class, () -> Shop.CHECKOUT.withSqlMessages(String.class));

@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WorkflowCallsTest extends OnPostgres {
@@ -49,6 +50,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-2")
   void repeatedCallsTakeEffectOnce() throws SQLException {
     start(impatient(CHECKOUT));
     sql(start("a", "tea") + start("a", "tea"));
@@ -63,6 +65,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-4")
   void refusedCallsAreParkedAndCanBeRetried() throws SQLException {
     start(impatient(CHECKOUT));
     sql(start("a", " "));
@@ -79,6 +82,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-4")
   void refusalLeavesARunningStepAlone() throws SQLException {
     var attempts = new AtomicInteger();
     var gate = new CountDownLatch(1);
@@ -111,6 +115,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-7")
   void messageFollowsAFork() throws SQLException {
     var patient =
         WorkflowType.of(
@@ -135,6 +140,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-3")
   void mistakeFailsTheCall() {
     start(CHECKOUT.actors());
     assertRefused(source, "select talma_start('checkout', 'a', '{\"itm\": 1}')", "are: item");
@@ -145,6 +151,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-8")
   void viewShowsFailuresAndOnlyTypesThatSqlMayUse() throws SQLException {
     var secret = WorkflowType.of("secret", String.class, String.class, (text, _) -> text);
     start(CHECKOUT.actors(), secret.actors());
@@ -157,6 +164,7 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-1")
   void workflowsStartOnceThroughACrash() throws SQLException {
     try (var cluster =
         DevelopmentCluster.start(
