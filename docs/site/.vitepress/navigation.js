@@ -17,6 +17,7 @@ const PARTS = {
     Kafka: 'docs/manual/kafka.md',
     'Streams and topics': 'docs/manual/streams.md',
     'OTP behaviours': 'docs/manual/otp.md',
+    'Take a payment': 'docs/manual/payments.md',
     Recipes: 'docs/manual/recipes.md',
     'Go to production': 'docs/manual/production.md',
     'Rehearse a deploy': 'docs/manual/rehearsal.md',
@@ -29,6 +30,7 @@ const PARTS = {
     Artifacts: 'docs/reference/artifacts.md',
     Examples: 'docs/reference/examples.md',
     Glossary: 'docs/reference/glossary.md',
+    'What differs between releases': 'docs/reference/releases.md',
     'Stored data': {
       'Durable actors': 'docs/reference/durable.md',
       Workflows: 'docs/reference/workflows.md',
@@ -83,6 +85,7 @@ const PARTS = {
       'Durable actors': 'docs/reference/promises/durable.md',
       Workflows: 'docs/reference/promises/workflows.md',
       Data: 'docs/reference/promises/data.md',
+      'SQL functions': 'docs/reference/promises/sql.md',
       'The cluster': 'docs/reference/promises/cluster.md',
       Servers: 'docs/reference/promises/servers.md',
       'State machines': 'docs/reference/promises/machines.md',
