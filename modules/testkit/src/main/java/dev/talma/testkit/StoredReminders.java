@@ -53,7 +53,7 @@ final class StoredReminders {
               .map(due -> time.elapsed().plus(Duration.between(now, due)))
               .filter(due -> due.compareTo(target) < 0)
               .orElse(target);
-      time.postponeSearches(stop);
+      time.moveSearches(stop);
       return stop;
     }
   }

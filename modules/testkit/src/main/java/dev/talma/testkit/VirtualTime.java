@@ -342,12 +342,13 @@ public final class VirtualTime implements TimeSource {
     }
   }
 
-  /// Postpones the searches of the store that are due before an instant, until that instant.
-  void postponeSearches(Duration instant) {
+  /// Lets the next searches of the store run at a later instant. They may have been due after it,
+  /// because an earlier call has not known a reminder yet.
+  void moveSearches(Duration instant) {
     lock.lock();
     try {
       long until = after(0, instant);
-      for (Timer search : timers.stream().filter(it -> it.isSearch && it.due < until).toList()) {
+      for (Timer search : timers.stream().filter(it -> it.isSearch && until > elapsed).toList()) {
         timers.remove(search);
         search.due = until;
         timers.add(search);

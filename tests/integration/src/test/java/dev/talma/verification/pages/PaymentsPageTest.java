@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
-import dev.talma.testkit.ExpectationError;
 import dev.talma.testkit.Simulation;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;
@@ -219,7 +218,7 @@ class PaymentsPageTest {
       provider.accept();
       provider.loseAnswers(5);
       var order = start(system);
-      assertThrows(ExpectationError.class, () -> TestWorkflows.finish(system, order));
+      system.advanceThrough(Duration.ofMinutes(1));
       assertEquals(Phase.STUCK, order.status().phase());
       assertEquals(8_000, provider.total());
       order.retry();
