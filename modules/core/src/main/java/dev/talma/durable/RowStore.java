@@ -12,7 +12,8 @@ import java.util.Set;
 ///
 /// If an actor had a state when it last put a row, its rows expire with that state. They stay as
 /// long as that actor keeps its epoch, and are gone for the next [Store#load]. A load refuses an
-/// actor that has rows if its type declares none. [Store#deleteEmpty] forgets no actor with rows.
+/// actor with rows in a map that its type does not declare. [Store#deleteEmpty] forgets no actor
+/// with rows.
 ///
 /// *Threading*: as for [Store], but a read may run during a commit of its actor.
 public interface RowStore {

@@ -184,6 +184,31 @@ class RowsTest extends Shop {
     assertRows("full", "{a=1} {}");
   }
 
+  @Test
+  @Tag("DA-27")
+  void renamedOrRemovedMapRefusesOnlyTheActorsWithRowsInIt() {
+    change("counts", ctx -> ctx.rows(COUNTS).put("a", 1));
+    for (String name : List.of("both", "retired")) {
+      change(name, ctx -> ctx.rows(COUNTS).put("a", 1));
+      change(name, ctx -> ctx.rows(NOTES).put("a", List.of("x")));
+    }
+    change("retired", ctx -> ctx.rows(NOTES).clear());
+
+    use(shelf.bare.withRows(COUNTS));
+    var refused = system().actor(type, "both").askAsync(shelf.show(_ -> "runs"));
+    var served = system().actor(type, "retired").askAsync(shelf.show(_ -> "runs"));
+    assertFails("declares none with the name \"notes\"", refused::join);
+    assertEquals("runs", served.join());
+
+    use(shelf.bare.withRows(Rows.of("cuonts", Integer.class)).withRows(NOTES));
+    assertFails("shelf:counts has rows in the store", () -> change("counts", _ -> {}));
+    assertFails("declares none with the name \"counts\"", () -> change("both", _ -> {}));
+
+    use(shelf.type);
+    assertRows("counts", "{a=1} {}");
+    assertRows("both", "{a=1} {a=[x]}");
+  }
+
   record First(int count) {}
 
   record Second(int count, String id) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -19,6 +20,11 @@ public final class MemoryMaps {
 
   public boolean isEmpty() {
     return maps.isEmpty();
+  }
+
+  /// {@return the names of the maps that have rows}
+  Set<String> names() {
+    return maps.keySet();
   }
 
   /// Applies the updates of a stored change.

@@ -26,8 +26,8 @@ public final class MemoryRowStore implements RowStore {
   private final Map<ActorId, MemoryRows> actors;
   private final Comparer schemas;
 
-  /// The types that the last system to use them has declared without rows.
-  private final Set<String> withoutRows = ConcurrentHashMap.newKeySet();
+  /// The names of the maps of each type, as the last system to use the type has declared them.
+  private final Map<String, Set<String>> declared = new ConcurrentHashMap<>();
 
   public MemoryRowStore(MemoryCalls calls, Map<ActorId, MemoryRows> actors, Comparer schemas) {
     this.calls = calls;
@@ -37,17 +37,16 @@ public final class MemoryRowStore implements RowStore {
 
   /// Called when a system begins to use a type.
   public void learn(ActorType<?> type) {
-    if (type.rows().isEmpty()) {
-      withoutRows.add(type.name());
-    } else {
-      withoutRows.remove(type.name());
-    }
+    declared.put(type.name(), Schemas.namesOfMaps(type));
   }
 
-  /// Refuses the load of an actor with rows if its type declares none.
+  /// Refuses the load of an actor with rows in a map that its type does not declare.
   public void requireDeclared(ActorId actor) {
-    if (withoutRows.contains(actor.type()) && maps(actor).filter(it -> !it.isEmpty()).isPresent()) {
-      throw Limits.undeclaredRows(actor);
+    Set<String> known = declared.get(actor.type());
+    for (String map : maps(actor).map(MemoryMaps::names).orElse(Set.of())) {
+      if (known != null && !known.contains(map)) {
+        throw known.isEmpty() ? Limits.undeclaredRows(actor) : Limits.undeclaredRows(actor, map);
+      }
     }
   }
 

@@ -70,8 +70,9 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
   /// adds the row, unless another owner has done that.
   private final Set<String> addedLater = ConcurrentHashMap.newKeySet();
 
-  /// The types that declare rows. Only they may load an actor that has rows.
-  private final Set<String> withRows = ConcurrentHashMap.newKeySet();
+  /// The names of the maps of each type that has some. Only a type that declares a map may load an
+  /// actor with rows in it.
+  private final Map<String, Set<String>> declaredMaps = new ConcurrentHashMap<>();
 
   private final RowStore maps = new Maps();
 
@@ -113,7 +114,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
       }
     }
     if (!type.rows().isEmpty()) {
-      withRows.add(type.name());
+      declaredMaps.put(type.name(), Schemas.namesOfMaps(type));
     }
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
@@ -159,7 +160,8 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
     actors.forEach(actor -> tables.require(actor.type()));
     boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
     boolean addsNoRow = actors.stream().allMatch(actor -> addedLater.contains(actor.type()));
-    List<ActorId> ofRows = actors.stream().filter(it -> withRows.contains(it.type())).toList();
+    List<ActorId> ofRows =
+        actors.stream().filter(it -> declaredMaps.containsKey(it.type())).toList();
     Sessions.Work<List<Loaded>> load =
         session ->
             addsNoRow
@@ -174,12 +176,16 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
                   // the first statement fences the former owner, so the reads need no lock
                   haveJournals && ofRows.isEmpty() ? Mode.WRITE_EACH : Mode.WRITE,
                   Patience.of(actors.size()),
-                  session -> MapMarks.load(session, actors, ofRows, load)));
+                  session -> MapMarks.load(session, actors, ofRows, this::mapsOf, load)));
     } catch (UnreadableStateException refused) {
       throw actors.size() == 1 && MapMarks.refuses(refused)
           ? Limits.undeclaredRows(actors.getFirst())
           : refused;
     }
+  }
+
+  private Set<String> mapsOf(ActorId actor) {
+    return declaredMaps.getOrDefault(actor.type(), Set.of());
   }
 
   @Override

@@ -77,6 +77,13 @@ public final class Limits {
             + " has rows in the store, and its type on this node declares none. Deploy the code with withRows. To retire rows, clear them first");
   }
 
+  /// {@return the refusal to load an actor with rows in a map that its type does not declare}
+  public static UnreadableStateException undeclaredRows(ActorId actor, String map) {
+    return new UnreadableStateException(
+        "%s has rows in the store, and its type on this node declares none with the name \"%s\". Deploy the code with withRows for that name. To rename or retire a map, keep it declared until each actor has cleared it"
+            .formatted(actor, map));
+  }
+
   /// {@return the number of characters in a change}
   static long size(Change change, Remarks remarks) {
     long size = change.state() instanceof Replaced(String text) ? text.length() : 0;

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /// The two columns of `talma_state` that mark an actor with rows. Both are null without rows.
@@ -60,15 +61,26 @@ final class MapMarks {
       """
               .formatted(OldRows.MOST);
 
+  /// Takes one entry of the index, however many rows the maps have.
+  private static final String NEXT_MAP =
+      PostgresSession.PLANNED
+          + """
+          select r.type, r.name, (select m.map from talma_row as m
+            where m.type = r.type and m.name = r.name and m.map > r.map order by m.map limit 1)
+          from $rows as r\
+          """;
+
   private MapMarks() {}
 
   /// Runs a load, in a transaction, and lets it pass the constraint.
   ///
   /// @param withRows the actors of the load whose types declare rows
+  /// @param declared gives the names of the maps that the type of such an actor declares
   static List<Loaded> load(
       Session session,
       List<ActorId> actors,
       List<ActorId> withRows,
+      Function<ActorId, Set<String>> declared,
       Sessions.Work<List<Loaded>> load)
       throws SQLException {
     List<ActorId> marked = new ArrayList<>();
@@ -84,6 +96,7 @@ final class MapMarks {
             expiring.add(ActorRows.actor(row));
           }
         });
+    requireDeclared(session, marked, declared);
     List<Loaded> loaded = load.run(session);
     if (!marked.isEmpty()) {
       session.write(CLOSE, ActorRows.names(marked));
@@ -96,6 +109,29 @@ final class MapMarks {
               .toList());
     }
     return loaded;
+  }
+
+  /// Refuses an actor with rows in an undeclared map. The first such map is the first of all, or
+  /// follows a declared one.
+  private static void requireDeclared(
+      Session session, List<ActorId> actors, Function<ActorId, Set<String>> declared)
+      throws SQLException {
+    Rows places = new Rows("type text", "name text", "map text");
+    for (ActorId actor : actors) {
+      String name = Texts.write(actor.name());
+      places.add(actor.type(), name, "");
+      declared.apply(actor).forEach(map -> places.add(actor.type(), name, map));
+    }
+    session.read(
+        NEXT_MAP,
+        places,
+        row -> {
+          ActorId actor = ActorRows.actor(row);
+          String map = row.getString(3);
+          if (map != null && !declared.apply(actor).contains(map)) {
+            throw Limits.undeclaredRows(actor, map);
+          }
+        });
   }
 
   /// Whether a load has failed because the type of an actor with rows declares none.

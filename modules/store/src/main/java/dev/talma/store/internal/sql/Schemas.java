@@ -9,8 +9,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /// The table `talma_schema`: the classes under which the values of each actor type were stored.
 public final class Schemas {
@@ -46,6 +48,11 @@ public final class Schemas {
   /// {@return the key for the classes of a stored map}
   public static String keyOfRows(ActorType<?> owner, String map) {
     return keyOfValues(owner.name(), "rows:" + map);
+  }
+
+  /// {@return the names of the stored maps that a type declares}
+  public static Set<String> namesOfMaps(ActorType<?> type) {
+    return type.rows().stream().map(it -> it.name()).collect(Collectors.toUnmodifiableSet());
   }
 
   /// The result of a comparison.
