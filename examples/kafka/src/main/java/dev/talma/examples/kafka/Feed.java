@@ -2,6 +2,8 @@ package dev.talma.examples.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,7 +13,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -27,10 +28,10 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RebalanceInProgressException;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,13 +48,14 @@ public final class Feed<T> implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final int LONGEST_NAME = 255;
+  private static final int LONGEST_ERROR = 1_000;
 
   private final Map<String, Object> settings;
   private final String topic;
   private final Function<byte[], T> read;
   private final BiFunction<String, Batch<T>, CompletableFuture<?>> ask;
   private final Admin admin;
-  private final Producer<String, byte[]> badRecords;
+  private final Producer<byte[], byte[]> badRecords;
   private final Thread thread = Thread.ofPlatform().name("kafka-feed").unstarted(this::run);
   private volatile boolean isClosed;
 
@@ -61,7 +63,7 @@ public final class Feed<T> implements AutoCloseable {
   ///
   /// @param stored completes when the actors have stored all readable records
   /// @param bad the other records, for the topic of bad records
-  private record Work(CompletableFuture<?> stored, List<ProducerRecord<String, byte[]>> bad) {}
+  private record Work(CompletableFuture<?> stored, List<ProducerRecord<byte[], byte[]>> bad) {}
 
   private Feed(
       Map<String, Object> settings,
@@ -77,7 +79,7 @@ public final class Feed<T> implements AutoCloseable {
     this.ask = ask;
     this.admin = Admin.create(settings);
     this.badRecords =
-        new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer());
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
   }
 
   /// {@return a running feed} Close it before its actor system.
@@ -126,11 +128,11 @@ public final class Feed<T> implements AutoCloseable {
     own.put("allow.auto.create.topics", false);
     own.putIfAbsent("max.poll.records", 2_000);
     try (var consumer =
-        new KafkaConsumer<>(own, new StringDeserializer(), new ByteArrayDeserializer())) {
+        new KafkaConsumer<>(own, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
       consumer.subscribe(List.of(topic));
       long nextLook = System.nanoTime();
       while (!isClosed) {
-        ConsumerRecords<String, byte[]> records = consumer.poll(POLL);
+        ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
         boolean looks = System.nanoTime() - nextLook >= 0;
         // A record does not say which topic of this name it is from, so ask after the poll.
         if ((looks || !records.isEmpty()) && !topicId().equals(topicId)) {
@@ -146,7 +148,7 @@ public final class Feed<T> implements AutoCloseable {
   }
 
   private void handle(
-      ConsumerRecords<String, byte[]> records, String topicId, Consumer<String, byte[]> consumer)
+      ConsumerRecords<byte[], byte[]> records, String topicId, Consumer<byte[], byte[]> consumer)
       throws InterruptedException {
     Map<TopicPartition, Work> all = new HashMap<>();
     for (TopicPartition each : records.partitions()) {
@@ -172,19 +174,26 @@ public final class Feed<T> implements AutoCloseable {
     }
   }
 
-  private Work begin(String partition, List<ConsumerRecord<String, byte[]>> records) {
+  private Work begin(String partition, List<ConsumerRecord<byte[], byte[]>> records) {
     Map<String, List<Batch.Item<T>>> byKey = new HashMap<>();
-    List<ProducerRecord<String, byte[]>> bad = new ArrayList<>();
-    for (ConsumerRecord<String, byte[]> record : records) {
+    List<ProducerRecord<byte[], byte[]>> bad = new ArrayList<>();
+    for (ConsumerRecord<byte[], byte[]> record : records) {
       try {
-        Batch.Item<T> item = itemOf(record);
-        byKey.computeIfAbsent(record.key(), _ -> new ArrayList<>()).add(item);
+        String name = nameOf(record.key());
+        T value = Objects.requireNonNull(read.apply(record.value()), "the value");
+        byKey
+            .computeIfAbsent(name, _ -> new ArrayList<>())
+            .add(new Batch.Item<>(record.offset(), value));
       } catch (RuntimeException unreadable) {
         var copy =
             new ProducerRecord<>(
                 topic + ".bad", null, record.key(), record.value(), record.headers());
         copy.headers().add("source", (partition + "/" + record.offset()).getBytes(UTF_8));
-        copy.headers().add("error", unreadable.toString().getBytes(UTF_8));
+        String error = unreadable.toString(); // may quote the whole value
+        copy.headers()
+            .add(
+                "error",
+                error.substring(0, Math.min(error.length(), LONGEST_ERROR)).getBytes(UTF_8));
         bad.add(copy);
       }
     }
@@ -195,24 +204,51 @@ public final class Feed<T> implements AutoCloseable {
     return new Work(CompletableFuture.allOf(replies), bad);
   }
 
-  private Batch.Item<T> itemOf(ConsumerRecord<String, byte[]> record) {
-    String key = record.key();
-    if (key == null || key.isEmpty() || key.length() > LONGEST_NAME) {
+  /// Kafka's `StringDeserializer` replaces bytes that are not UTF-8, and so would give different
+  /// keys to one actor.
+  private static String nameOf(byte @Nullable [] key) {
+    String name;
+    try {
+      name = key == null ? "" : UTF_8.newDecoder().decode(ByteBuffer.wrap(key)).toString();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException("The key is no name, because it is not UTF-8", e);
+    }
+    if (name.isEmpty() || name.length() > LONGEST_NAME) {
       throw new IllegalArgumentException("The key is no name of 1 to 255 characters");
     }
-    return new Batch.Item<>(
-        record.offset(), Objects.requireNonNull(read.apply(record.value()), "the value"));
+    return name;
   }
 
   /// The bad records go last, so a partition that waits does not copy them again and again.
   private void finish(Work work) throws ExecutionException, InterruptedException {
     var _ = work.stored.join();
-    for (Future<?> sent : work.bad.stream().map(badRecords::send).toList()) {
-      var _ = sent.get();
+    if (work.bad.isEmpty()) {
+      return;
     }
-    if (!work.bad.isEmpty()) {
-      LOG.warn("{} bad records of {} have gone to {}.bad", work.bad.size(), topic, topic);
+    // This fails at once if the topic is missing. Each send would hold all partitions for a minute.
+    var _ = admin.describeTopics(List.of(topic + ".bad")).allTopicNames().get();
+    var sent = work.bad.stream().map(badRecords::send).toList();
+    for (int i = 0; i < sent.size(); i++) {
+      try {
+        var _ = sent.get(i).get();
+      } catch (ExecutionException failure) {
+        if (!(failure.getCause() instanceof RecordTooLargeException)) {
+          throw failure;
+        }
+        var _ = badRecords.send(withoutContent(work.bad.get(i))).get();
+      }
     }
+    LOG.warn("{} bad records of {} have gone to {}.bad", work.bad.size(), topic, topic);
+  }
+
+  /// {@return what stands for a copy that is too large} Its header `source` leads to the original.
+  private static ProducerRecord<byte[], byte[]> withoutContent(
+      ProducerRecord<byte[], byte[]> copy) {
+    var small = new ProducerRecord<byte[], byte[]>(copy.topic(), null);
+    small.headers().add(copy.headers().lastHeader("source"));
+    small.headers().add(copy.headers().lastHeader("error"));
+    small.headers().add("omitted", "The record is too large for a copy".getBytes(UTF_8));
+    return small;
   }
 
   /// Finishes the present poll, and leaves the group.

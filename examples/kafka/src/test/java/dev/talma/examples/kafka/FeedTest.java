@@ -28,6 +28,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -127,27 +128,43 @@ class FeedTest {
     broker.create("mixed.bad", 1);
     send("mixed", 0, "ada", "1", "ten", null, "2");
     send("mixed", 0, null, "4");
+    byte[] binary = {0, (byte) 128};
+    Map<String, Object> packing = new HashMap<>(settings(""));
+    packing.putAll(Map.of("compression.type", "gzip", "max.request.size", 4_000_000));
+    try (var producer =
+        new KafkaProducer<>(packing, new ByteArraySerializer(), new StringSerializer())) {
+      producer.send(new ProducerRecord<>("mixed", binary, "8")).get();
+      for (int size : List.of(600_000, 2_000_000)) {
+        producer.send(new ProducerRecord<>("mixed", "ada".getBytes(UTF_8), "x".repeat(size))).get();
+      }
+    }
     try (var system = system();
         var _ = Accounts.feed(system, settings("bad"), "mixed");
         var reader = reader("mixed.bad")) {
-      Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(0, 5L), committed("bad", "mixed")));
+      Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(0, 8L), committed("bad", "mixed")));
       assertEquals(3, show(system, "ada").cents());
       List<ConsumerRecord<String, String>> bad = new ArrayList<>();
       Await.untilPasses(
           PATIENCE,
           () -> {
             reader.poll(Duration.ofMillis(100)).forEach(bad::add);
-            assertEquals(3, bad.size());
+            assertEquals(6, bad.size());
           });
       assertEquals("ten", bad.getFirst().value());
       assertTrue(header(bad.getFirst(), "source").endsWith("/0/1"));
-      assertTrue(header(bad.getLast(), "error").contains("The key is no name"));
+      assertTrue(header(bad.get(2), "error").contains("The key is no name"));
+      assertTrue(header(bad.get(3), "error").contains("not UTF-8"));
+      assertEquals(binary.length, bad.get(3).serializedKeySize());
+      assertEquals(600_000, bad.get(4).value().length());
+      assertTrue(header(bad.getLast(), "source").endsWith("/0/7"));
+      assertTrue(header(bad.getLast(), "omitted").contains("too large"));
     }
   }
 
   @Test
-  void failingActorHoldsOnlyItsPartitionAndNothingIsSkipped() throws Exception {
-    broker.create("held", 2);
+  void failingActorOrMissingTopicHoldsOnlyItsPartitionAndNothingIsSkipped() throws Exception {
+    broker.create("held", 3);
+    send("held", 2, "joe", "one", "two", "three");
     send("held", 0, "ada", "1");
     send("held", 0, "eve", "2");
     send("held", 1, "bob", "4");
@@ -166,8 +183,9 @@ class FeedTest {
       send("held", 1, "bob", "8");
       Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(1, 2L), committed("held", "held")));
       fails.set(false);
+      broker.create("held.bad", 1);
       Await.untilPasses(
-          PATIENCE, () -> assertEquals(Map.of(0, 2L, 1, 2L), committed("held", "held")));
+          PATIENCE, () -> assertEquals(Map.of(0, 2L, 1, 2L, 2, 3L), committed("held", "held")));
       assertEquals(
           List.of(1L, 2L, 12L),
           List.of("ada", "eve", "bob").stream().map(key -> show(system, key).cents()).toList());
