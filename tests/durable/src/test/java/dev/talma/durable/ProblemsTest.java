@@ -23,6 +23,8 @@ import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -217,6 +220,37 @@ class ProblemsTest {
     store.reconnect();
     await(Kind.STORE_DOWN, false);
     awaitLine("The problem store_down is over");
+  }
+
+  @Test
+  @Tag("V-17")
+  void storeThatIsDownShowsItsPresentCause() {
+    var store = new MemoryStore();
+    var cause = new AtomicReference<>("the connection has ended");
+    InvocationHandler failing =
+        (_, method, arguments) -> {
+          if (method.getName().equals("load") && !cause.get().isEmpty()) {
+            throw new StoreException(cause.get());
+          }
+          return method.invoke(store, arguments);
+        };
+    var proxy =
+        (Store)
+            Proxy.newProxyInstance(
+                Store.class.getClassLoader(), new Class<?>[] {Store.class}, failing);
+    StoreAdmin _ = start(proxy);
+    system.actor(payments, "4711").send(new Payment.Charge());
+    try {
+      for (String each : List.of(cause.get(), "the database is read-only")) {
+        cause.set(each);
+        Await.until(
+            "the problem says that " + each,
+            () -> find(Kind.STORE_DOWN).filter(it -> it.detail().endsWith(each)).isPresent());
+      }
+    } finally {
+      cause.set("");
+    }
+    await(Kind.STORE_DOWN, false);
   }
 
   @Test

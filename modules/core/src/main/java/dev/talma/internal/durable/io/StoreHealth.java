@@ -47,7 +47,8 @@ public final class StoreHealth {
     }
   }
 
-  /// Called when an outage begins.
+  /// Called for each failed call of an outage, so the problem has the present cause. Only the first
+  /// one is logged.
   synchronized void fails(StoreException cause) {
     fails = true;
     String detail =

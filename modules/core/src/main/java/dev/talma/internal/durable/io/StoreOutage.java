@@ -123,7 +123,9 @@ final class StoreOutage {
           if (isForActors && failure instanceof BlockedActorsException) {
             throw failure;
           }
-          if (!failed) {
+          if (failed) {
+            health.fails(failure);
+          } else {
             failed = true;
             laneFails(failure);
           }
@@ -145,8 +147,8 @@ final class StoreOutage {
   private synchronized void laneFails(StoreException failure) {
     if (failing++ == 0) {
       count++;
-      health.fails(failure);
     }
+    health.fails(failure);
   }
 
   private synchronized void laneWorksAgain() {
