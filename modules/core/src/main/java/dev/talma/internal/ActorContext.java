@@ -112,9 +112,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
   }
 
   @Override
-  public void reject(RuntimeException cause) {
+  public void reject(RuntimeException cause, boolean isFinal) {
     begin("Context.reject");
-    StoredWork.reject(cell, cause);
+    StoredWork.reject(cell, cause, isFinal);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.delivery.Deduplicator;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Forward;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
@@ -67,12 +68,12 @@ final class StoredWork {
   }
 
   /// See [dev.talma.spi.BehaviourContext#reject].
-  static void reject(ActorRuntime<?> cell, RuntimeException cause) {
+  static void reject(ActorRuntime<?> cell, RuntimeException cause, boolean isFinal) {
     DurableActor durable = DurableGate.of(cell);
     if (durable == null || !(cell.latest() instanceof Delivered stored)) {
       throw cause;
     }
-    durable.data().incoming.reject(stored.work, cause);
+    durable.data().incoming.reject(stored.work, isFinal ? new FinalRefusal(cause) : cause);
   }
 
   /// Called when a run has ended before the actor has handled a message completely.

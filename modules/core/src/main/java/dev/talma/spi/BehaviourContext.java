@@ -114,7 +114,8 @@ public interface BehaviourContext<M> extends Context<M> {
   /// message, this method throws the cause.
   ///
   /// @param cause why the actor cannot take the message
-  default void reject(RuntimeException cause) {
+  /// @param isFinal whether the message is parked at once, without a retry
+  default void reject(RuntimeException cause, boolean isFinal) {
     throw cause;
   }
 

@@ -2,26 +2,34 @@ package dev.talma.sql;
 
 import static dev.talma.sql.Shop.ACCOUNT;
 import static dev.talma.sql.Shop.LOOP;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.Retries;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 class SendTest extends OnPostgres {
   private static final String INVOICE =
@@ -133,6 +141,7 @@ class SendTest extends OnPostgres {
             Map.entry("'account', 'ada', 'Deposit', '{\"cent\": 1}'", "Its fields are: cents"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": \"1\"}'", "a whole number"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": 1.5}'", "a whole number"),
+            Map.entry("'account', 'ada', 'Deposit', '{\"cents\": 1.0}'", "no decimal point"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": 1e19}'", "a whole number"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": null}'", "a whole number"),
             Map.entry("'account', 'ada', 'Switch', '\"MELT\"'", "one of [\"FREEZE\", \"THAW\"]"),
@@ -172,6 +181,115 @@ class SendTest extends OnPostgres {
     awaitHistory(system, ACCOUNT, "ada", "+1");
     sql("revoke execute on function talma_send from " + caller.getUser());
     assertRefused(caller, deposit("account", "ada", 1), "permission denied for function");
+  }
+
+  @Test
+  void startClosesFunctionsThatARestoreHasOpened() throws SQLException {
+    sql(Stores.postgresSql());
+    var stranger = stranger();
+    var caller = caller();
+    sql("grant execute on function talma_send, talma_start, talma_deliver to public");
+    start(ACCOUNT);
+    assertClosedTo(stranger);
+    sql(caller, deposit("account", "ada", 1));
+    awaitHistory(system, ACCOUNT, "ada", "+1");
+  }
+
+  @Test
+  void defaultPrivilegesDoNotOpenNewFunctions() throws SQLException {
+    var stranger = stranger();
+    grantByDefault(stranger);
+    start(ACCOUNT);
+    assertClosedTo(stranger);
+  }
+
+  @Test
+  void startWarnsOfRightsThatItMayNotRevoke() throws SQLException {
+    sql(Stores.postgresSql());
+    var program = stranger();
+    grantByDefault(program);
+    sql(
+        """
+        grant all on all tables in schema %1$s to %2$s;
+        grant all on all sequences in schema %1$s to %2$s;
+        grant execute on function talma_send to public, %2$s"""
+            .formatted(source.getCurrentSchema(), program.getUser()));
+    try (var log = new LoggedErrors(Level.WARN);
+        var _ =
+            ActorSystem.create(
+                "shop", s -> s.withStore(Stores.postgres(program)).withTypes(ACCOUNT))) {
+      awaitKnown(ACCOUNT);
+      String warning = "of the type account are open to public, " + program.getUser();
+      Await.until(
+          warning, PATIENCE, () -> log.messages().stream().anyMatch(it -> it.contains(warning)));
+    }
+  }
+
+  /// {@return a new role that may only use the schema}
+  private PGSimpleDataSource stranger() throws SQLException {
+    String schema = source.getCurrentSchema();
+    sql(
+        "create role stranger_%1$s login; grant usage on schema %1$s to stranger_%1$s"
+            .formatted(schema));
+    return as("stranger_" + schema);
+  }
+
+  private void grantByDefault(PGSimpleDataSource role) throws SQLException {
+    sql(
+        "alter default privileges in schema %s grant all on functions to %s"
+            .formatted(source.getCurrentSchema(), role.getUser()));
+  }
+
+  private static void assertClosedTo(PGSimpleDataSource role) {
+    for (String call :
+        List.of(
+            deposit("account", "ada", 1_000),
+            "select talma_start('checkout', 'a')",
+            "select talma_deliver('checkout', 'a', '1', 'Approved')")) {
+      assertRefused(role, call, "permission denied for function");
+    }
+  }
+
+  record Sample(
+      double size, float weight, Map<Integer, String> names, Set<String> tags, List<byte[]> data) {}
+
+  @Test
+  void valueArrivesAsGivenOrIsParked() throws SQLException {
+    var arrived = new CopyOnWriteArrayList<Sample>();
+    start(
+        ActorType.of("lab", Sample.class, () -> (mailbox, _) -> mailbox.forEach(arrived::add))
+            .withState(Integer.class)
+            .durable()
+            .withRetries(new Retries(1, Retries.standard().backoff()))
+            .withSqlMessages(Sample.class));
+    String send =
+        """
+        select talma_send('lab', 'a', 'Sample', '{"size": 1, "weight": 1, "names": {}, "tags": ["a", "a"], "data": []}'::jsonb || %s)""";
+    sql(send.formatted("'{\"size\": 1e400}'"));
+    sql(send.formatted("'{\"weight\": -1e400}'"));
+    sql(send.formatted("'{\"names\": {\"1\": \"a\", \"01\": \"b\"}}'"));
+    sql(send.formatted("'{\"names\": [[1, \"a\"], [1, \"b\"]]}'"));
+    sql(
+        send.formatted(
+            "jsonb_build_object('data', array[encode(repeat('x', 200)::bytea, 'base64')])"));
+    Await.until("a sample arrives", PATIENCE, () -> !arrived.isEmpty());
+    assertEquals("x".repeat(200), new String(arrived.getFirst().data().getFirst(), UTF_8));
+    List<ParkedWork.Item> parked = system.parkedWork().list(10);
+    assertEquals(4, parked.size());
+    for (String cause : List.of("is no double", "is no float", "only 1 of 2 keys differ")) {
+      assertTrue(parked.stream().anyMatch(it -> it.error().contains(cause)), cause);
+    }
+  }
+
+  @Test
+  void queryBuildsTheJson() throws SQLException {
+    start(ACCOUNT);
+    sql(
+        """
+        select talma_send('account', 'ada', 'Deposit', jsonb_build_object('cents', 100));
+        select talma_send('account', 'ada', 'Deposit', to_jsonb(p)) from (select 200 as cents) as p;
+        """);
+    awaitHistory(system, ACCOUNT, "ada", "+100", "+200");
   }
 
   @Test
@@ -229,7 +347,7 @@ class SendTest extends OnPostgres {
                 Shop.Account.class,
                 () ->
                     (mailbox, ctx) ->
-                        mailbox.forEach(_ -> BehaviourContext.of(ctx).reject(refusal)))
+                        mailbox.forEach(_ -> BehaviourContext.of(ctx).reject(refusal, false)))
             .withState(Shop.Ledger.class)
             .durable();
     start(picky);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
+import dev.talma.Backoff;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Retries;
@@ -14,7 +15,9 @@ import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -77,6 +80,26 @@ class WorkflowCallsTest extends OnPostgres {
     assertTrue(system.parkedWork().retry(early.id()));
     awaitResult("a", "DONE tea sales");
   }
+
+  @Test
+  void startWithAnotherInputIsParkedWithoutARetry() throws SQLException {
+    Duration day = Duration.ofDays(1);
+    start(CHECKOUT.actors().withRetries(new Retries(2, Backoff.between(day, day))));
+    sql(start("a", "tea") + start("a", "coffee") + approve("a", "mail", "sales"));
+    awaitParked(1, "was started with another input");
+    awaitResult("a", "DONE tea sales");
+  }
+
+  @Test
+  void inputWhoseKeysMergeIsParked() throws SQLException {
+    start(
+        impatient(
+            WorkflowType.of("seats", Seats.class, String.class, (_, _) -> "").withSqlStart()));
+    sql("select talma_start('seats', 'a', '{\"guests\": {\"1\": \"ada\", \"01\": \"bob\"}}')");
+    awaitParked(1, "only 1 of 2 keys differ");
+  }
+
+  record Seats(Map<Integer, String> guests) {}
 
   @Test
   void refusalLeavesARunningStepAlone() throws SQLException {

@@ -1,6 +1,7 @@
 package dev.talma.codec.format;
 
 import dev.talma.ActorType;
+import dev.talma.codec.format.JsonConverter.From.Merges;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator.LoadedState;
 import dev.talma.durable.Translator.Snapshot;
@@ -241,7 +242,9 @@ public final class Json {
     /// @throws MalformedException if the text is not valid JSON, or does not fit the classes of
     ///   this program
     public Object read(String text) {
-      return read(text, new JsonConverter.From(null));
+      // The SQL functions put a space before their JSON, whose keys no map of Java has kept apart.
+      Merges merges = text.startsWith(" ") ? Merges.IN_SETS : Merges.EVERYWHERE;
+      return read(text, new JsonConverter.From(null, merges));
     }
 
     /// {@return as [#read(String)]}
@@ -249,7 +252,7 @@ public final class Json {
     /// @param text as for [#read(String)]
     /// @throws MalformedException also if a set or a map would keep fewer entries than the text has
     public Object readWhole(String text) {
-      return read(text, new JsonConverter.From(null, true));
+      return read(text, new JsonConverter.From(null, Merges.NOWHERE));
     }
 
     /// {@return the value that a JSON text describes, and a writer that keeps its unknown fields}

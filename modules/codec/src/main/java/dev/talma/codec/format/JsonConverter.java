@@ -46,21 +46,38 @@ interface JsonConverter {
     /// Gets the fields that the present classes lack; null if such fields are ignored.
     final UnknownFields.@Nullable Found unknown;
 
-    private final boolean refusesMerges;
+    private final Merges merges;
     private int depth;
 
+    /// Where equal entries may become one.
+    enum Merges {
+      EVERYWHERE,
+      IN_SETS,
+      NOWHERE
+    }
+
     From(UnknownFields.@Nullable Found unknown) {
-      this(unknown, false);
+      this(unknown, Merges.EVERYWHERE);
     }
 
-    From(UnknownFields.@Nullable Found unknown, boolean refusesMerges) {
+    From(UnknownFields.@Nullable Found unknown, Merges merges) {
       this.unknown = unknown;
-      this.refusesMerges = refusesMerges;
+      this.merges = merges;
     }
 
-    /// Called for each set and map, whose equal entries have merged.
+    /// Called for each map, whose equal keys have merged.
+    void keptKeys(int count, int stored) {
+      if (merges == Merges.IN_SETS && count < stored) {
+        throw new JsonMisfit(
+            "only %d of %d keys differ, so a value would be lost. Write each key once"
+                .formatted(count, stored));
+      }
+      kept(count, stored);
+    }
+
+    /// Called for each set, whose equal entries have merged.
     void kept(int count, int stored) {
-      if (refusesMerges && count < stored) {
+      if (merges == Merges.NOWHERE && count < stored) {
         throw new JsonMisfit(
             "only %d of %d stored entries are left, because the others are equal now. Keep the list, or the field that tells them apart"
                 .formatted(count, stored));

@@ -249,8 +249,8 @@ final class JsonConverters {
         if (!(node instanceof Text(String text))) {
           throw JsonMisfit.of(node, "a text of bytes in base 64");
         }
-        try {
-          return Base64.getDecoder().decode(text);
+        try { // PostgreSQL breaks the line after 76 characters
+          return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
         } catch (IllegalArgumentException e) {
           throw new JsonMisfit("the bytes are not in base 64. Correct the text", e);
         }

@@ -90,12 +90,12 @@ record JsonMap(
               throw e.in(place);
             }
           });
-      from.kept(map.size(), fields.size());
+      from.keptKeys(map.size(), fields.size());
     } else if (node instanceof Items(List<JsonNode> items)) {
       for (int i = 0; i < items.size(); i++) {
         readPair(items.get(i), "[" + i + "]", map, from);
       }
-      from.kept(map.size(), items.size());
+      from.keptKeys(map.size(), items.size());
     } else {
       throw JsonMisfit.of(node, names == null ? "an array of keys with their values" : "an object");
     }

@@ -101,10 +101,18 @@ record JsonScalar(Scalar kind) implements JsonConverter {
     }
   }
 
+  private static Double doubleInRange(String text) {
+    Double value = Double.valueOf(text);
+    if (value.isInfinite() && !NOT_FINITE.contains(text)) {
+      throw new ArithmeticException("the number is too large");
+    }
+    return value;
+  }
+
   /// Newer classes may have stored a double, which a float must not round.
   private static Float exactFloat(String text) {
     Float value = Float.valueOf(text);
-    Double exact = Double.valueOf(text);
+    Double exact = doubleInRange(text);
     if (!exact.equals(Double.valueOf(value.toString())) && !exact.equals(value.doubleValue())) {
       throw new ArithmeticException("a float has too few digits");
     }
@@ -130,7 +138,7 @@ record JsonScalar(Scalar kind) implements JsonConverter {
       case INT -> Integer.valueOf(text);
       case LONG -> Long.valueOf(text);
       case FLOAT -> exactFloat(text);
-      case DOUBLE -> Double.valueOf(text);
+      case DOUBLE -> doubleInRange(text);
       case STRING -> text;
       case BIG_INTEGER -> new BigInteger(text);
       case BIG_DECIMAL -> new BigDecimal(text);

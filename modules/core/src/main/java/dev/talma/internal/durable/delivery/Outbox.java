@@ -17,6 +17,7 @@ import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Output;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
@@ -380,6 +381,11 @@ public final class Outbox {
   private void answered(Channel channel, OutboxEntry.Stored entry, Object answer) {
     switch (answer) {
       case Done _ -> confirm(channel, entry);
+      case AskFailure.Failed(FinalRefusal refusal) -> {
+        var parked = new RetryDecision.Parked(StoredFailure.Status.PARKED, 1);
+        Throwable cause = Objects.requireNonNullElse(refusal.getCause(), refusal);
+        failed(channel, entry, parked, ErrorTexts.withTrace(cause));
+      }
       case AskFailure.Failed(Throwable cause) ->
           failed(channel, entry, RetryDecision.Cause.PROGRAM, ErrorTexts.withTrace(cause));
       case AskFailure.HandledBefore(Object error) ->

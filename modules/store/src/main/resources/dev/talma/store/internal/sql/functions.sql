@@ -1,3 +1,9 @@
+-- The last statement needs to know whether this script has run before.
+do $$
+begin
+  perform set_config('talma.had_functions', (to_regclass(format('%I.talma_call', current_schema)) is not null)::text, true);
+end $$;
+
 create table if not exists talma_call (
   type text collate "C" not null,
   kind text not null,
@@ -48,7 +54,8 @@ begin
   when 'whole' then
     if given <> 'number' or strpos(value::text, '.') > 0
         or value < form -> 'least' or value > form -> 'most' then
-      wanted := concat('a whole number', ' from ' || (form ->> 'least') || ' to ' || (form ->> 'most'));
+      wanted := concat('a whole number', ' from ' || (form ->> 'least') || ' to ' || (form ->> 'most'),
+        case when given = 'number' and strpos(value::text, '.') > 0 then ', with no decimal point' end);
     end if;
   when 'constant' then
     if given <> 'string' or not form -> 'of' @> value then
@@ -180,6 +187,7 @@ returns void language sql as $$
 $$;
 
 -- The id is kept like that of askOnce. No id of Java begins with a single backslash and an s.
+-- The space before the JSON tells Java that the value comes from SQL.
 create or replace function talma_send(type text, name text, message text, fields jsonb default '{}', id text default null)
 returns boolean language plpgsql security definer as $$
 #variable_conflict use_variable
@@ -204,7 +212,7 @@ begin
       return false;
     end if;
   end if;
-  perform talma_post(type, name, checked.stored::json);
+  perform talma_post(type, name, (' ' || checked.stored)::json);
   return true;
 end $$;
 
@@ -229,10 +237,11 @@ begin
 end $$;
 
 -- The functions have the rights of their owner. So a caller needs a grant, and cannot put tables
--- of its own in their way.
+-- of its own in their way. A grant on a new function comes from default privileges, and is revoked.
 do $$
 declare
   signature text;
+  holder regrole;
 begin
   foreach signature in array array[
     'talma_send(text, text, text, jsonb, text)',
@@ -242,5 +251,12 @@ begin
     execute format('alter function %I.%s set search_path = %I, pg_temp',
       current_schema, signature, current_schema);
     execute format('revoke all on function %I.%s from public', current_schema, signature);
+    for holder in
+      select a.grantee from pg_proc as p, aclexplode(p.proacl) as a
+      where p.oid = format('%I.%s', current_schema, signature)::regprocedure and a.grantee <> p.proowner
+        and current_setting('talma.had_functions', true) = 'false'
+    loop
+      execute format('revoke all on function %I.%s from %s', current_schema, signature, holder);
+    end loop;
   end loop;
 end $$

@@ -116,15 +116,17 @@ public final class WorkflowActor {
     try {
       checked = new SqlValues<>(self).checked(message);
     } catch (UnreadableStateException | IllegalArgumentException unreadable) {
-      BehaviourContext.of(ctx).reject(unreadable);
+      BehaviourContext.of(ctx).reject(unreadable, false);
       return;
     }
+    // A retry of a refused start could only succeed after the deletion, and would run it again.
+    boolean isFinal = checked instanceof Command.Launch;
     decide(
         eventOf(checked),
         action ->
             refusalIn(action)
                 .ifPresentOrElse(
-                    why -> BehaviourContext.of(ctx).reject(new IllegalStateException(why)),
+                    why -> BehaviourContext.of(ctx).reject(new IllegalStateException(why), isFinal),
                     () -> run(action)));
   }
 

@@ -1,0 +1,10 @@
+package dev.talma.internal.work;
+
+/// Tells the sender of a stored message to park it at once. Its cause says why.
+public final class FinalRefusal extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public FinalRefusal(RuntimeException cause) {
+    super(cause);
+  }
+}
