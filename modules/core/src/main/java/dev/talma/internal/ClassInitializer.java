@@ -22,6 +22,7 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      durable.Attachments
       durable.Intervention$Action
       durable.OwnTransaction$Manager
       durable.RowStore
@@ -91,6 +92,7 @@ final class ClassInitializer implements Runnable {
       internal.durable.io.WakeUpTimes
       internal.durable.jobs.CleanUp
       internal.durable.jobs.DueSearch
+      internal.durable.jobs.EndedSweep
       internal.durable.jobs.InboxPoll
       internal.durable.jobs.IndexFiller
       internal.durable.jobs.JobScheduler
