@@ -1,10 +1,8 @@
 package dev.talma.workflow;
 
-import dev.talma.workflow.WorkflowStatus.Phase;
-
 /// What has become of a [cancellation][WorkflowHandle#cancel(java.time.Duration)].
 public enum Cancellation {
-  /// The workflow has ended as [Phase#CANCELLED], after its undos.
+  /// The workflow has ended as [dev.talma.workflow.WorkflowStatus.Phase#CANCELLED], after its undos.
   CANCELLED,
   /// The function has not got the cancellation yet, or its undos have not finished.
   PENDING,

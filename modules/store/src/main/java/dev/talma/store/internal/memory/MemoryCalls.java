@@ -1,6 +1,5 @@
 package dev.talma.store.internal.memory;
 
-import dev.talma.store.MemoryStore;
 import java.util.function.Supplier;
 
 /// Runs a call of a [MemoryStore] under its lock, with the delays and failures that a test has set.

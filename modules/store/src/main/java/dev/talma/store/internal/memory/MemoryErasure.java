@@ -1,13 +1,11 @@
 package dev.talma.store.internal.memory;
 
 import dev.talma.durable.ActorId;
-import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.store.MemoryStore;
 import dev.talma.store.internal.sql.ErasedRows;
 import java.time.Instant;
 import java.util.Comparator;
@@ -70,7 +68,7 @@ public record MemoryErasure(
     return hadData;
   }
 
-  /// See [EndedActors#deleteUntil]. {@return false: nothing more is left}
+  /// See `EndedActors.deleteUntil`. {@return false: nothing more is left}
   public boolean deleteEnded(String type, Instant latest) {
     Set<ActorId> failing =
         failures.values().stream().map(StoredFailure::owner).collect(Collectors.toSet());

@@ -4,7 +4,6 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
-import dev.talma.store.MemoryStore;
 import dev.talma.store.internal.sql.Texts;
 import java.time.Instant;
 import java.util.HashMap;

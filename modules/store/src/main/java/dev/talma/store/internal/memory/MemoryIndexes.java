@@ -2,7 +2,6 @@ package dev.talma.store.internal.memory;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.IndexStore;
-import dev.talma.store.MemoryStore;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -12,7 +12,6 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
-import dev.talma.store.MemoryStore;
 import dev.talma.store.internal.sql.Texts;
 import java.time.Instant;
 import java.util.ArrayList;

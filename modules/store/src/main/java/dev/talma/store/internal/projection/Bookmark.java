@@ -1,7 +1,6 @@
 package dev.talma.store.internal.projection;
 
 import dev.talma.durable.EventStore.History;
-import dev.talma.store.Projection;
 import java.util.Map;
 import java.util.Optional;
 

@@ -7,7 +7,6 @@ import dev.talma.durable.Event;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueCodec;
-import dev.talma.store.Projection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.talma.store.internal.projection;
 
-import dev.talma.store.Projection;
 import java.time.Duration;
 
 /// Decides how many events the next page of a [Projection] has, so that it takes about [#TIME].

@@ -4,13 +4,12 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.EventStore.History;
 import dev.talma.durable.Storage;
 import dev.talma.observation.Problem;
-import dev.talma.store.Projection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /// Compares the position of a [Projection] with the history of its store. The findings are
-/// [notes][EventStore#notes] in that store, so they survive a restart.
+/// notes in that store, so they survive a restart.
 ///
 /// *Threading*: any thread.
 public record ProjectionHistory(EventFeed<?> feed, ActorSystem system) {

@@ -1,7 +1,6 @@
 package dev.talma.store.internal.projection;
 
 import dev.talma.ActorSystem;
-import dev.talma.store.Projection;
 
 /// Applies the events of a [Projection], and keeps its position together with their effects. Each
 /// change names the position from which it begins, so two callers cannot apply the same event.

@@ -3,7 +3,6 @@ package dev.talma.store.internal.projection;
 import dev.talma.ActorSystem;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
-import dev.talma.store.Projection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;

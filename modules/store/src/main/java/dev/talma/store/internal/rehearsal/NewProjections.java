@@ -2,7 +2,6 @@ package dev.talma.store.internal.rehearsal;
 
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
-import dev.talma.store.Rehearsal;
 import dev.talma.store.internal.projection.EventFeed;
 import dev.talma.store.internal.projection.ProjectionActors;
 import dev.talma.store.internal.rehearsal.Findings.Sort;

@@ -89,14 +89,14 @@ final class FailureRows {
         session, changes.stream().flatMap(each -> each.failures().stream()).toList());
   }
 
-  /// See [Store#failures].
+  /// See `Store.failures`.
   static List<StoredFailure> of(Session session, List<ActorId> owners) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
     session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.database, row)));
     return found;
   }
 
-  /// See [Store#parkedAfter].
+  /// See `Store.parkedAfter`.
   static List<StoredFailure> parkedAfter(Session session, Instant time, String id, int limit)
       throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
@@ -104,7 +104,7 @@ final class FailureRows {
     return found;
   }
 
-  /// See [Store#parked].
+  /// See `Store.parked`.
   static Optional<StoredFailure> parked(Session session, String id) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
     session.read(ONE, row -> found.add(read(session.database, row)), Texts.write(id));
@@ -117,7 +117,7 @@ final class FailureRows {
     return count.get();
   }
 
-  /// See [Store#discard].
+  /// See `Store.discard`.
   static boolean discard(Session session, String id) throws SQLException {
     session.awaitSafety(); // an attempt that was never confirmed may have deleted the row
     return session.write(DISCARD, Texts.write(id)) > 0;

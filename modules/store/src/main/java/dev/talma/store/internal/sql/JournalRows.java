@@ -4,7 +4,6 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalChange;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.JournalHead;
-import dev.talma.durable.Store;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ public final class JournalRows {
 
   private JournalRows() {}
 
-  /// See [Store#journals].
+  /// See `Store.journals`.
   static List<JournalHead> heads(Session session, List<ActorId> actors) throws SQLException {
     Map<ActorId, JournalHead> heads = HashMap.newHashMap(actors.size());
     session.read(
@@ -65,7 +64,7 @@ public final class JournalRows {
     return actors.stream().map(actor -> heads.getOrDefault(actor, JournalHead.empty())).toList();
   }
 
-  /// See [Store#entries].
+  /// See `Store.entries`.
   static List<JournalEntry> page(Session session, ActorId actor, long after, int limit)
       throws SQLException {
     return readPage(PAGE, session, actor, after, limit);
@@ -110,7 +109,7 @@ public final class JournalRows {
         + (next == null ? "" : BEFORE_NEXT + Texts.read(next));
   }
 
-  /// See [Store#labelled].
+  /// See `Store.labelled`.
   static List<String> labelled(Session session, String type, String label, String after, int limit)
       throws SQLException {
     List<String> names = new ArrayList<>();

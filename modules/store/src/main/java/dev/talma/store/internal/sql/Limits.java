@@ -13,7 +13,6 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
-import dev.talma.store.MemoryStore;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.Request;
-import dev.talma.durable.Journal;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
@@ -29,10 +28,10 @@ public sealed interface Action {
   /// Replaces the state and its label. [Progress#NONE] deletes both.
   record Save(Progress state) implements OnStore {}
 
-  /// See [Journal#markWork].
+  /// See `Journal.markWork`.
   record MarkWork(boolean hasWork) implements OnStore {}
 
-  /// See [Journal#markEnded].
+  /// See `Journal.markEnded`.
   record MarkEnded(Instant time) implements OnStore {}
 
   record Append(Entry entry) implements OnStore {}

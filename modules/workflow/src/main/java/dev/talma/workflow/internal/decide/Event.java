@@ -1,6 +1,5 @@
 package dev.talma.workflow.internal.decide;
 
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Recipient;
@@ -24,7 +23,7 @@ public sealed interface Event {
 
   /// A message has come that may begin the function: a start, a restart or a fork.
   ///
-  /// @param id a new [id][Workflow#id()]
+  /// @param id a new id
   /// @param trace the trace of the message
   record MayBegin(Command message, String id, Map<String, String> trace) implements Event {}
 

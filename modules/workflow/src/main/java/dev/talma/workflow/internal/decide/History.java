@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.Cancellation;
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -138,7 +137,7 @@ public final class History {
 
   /// {@return the children whose ends have not arrived}
   ///
-  /// @param id see [Workflow#id()]
+  /// @param id see `Workflow.id()`
   List<String> openChildren(String id) {
     Map<String, String> open = new LinkedHashMap<>();
     Map<Call, Integer> starts = new HashMap<>();

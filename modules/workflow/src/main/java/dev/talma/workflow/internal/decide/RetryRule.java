@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.Retry;
-import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.Failure;
@@ -29,7 +28,7 @@ public record RetryRule(Kind kind, Retry retry, Last last) {
 
   /// {@return the rule of a call}
   ///
-  /// @param typeWaits see [WorkflowType#withWaitingForHelp()]
+  /// @param typeWaits see `WorkflowType.withWaitingForHelp()`
   public static RetryRule of(
       Kind kind, StepRules<?> options, boolean isPastPivot, boolean typeWaits) {
     boolean mustSucceed = kind == Kind.UNDO || (isPastPivot && options.waitsForHelp().isEmpty());

@@ -2,13 +2,12 @@ package dev.talma.workflow.internal.decide;
 
 import dev.talma.durable.ActorId;
 import dev.talma.spi.PlainText;
-import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Failure;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What a [WorkflowMachine] knows of its workflow's type. See [WorkflowType] for the components.
+/// What a [WorkflowMachine] knows of its workflow's type. See `WorkflowType` for the components.
 ///
 /// @param isNewStore whether the store deletes ended workflows by the time of their end, and keeps
 ///   the next step of an entry from older nodes

@@ -2,7 +2,6 @@ package dev.talma.workflow.internal.model;
 
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.WorkflowType;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -18,7 +17,7 @@ public sealed interface Activity {
     }
   }
 
-  /// The function waits for [room][WorkflowType#withMaxRunning] on its node.
+  /// The function waits for room on its node.
   record Queued() implements Activity {}
 
   /// So many runs were cut off without progress that the next one waits.

@@ -4,7 +4,6 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.workflow.Cancellation;
-import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +51,7 @@ public sealed interface Command {
   /// Forks the workflow.
   ///
   /// @param name the name of the new workflow
-  /// @param step see [WorkflowHandle#fork]
+  /// @param step see `WorkflowHandle.fork`
   record ForkAs(String name, String step) implements Command, Request<Command, Answer> {}
 
   /// Restarts or forks the workflow, with what an operator knows of its steps. An older node would

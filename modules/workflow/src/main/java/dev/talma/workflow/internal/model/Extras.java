@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +11,7 @@ import java.util.function.Predicate;
 ///
 /// @param own the status of the function alone; present while callers see another one
 /// @param branches the open parallel steps that have waited, by their keys
-/// @param published see [Workflow#progress]
+/// @param published see `Workflow.progress`
 /// @param checkpoints the checkpoints of open steps, by their keys
 /// @param ticket the ticket with which the function waits for a limit
 /// @param permit the permit of the whole workflow

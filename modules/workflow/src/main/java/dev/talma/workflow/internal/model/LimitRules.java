@@ -1,14 +1,13 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
-import dev.talma.workflow.Limit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The bounds of a [Limit]. An empty component bounds nothing.
+/// The bounds of a `Limit`. An empty component bounds nothing.
 @KnownAs("dev.talma.workflow.LimitRules")
 public record LimitRules(
     Optional<Integer> running,

@@ -1,10 +1,9 @@
 package dev.talma.workflow.internal.model;
 
-import dev.talma.workflow.Limit;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-/// A [Limit], as one step or workflow uses it.
+/// A `Limit`, as one step or workflow uses it.
 ///
 /// @param rules the bounds that this use expects
 public record LimitUse(String name, LimitRules rules, String key, int priority) {

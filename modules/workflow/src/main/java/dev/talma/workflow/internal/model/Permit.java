@@ -1,9 +1,8 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
-import dev.talma.workflow.Limit;
 
-/// A permit of a [Limit], as its workflow knows it.
+/// A permit of a `Limit`, as its workflow knows it.
 ///
 /// @param ticket see [LimitCommand.Ticket#id()]
 @KnownAs("dev.talma.workflow.Permit")
@@ -11,7 +10,7 @@ public record Permit(String limit, String ticket, long serial) {
 
   /// The limit that a waiting step or workflow needs a permit of.
   ///
-  /// @param key a hash of [Limit#key]
+  /// @param key a hash of `Limit.key`
   public record Wanted(String limit, long key) {}
 
   /// A place in the backlog of a limit.

@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
@@ -14,7 +13,7 @@ import java.util.Optional;
 
 /// The stored state of a workflow.
 ///
-/// @param id see [Workflow#id()]
+/// @param id see `Workflow.id()`
 /// @param trace the trace in which the workflow was started
 /// @param status the text of an [Activity]. Only [ActivityReader] looks into its detail
 /// @param isCancelled whether a caller or the deadline has cancelled the workflow

@@ -1,6 +1,5 @@
 package dev.talma.workflow.internal.model;
 
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,7 @@ import java.util.Optional;
 /// @param next how far the run has come after these entries
 /// @param step the step that runs; its result is not among the entries
 /// @param begun the step that this run has begun after these entries, even if it has ended
-/// @param published the new [progress][Workflow#progress]
+/// @param published the new progress
 /// @param codes the code of open parallel steps, by their numbers
 /// @param tied the numbers of further calls with a tied undo
 /// @param isCutOff whether the run can leave nothing more

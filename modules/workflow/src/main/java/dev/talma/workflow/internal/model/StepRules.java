@@ -1,12 +1,11 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.workflow.Retry;
-import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import java.util.Optional;
 import java.util.Set;
 
-/// The content of [StepOptions].
+/// The content of `StepOptions`.
 ///
 /// @param waitsForHelp empty if the type of the workflow decides
 /// @param undoneBy empty if the program has not said which undos take the step back

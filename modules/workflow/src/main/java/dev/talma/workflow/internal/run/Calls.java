@@ -1,7 +1,6 @@
 package dev.talma.workflow.internal.run;
 
 import dev.talma.spi.TimeSource;
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.decide.History;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -57,7 +56,7 @@ final class Calls {
 
   private int cancellations;
 
-  /// @param id see [Workflow#id()]
+  /// @param id see `Workflow.id()`
   Calls(WorkflowRef<?, ?> self, String id, RunContext context) {
     this.self = self;
     this.id = id;

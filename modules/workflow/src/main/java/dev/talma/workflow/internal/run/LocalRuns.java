@@ -4,7 +4,6 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
-import dev.talma.durable.Companion;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.internal.model.Call;
@@ -184,7 +183,7 @@ public final class LocalRuns {
     return drainTimeout != null || storage.isClosing();
   }
 
-  /// See [Companion#drain].
+  /// See `Companion.drain`.
   public CompletableFuture<?> drain(Duration timeout) {
     List<Run> running;
     synchronized (this) {

@@ -1,6 +1,5 @@
 package dev.talma.workflow.internal.run;
 
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
@@ -52,7 +51,7 @@ final class Replay {
     }
   }
 
-  /// @param id see [Workflow#id()]
+  /// @param id see `Workflow.id()`
   /// @param pending the call after the last one of the journal
   Replay(String id, Lineage lineage, List<Entry> journal, Optional<Pending> pending) {
     this.lineage = lineage;

@@ -5,7 +5,6 @@ import dev.talma.Context;
 import dev.talma.Mailbox;
 import dev.talma.TalmaException;
 import dev.talma.durable.StoreException;
-import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.limit.LimitActor;
 import dev.talma.workflow.internal.limit.LimitClient;
 import dev.talma.workflow.internal.model.Activity;
@@ -129,7 +128,7 @@ final class RunContext {
 
   /// {@return the journal for one execution of the function, from its beginning}
   ///
-  /// @param id see [Workflow#id()]
+  /// @param id see `Workflow.id()`
   Replay replay(String id) {
     inbox = new Inbox();
     journal.forEach(inbox::add);

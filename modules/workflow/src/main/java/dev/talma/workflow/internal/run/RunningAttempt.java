@@ -3,7 +3,6 @@ package dev.talma.workflow.internal.run;
 import dev.talma.Done;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
-import dev.talma.workflow.Attempt;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
@@ -12,7 +11,7 @@ import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/// The content of an [Attempt].
+/// The content of an `Attempt`.
 ///
 /// *Threading*: any thread, until the attempt ends.
 public final class RunningAttempt {

@@ -2,7 +2,6 @@ package dev.talma.workflow.internal.run;
 
 import dev.talma.RequestFailedException;
 import dev.talma.spi.PlainText;
-import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;

@@ -7,7 +7,6 @@ import dev.talma.durable.ValueType;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.StepInterceptor;
 import dev.talma.workflow.Workflow;
-import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.LimitUse;
@@ -19,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// The content of a [WorkflowType]. Its methods `with…` explain the components.
+/// The content of a `WorkflowType`. Its methods `with…` explain the components.
 ///
 /// @param messages the classes of messages, by their simple names
 /// @param <I> the type of the input

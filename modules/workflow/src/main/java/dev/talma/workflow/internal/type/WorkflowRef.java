@@ -13,7 +13,6 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
 import dev.talma.spi.PlainText;
-import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import java.time.Duration;
@@ -22,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/// One workflow of a system: the content of a [WorkflowHandle].
+/// One workflow of a system: the content of a `WorkflowHandle`.
 ///
 /// *Threading*: any thread.
 ///
