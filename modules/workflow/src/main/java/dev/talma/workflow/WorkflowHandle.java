@@ -22,7 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 /// workflow exists. In a cluster, it works on each node.
 ///
 /// *Failure*: a call returns when its change is stored. It goes on through moves and lost nodes,
-/// for up to the [timeout of asks][dev.talma.SystemSettings#askTimeout()]. After an [dev.talma.AskException]
+/// for up to the [timeout of asks][dev.talma.SystemSettings#askTimeout()]. After an
+/// [dev.talma.AskException]
 /// or a [dev.talma.durable.StoreException], repeat the call: a repeat changes nothing.
 ///
 /// *Threading*: any thread. All calls block.
