@@ -159,7 +159,8 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     actors.forEach(actor -> tables.require(actor.type()));
     boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
-    boolean addsNoRow = actors.stream().allMatch(actor -> addedLater.contains(actor.type()));
+    boolean addsNoRow =
+        !actors.isEmpty() && actors.stream().allMatch(actor -> addedLater.contains(actor.type()));
     List<ActorId> ofRows =
         actors.stream().filter(it -> declaredMaps.containsKey(it.type())).toList();
     Sessions.Work<List<Loaded>> load =
