@@ -1,10 +1,12 @@
 package dev.talma.store.internal.projection;
 
 import dev.talma.Request;
+import dev.talma.codec.KnownAs;
 import dev.talma.store.Projection;
 import java.util.Optional;
 
 /// The messages of the actors of a [Projection]. They go to other nodes, so their names must stay.
+@KnownAs("dev.talma.store.ProjectionCommand")
 public sealed interface ProjectionCommand {
 
   // --- for the driver
