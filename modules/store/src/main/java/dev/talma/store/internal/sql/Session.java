@@ -168,6 +168,11 @@ public abstract sealed class Session permits PostgresSession, SqliteSession {
     return run(translated(sql, null), parameters, null);
   }
 
+  /// Runs a statement of a migration, which has no placeholders.
+  void migrate(String sql) throws SQLException {
+    int _ = write(sql);
+  }
+
   final PreparedStatement prepared(String sql) throws SQLException {
     PreparedStatement known = statements.get(sql);
     if (known == null) {

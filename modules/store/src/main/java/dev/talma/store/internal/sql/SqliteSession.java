@@ -3,6 +3,7 @@ package dev.talma.store.internal.sql;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,15 @@ final class SqliteSession extends Session {
     }
     statement.clearParameters(); // so that large parameters do not stay in memory
     return changed;
+  }
+
+  /// A program may bring its own version of the driver, as Spring Boot does. Version 3.53 takes a
+  /// prepared `add column` with a `check` for a query, and refuses it.
+  @Override
+  void migrate(String sql) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      int _ = statement.executeUpdate(sql);
+    }
   }
 
   @Override

@@ -338,7 +338,7 @@ public final class Tables {
       if (each.startsWith("select")) {
         session.read(each, _ -> {});
       } else {
-        int _ = session.write(each);
+        session.migrate(each);
       }
     }
   }
