@@ -16,12 +16,12 @@ class SuspicionsTest {
   private final TestNode a = nodes.start("a", 1);
   private final TestNode b = nodes.start("b", 2);
 
-  /// Only a follows the view, so only a opens sessions.
+  /// Only a follows the view, so only a opens sessions. The network has a session before a hears of
+  /// it. The values of b come through that session, so they show that a has handled it.
   @BeforeEach
   void connect() {
     a.follow(1, a, b);
-    nodes.await("connected", () -> a.network.session(b.id()).isPresent());
-    nodes.awaitHandled(a);
+    nodes.await("connected", () -> a.knows(b));
   }
 
   @AfterEach
