@@ -54,7 +54,9 @@ final class OptionsTest {
             "durable-work-sqlite",
             "durable-work-postgres",
             "durable-events",
-            "durable-in-place"),
+            "durable-kafka",
+            "durable-in-place",
+            "durable-rows"),
         rows("durable"));
   }
 

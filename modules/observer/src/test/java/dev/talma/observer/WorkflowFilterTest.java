@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.observer.stored.WorkflowFilter;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +22,10 @@ class WorkflowFilterTest {
           Proxy.newProxyInstance(
               StoreAdmin.class.getClassLoader(),
               new Class<?>[] {StoreAdmin.class},
-              (_, _, arguments) -> actors((String) arguments[2], (int) arguments[3]));
+              (proxy, method, arguments) ->
+                  method.isDefault()
+                      ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                      : actors((String) arguments[2], (int) arguments[3]));
 
   private List<StoreAdmin.Row> actors(String after, int limit) {
     read += limit;
