@@ -42,8 +42,7 @@ final class ChangeRows {
   private static final String CHANGE = PostgresSession.BY_KEY + UPDATE.formatted("");
 
   /// As [#CHANGE], with new rows, journals and new timers, in one round trip.
-  /// `is true` lets the server hash
-  /// the names, instead of comparing each pair.
+  /// `is true` lets the server hash the names, instead of comparing each pair.
   private static final String CHANGE_WITH_JOURNALS =
       PostgresSession.BY_KEY
           + """

@@ -1,12 +1,10 @@
 package dev.talma.store.internal.sql;
 
+import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -37,10 +35,6 @@ final class RecentWorkflows {
       """
           .formatted(AdminRows.LONGEST_STATE);
 
-  /// The order of the databases.
-  private static final Comparator<String> BY_BYTES =
-      Comparator.comparing(name -> name.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
-
   private RecentWorkflows() {}
 
   static List<Row> page(
@@ -49,7 +43,7 @@ final class RecentWorkflows {
     if (!session.finds("$exists", "talma_ended")) {
       return AdminRows.actors(session, type, label, after, limit);
     }
-    NavigableSet<String> names = new TreeSet<>(BY_BYTES);
+    NavigableSet<String> names = new TreeSet<>(RowStore.ORDER);
     Session.RowReader reader = row -> names.add(row.getString(1));
     for (String phase : List.of("RUNNING", "WAITING", StoreAdmin.STUCK)) {
       session.read(OPEN, reader, type, phase, MOST);
@@ -59,7 +53,7 @@ final class RecentWorkflows {
     if (names.size() >= MOST) {
       return AdminRows.actors(session, type, label, after, limit);
     }
-    SortedMap<String, Row> found = new TreeMap<>(BY_BYTES);
+    SortedMap<String, Row> found = new TreeMap<>(RowStore.ORDER);
     Iterator<String> left = names.tailSet(Texts.write(after), false).iterator();
     while (left.hasNext() && found.size() < limit) {
       Rows next = new Rows("type text", "name text");
