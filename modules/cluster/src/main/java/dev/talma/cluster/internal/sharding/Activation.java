@@ -156,14 +156,14 @@ final class Activation {
     return true;
   }
 
-  /// Keeps a message that the actor has left behind. {@return false if the actor lives on another
-  /// node now}
-  synchronized boolean keep(Item item) {
-    if (stage == Stage.OVER) {
-      return false;
+  /// Takes a message that was given to a leaving actor. A slow sender may bring it when the next
+  /// actor runs already. Then the message must not wait, or later ones would overtake it.
+  synchronized Taken takeFrom(ActorRef<?> leaver, Item item) {
+    if (stage == Stage.LEAVES && leaver.equals(ref)) {
+      waiting.add(item);
+      return Taken.KEPT;
     }
-    waiting.add(item);
-    return true;
+    return take(item, /* open= */ false, /* patient= */ false);
   }
 
   /// Keeps a message for the next actor, because the present actor is ending. {@return false if the

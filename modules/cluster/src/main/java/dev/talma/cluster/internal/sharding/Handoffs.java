@@ -110,7 +110,7 @@ final class Handoffs implements Mover.Actors {
     desk.gateway()
         .depart(
             actor.get(),
-            desk.gateway().ref(to.target().path(), new Remains(activation)).ref(),
+            desk.gateway().ref(to.target().path(), new Remains(activation, actor.get())).ref(),
             to.ref(),
             why,
             state -> {
@@ -142,15 +142,20 @@ final class Handoffs implements Mover.Actors {
   /// Gets the messages that a leaving actor has not handled.
   private final class Remains implements Route {
     private final Activation activation;
+    private final ActorRef<?> leaver;
 
-    Remains(Activation activation) {
+    Remains(Activation activation, ActorRef<?> leaver) {
       this.activation = activation;
+      this.leaver = leaver;
     }
 
     @Override
     public void carry(Parcel parcel) {
       Item item = new Item.OfParcel(activation.to(), parcel, desk.outgoing().self());
-      if (activation.keep(item)) {
+      Activation.Taken taken = activation.takeFrom(leaver, item);
+      if (taken instanceof Activation.Taken.Kept
+          || (taken instanceof Activation.Taken.By(ActorRef<?> next)
+              && (item.deliver(desk, next) || activation.keepForNext(item)))) {
         return;
       }
       if (activation.isAbandoned()) { // the new owner may have got later messages of the sender
