@@ -275,6 +275,9 @@ public final class Task<R> {
   /// [AskTimeoutException] or an [AskInterruptedException] in the same cases as [#join()]. After
   /// such an exception, no task of the stream runs.
   ///
+  /// While the caller waits for a slow item, later items run, and their results wait in memory. So
+  /// give endless items a timeout, or use [ParallelOptions#withoutOrder()].
+  ///
   /// *Threading*: only one thread may read the stream. If the owner is the context of an actor,
   /// only this actor may read the stream.
   ///

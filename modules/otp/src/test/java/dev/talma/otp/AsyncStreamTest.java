@@ -135,24 +135,51 @@ class AsyncStreamTest {
     assertFalse(results.hasNext());
   }
 
+  /// All items but the first two wait, so the number of taken items does not depend on the order in
+  /// which the tasks end.
   @Test
   @Tag("TK-11")
   void streamIsLazyAndCloseCancelsItsTasks() {
-    AtomicInteger started = new AtomicInteger();
-    Iterable<Integer> endless = () -> Stream.iterate(0, n -> n + 1).iterator();
+    Gate gate = system.gate("never");
+    AtomicInteger taken = new AtomicInteger();
+    Iterable<Integer> endless = () -> Stream.generate(taken::getAndIncrement).iterator();
     try (var stream =
         Task.asyncStream(
             system,
             endless,
             ParallelOptions.limit(3),
             n -> {
-              started.incrementAndGet();
+              if (n > 1) {
+                gate.pass();
+              }
               return n;
             })) {
+      assertEquals(0, taken.get());
       assertEquals(List.of(success(0), success(1)), stream.limit(2).toList());
     }
     assertNothingRuns();
-    assertTrue(started.get() <= 6, "started: " + started);
+    assertEquals(4, taken.get(), "three at first, and one for the task that has ended first");
+  }
+
+  @Test
+  @Tag("TK-11")
+  void laterItemsRunWhileTheReaderWaitsForASlowOne() {
+    Gate gate = system.gate("slow");
+    List<Integer> items = Stream.iterate(0, n -> n + 1).limit(10).toList();
+    var results =
+        Task.asyncStream(
+            system,
+            items,
+            ParallelOptions.limit(2),
+            n -> {
+              if (n == 0) {
+                gate.pass();
+              } else if (n == 9) {
+                gate.open();
+              }
+              return n;
+            });
+    assertEquals(items.stream().map(AsyncStreamTest::success).toList(), results.toList());
   }
 
   @Test
