@@ -115,7 +115,13 @@ public final class ReleasedCode {
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, errors, arguments.toArray(String[]::new));
     assertEquals(0, exitCode, () -> "The release does not compile:\n" + errors.toString(UTF_8));
-    Files.move(classes, CLASSES, ATOMIC_MOVE);
+    try {
+      Files.move(classes, CLASSES, ATOMIC_MOVE);
+    } catch (IOException failure) {
+      if (!Files.exists(CLASSES)) { // otherwise, a test in another process was faster
+        throw failure;
+      }
+    }
   }
 
   /// The library ScaleCube has no jar on the class path: the build copies its classes into the
