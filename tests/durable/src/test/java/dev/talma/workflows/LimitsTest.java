@@ -149,6 +149,32 @@ class LimitsTest extends Office {
 
   @Test
   @Tag("WF-29")
+  void stepThatACrashHasCutOffKeepsItsTurnDuringASlowReplay() {
+    use(NONE.withMaxRunning(2));
+    job("a1").start("in");
+    awaitEffects("a1");
+    job("a2").start("in");
+    awaitEffects("a1", "a2");
+    queue("a3", "a4");
+    crash();
+    Gate replay = Gate.closed("replay", PATIENCE);
+    Workflow.Body<String, String> former = code;
+    code =
+        (input, flow) -> {
+          if (flow.name().equals("a1")) {
+            replay.pass();
+          }
+          return flow.name().equals("a2") ? "code without the step" : former.run(input, flow);
+        };
+    ActorSystem _ = system();
+    advanceUntil("the audit has asked both holders", () -> effects.contains("a3"));
+    replay.open();
+    awaitEffects("a1", "a2", "a3", "a1");
+    awaitLoad(2, 1);
+  }
+
+  @Test
+  @Tag("WF-29")
   void stepBetweenAttemptsHoldsNoPermit() {
     use(NONE.withMaxRunning(1));
     start(

@@ -70,6 +70,14 @@ final class FunctionScheduler {
     return (run != null && !run.isWaiting) || finishing().isPresent();
   }
 
+  /// Whether the first run of this actor is still on its way to the place where a crash has left it.
+  boolean isRecovering() {
+    return run != null
+        && !run.isWaiting
+        && next.isEmpty()
+        && state.conditions().runningStep().isEmpty();
+  }
+
   boolean isQueued() {
     return state.activity() instanceof Activity.Queued;
   }

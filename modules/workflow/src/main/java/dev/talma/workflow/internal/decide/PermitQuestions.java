@@ -47,7 +47,8 @@ record PermitQuestions(
             .filter(it -> !question.isOutdated(Optional.of(it.limit())))
             .map(Permit::ticket)
             .equals(ticket)
-        || (!question.isOffer() && (function.finishing().isPresent() || event.isInUse()));
+        || (!question.isOffer()
+            && (function.finishing().isPresent() || function.isRecovering() || event.isInUse()));
   }
 
   private boolean isNeeded(Command.NeedsPermit question, ParallelStep step) {
