@@ -90,17 +90,20 @@ class ChangedReleaseTest {
   @TempDir static Path folder;
 
   @BeforeAll
-  @SuppressWarnings("unchecked") // see the source above
   static void runFirstRelease() {
-    var first = new Release(SHOP);
+    run(new Release(SHOP), folder.resolve("shop.db"));
+  }
+
+  @SuppressWarnings("unchecked") // see the source above
+  private static void run(Release release, Path file) {
     try (var system =
         ActorSystem.create(
             "shop",
             s ->
-                s.withStore(Stores.sqlite(folder.resolve("shop.db")))
-                    .withTypes(first.get("TYPES", ActorType[].class))
+                s.withStore(Stores.sqlite(file))
+                    .withTypes(release.get("TYPES", ActorType[].class))
                     .withAskTimeout(Duration.ofSeconds(40)))) {
-      ((Consumer<ActorSystem>) first.get("LOAD", Consumer.class)).accept(system);
+      ((Consumer<ActorSystem>) release.get("LOAD", Consumer.class)).accept(system);
     }
   }
 
@@ -171,6 +174,23 @@ class ChangedReleaseTest {
     Rehearsal fromNow =
         next("\"sums\"", "\"totals\"", "\\(_, _\\) -> \\{}\\)", "(_, _) -> {}).fromNow()");
     assertEquals(List.of(), fromNow.withIgnored("projection-sums").run().findings());
+  }
+
+  @Test
+  void renamedProjectionFromNowCountsTheEventsThatItLeavesOut(@TempDir Path other) {
+    Path file = other.resolve("shop.db");
+    var first = new Release(SHOP);
+    run(first, file);
+    run(first, file); // a projection reports its position at its start
+    String later = SHOP.replace("\"waiting\"", "\"waits\"").replace("\"ended\"", "\"over\"");
+    run(new Release(later.replace(", SUMS.actors()", "").replaceAll("SUMS.await.*", "")), file);
+
+    String renamed =
+        SHOP.replace("\"sums\"", "\"totals\"").replace("(_, _) -> {})", "(_, _) -> {}).fromNow()");
+    RehearsalReport report =
+        Rehearsal.of(file, new Release(renamed).get("TYPES", ActorType[].class)).run();
+    assertEquals(1, report.exitCode());
+    assertTrue(report.toString().contains("Up to 2 wait for it now"), report::toString);
   }
 
   @Test

@@ -41,7 +41,7 @@ public final class Findings {
     NEW_PROJECTION(false, "If it should apply only new events, call fromNow"),
     RENAMED_PROJECTION(
         true,
-        "Keep the former name. To build it again on purpose, let the rehearsal ignore the type projection-NAME of the former one"),
+        "Keep the former name. If the change is on purpose, let the rehearsal ignore the type projection-NAME of the former one"),
     RETENTION(false, "If they are still needed, keep the former withRetention"),
     REPLAY(
         true,

@@ -9,10 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/// Finds, for a [Rehearsal], the projections that will begin at the first stored event. If another
-/// projection of their type is gone, that is a rename, and they would repeat its work.
+/// Finds the projections that have not run yet. If another projection of their type is gone, that
+/// is a rename: they would repeat its work, or leave out what it has not done.
 final class NewProjections {
   private record Start(Sort sort, String cause) {}
 
@@ -36,26 +37,55 @@ final class NewProjections {
     }
   }
 
+  /// Reports the renamed projections that begin at the present.
+  void findGaps(String type, Findings findings) {
+    for (ProjectionActors each : unknown(type).filter(ProjectionActors::beginsNow).toList()) {
+      gone(type)
+          .forEach(
+              (former, position) ->
+                  findings.addExactly(
+                      Sort.RENAMED_PROJECTION,
+                      "types",
+                      new ActorId(EventFeed.actorType(each.feed().name()), ""),
+                      """
+                      The new projection %s begins at the present, and the program no longer has %s. If that is a \
+                      rename, it leaves out the events that %2$s has not applied by then. Up to %d wait for it now\
+                      """
+                          .formatted(
+                              each.feed().name(), former, rows.eventsAfter(type, position))));
+    }
+  }
+
   private List<Start> find(String type) {
-    List<ProjectionActors> present =
-        projections.stream().filter(it -> it.feed().type().name().equals(type)).toList();
-    Set<String> known = present.isEmpty() ? Set.of() : rows.readers(type);
-    Set<String> gone = new TreeSet<>(known);
-    present.forEach(it -> gone.remove(it.feed().name()));
-    gone.removeIf(name -> ignored.contains(EventFeed.actorType(name)));
-    return present.stream()
-        .filter(it -> !it.beginsNow() && !known.contains(it.feed().name()))
-        .map(
-            it ->
-                "The new projection %s will apply these stored events".formatted(it.feed().name()))
-        .map(
-            fact ->
-                gone.isEmpty()
-                    ? new Start(Sort.NEW_PROJECTION, fact)
-                    : new Start(
-                        Sort.RENAMED_PROJECTION,
-                        "%s. The program no longer has %s. If that is a rename, the work is done twice"
-                            .formatted(fact, String.join(", ", gone))))
+    return unknown(type)
+        .filter(it -> !it.beginsNow())
+        .map(it -> start(it.feed().name(), gone(type).keySet()))
         .toList();
+  }
+
+  private static Start start(String name, Set<String> gone) {
+    String fact = "The new projection %s will apply these stored events".formatted(name);
+    return gone.isEmpty()
+        ? new Start(Sort.NEW_PROJECTION, fact)
+        : new Start(
+            Sort.RENAMED_PROJECTION,
+            "%s. The program no longer has %s. If that is a rename, the work is done twice"
+                .formatted(fact, String.join(", ", gone)));
+  }
+
+  private Stream<ProjectionActors> present(String type) {
+    return projections.stream().filter(it -> it.feed().type().name().equals(type));
+  }
+
+  private Stream<ProjectionActors> unknown(String type) {
+    return present(type).filter(it -> !rows.readers(type).containsKey(it.feed().name()));
+  }
+
+  /// {@return the positions of the projections that the program no longer has}
+  private Map<String, Long> gone(String type) {
+    Map<String, Long> gone = new TreeMap<>(rows.readers(type));
+    present(type).forEach(it -> gone.remove(it.feed().name()));
+    gone.keySet().removeIf(name -> ignored.contains(EventFeed.actorType(name)));
+    return gone;
   }
 }

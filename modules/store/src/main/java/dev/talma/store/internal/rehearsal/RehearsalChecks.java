@@ -80,6 +80,7 @@ public final class RehearsalChecks implements AutoCloseable {
   public void checkClasses(ActorType<?> type) {
     if (type.isDurable() && !ignored.contains(type.name())) {
       findings.count("types");
+      projections.findGaps(type.name(), findings);
       if (refusal(type).isEmpty() && type.companion().isPresent()) {
         new TreeMap<>(storage.companion(type.name()).valueTypes(schemas.storedAs(type)))
             .forEach((name, values) -> compare(type, () -> storage.codec(type, name, values)));

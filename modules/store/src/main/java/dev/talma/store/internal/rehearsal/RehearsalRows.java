@@ -166,11 +166,21 @@ public final class RehearsalRows {
         });
   }
 
-  /// {@return the projections that have run on the events of a type}
-  Set<String> readers(String type) {
-    return sessions
-        .read("read its projections", session -> Marks.READER.all(session, type))
-        .keySet();
+  /// {@return the positions of the projections that have run on the events of a type}
+  Map<String, Long> readers(String type) {
+    return tables.contains(Table.EVENT.sql())
+        ? sessions.read("read its projections", session -> Marks.READER.all(session, type))
+        : Map.of();
+  }
+
+  /// {@return how many events of a type come after a position}
+  long eventsAfter(String type, long position) {
+    String sql =
+        """
+        select sum(case when last - size < ? then last - ? else size end) from talma_batch
+        where type = ? and (last is null or last > ?)\
+        """;
+    return list(sql, List.of(position, position, type, position), row -> row.getLong(1)).getFirst();
   }
 
   /// Gives a reader the name of each actor that has ended longer ago than a time.
