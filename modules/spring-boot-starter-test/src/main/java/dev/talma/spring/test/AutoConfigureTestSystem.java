@@ -24,5 +24,5 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 @Documented
 @Inherited
 @ImportAutoConfiguration
-@ExtendWith(FreshSystem.BeforeConstructor.class)
+@ExtendWith({FreshSystem.BeforeConstructor.class, FreshSystem.EnclosingInstances.class})
 public @interface AutoConfigureTestSystem {}

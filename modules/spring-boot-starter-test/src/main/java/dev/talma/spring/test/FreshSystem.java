@@ -5,6 +5,7 @@ import dev.talma.testkit.TestSystem;
 import java.lang.reflect.Modifier;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
@@ -35,6 +36,21 @@ final class FreshSystem implements TestExecutionListener, Ordered {
         TestInstanceFactoryContext factory, ExtensionContext test) {
       if (hasTestSystem(test.getRequiredTestClass())) {
         start(SpringExtension.getApplicationContext(test));
+      }
+    }
+  }
+
+  /// Gives the present system to the instances around a `@Nested` test. Spring shows its listeners
+  /// only the innermost instance.
+  static final class EnclosingInstances implements BeforeEachCallback {
+    @Override
+    public void beforeEach(ExtensionContext test) {
+      if (hasTestSystem(test.getRequiredTestClass())) {
+        for (Object instance : test.getRequiredTestInstances().getEnclosingInstances()) {
+          ApplicationContext context = SpringExtension.getApplicationContext(test);
+          start(context);
+          replaceClosedSystems(instance, context);
+        }
       }
     }
   }
