@@ -29,6 +29,11 @@ final class UnknownProperties {
   private static final Pattern NAME = Pattern.compile("\"name\"\\s*:\\s*\"(talma\\.[^\"]+)\"");
   private static final Pattern INDEX = Pattern.compile("(\\[\\d+]|[._]\\d+_?)$");
 
+  /// The variables that Kubernetes gives each pod for each service of its namespace. A service
+  /// named `talma-rehearsal-db` must not keep the other pods from starting.
+  private static final Pattern SERVICE_LINK =
+      Pattern.compile("\\w+_(SERVICE_HOST|SERVICE_PORT_\\w+|PORT|PORT_\\d+_\\w+)");
+
   /// The properties of the testkit and of the examples, which have no metadata.
   private static final List<String> FURTHER =
       List.of("talma.log", "talma.patience", "talma.test.start", "talma.test.replace-database");
@@ -72,7 +77,8 @@ final class UnknownProperties {
         known().stream()
             .min(Comparator.comparingInt(each -> distance(plain, letters(each))))
             .orElseThrow();
-    if (!isRehearsal && (isSwitch || resemblesRehearsal(name))) {
+    boolean isServiceLink = isVariable && SERVICE_LINK.matcher(name).matches();
+    if (!isRehearsal && !isServiceLink && (isSwitch || resemblesRehearsal(name))) {
       throw new InvalidConfigurationPropertyValueException(
           name,
           value,

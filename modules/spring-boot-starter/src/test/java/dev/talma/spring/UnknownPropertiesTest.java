@@ -59,6 +59,12 @@ class UnknownPropertiesTest {
         "TALMA_CLUSTER_SEEDS_0_",
         "TALMA_REHEARSAL_ENABLED",
         "TALMA_SERVICE_HOST",
+        "TALMA_REHEARSAL_SERVICE_HOST",
+        "TALMA_REHEARSAL_DB_SERVICE_PORT",
+        "TALMA_REHEARSAL_DB_SERVICE_PORT_SQL",
+        "TALMA_REHEARSAL_DB_PORT",
+        "TALMA_REHEARSAL_DB_PORT_5432_TCP",
+        "TALMA_REHEARSAL_DB_PORT_5432_TCP_ADDR",
         "theatre.rehearsal.enabled"
       })
   void relaxedAndForeignNamesGetNoWarning(String name) {
