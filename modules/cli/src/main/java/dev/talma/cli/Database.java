@@ -5,10 +5,15 @@ import dev.talma.store.Stores;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -25,6 +30,23 @@ final class Database {
       Pattern.compile(
           "postgres(?:ql)?://(?:(?<user>[^:/?]*)(?::(?<password>[^/?]*))?@)?"
               + "(?<host>(?:(?:\\[[^]]*]|[^@:/?,]+)(?::\\d+)?,?)*+)(?:/(?<database>[^?@]*))?(?<options>\\?.*)?");
+
+  /// The options of `psql` that the driver knows by another name. It ignores unknown names.
+  private static final Map<String, String> OPTION_NAMES =
+      Map.of(
+          "application_name", "ApplicationName",
+          "channel_binding", "channelBinding",
+          "connect_timeout", "connectTimeout",
+          "require_auth", "requireAuth",
+          "target_session_attrs", "targetServerType");
+
+  /// The values of `target_session_attrs` that the driver knows by another name.
+  private static final Map<String, String> SERVER_TYPES =
+      Map.of(
+          "read-write", "primary",
+          "read-only", "secondary",
+          "standby", "secondary",
+          "prefer-standby", "preferSecondary");
 
   @Option(
       names = "--postgres",
@@ -72,7 +94,7 @@ final class Database {
       if (uri.matches()) {
         setUri(source, uri);
       } else {
-        source.setUrl(url);
+        setUrl(source, url);
       }
     } catch (IllegalArgumentException _) { // its text would show the password
       throw CommandFailure.wrongUse(
@@ -90,20 +112,51 @@ final class Database {
 
   private static void setUri(PGSimpleDataSource source, Matcher uri) {
     String host = uri.group("host").isEmpty() ? "localhost" : uri.group("host");
-    source.setUrl(
-        "jdbc:postgresql://%s/%s%s"
-            .formatted(
-                host,
-                Objects.requireNonNullElse(uri.group("database"), ""),
-                Objects.requireNonNullElse(uri.group("options"), "")));
+    String database = Objects.requireNonNullElse(uri.group("database"), "");
+    String options =
+        Stream.of(Objects.requireNonNullElse(uri.group("options"), "?").substring(1).split("&"))
+            .map(Database::driverOption)
+            .collect(Collectors.joining("&"));
+    setUrl(source, keepPlus("jdbc:postgresql://%s/%s?%s".formatted(host, database, options)));
     decoded(uri.group("user")).ifPresent(source::setUser);
     decoded(uri.group("password")).ifPresent(source::setPassword);
   }
 
+  private static String driverOption(String option) {
+    String[] parts = option.split("=", 2);
+    if (parts.length < 2) {
+      return option;
+    }
+    boolean isTarget = parts[0].equals("target_session_attrs");
+    return OPTION_NAMES.getOrDefault(parts[0], parts[0])
+        + "="
+        + (isTarget ? SERVER_TYPES.getOrDefault(parts[1], parts[1]) : parts[1]);
+  }
+
+  /// Keeps the password from the console. The driver logs a URL that it cannot read. And it takes
+  /// `NAME:PASSWORD@HOST` for the name of a host, which it would look up, and show when that fails.
+  private static void setUrl(PGSimpleDataSource source, String url) {
+    Logger driver = Logger.getLogger("org.postgresql");
+    Level level = driver.getLevel();
+    driver.setLevel(Level.OFF);
+    try {
+      source.setUrl(url);
+    } finally {
+      driver.setLevel(level);
+    }
+    if (Stream.of(source.getServerNames()).anyMatch(host -> host.contains("@"))) {
+      throw new IllegalArgumentException("A JDBC URL has no user before its host");
+    }
+  }
+
   /// Unlike in a form, a `+` is no space.
+  private static String keepPlus(String text) {
+    return text.replace("+", "%2B");
+  }
+
   private static Optional<String> decoded(@Nullable String part) {
     return Optional.ofNullable(part)
         .filter(text -> !text.isEmpty())
-        .map(text -> URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8));
+        .map(text -> URLDecoder.decode(keepPlus(text), StandardCharsets.UTF_8));
   }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Reads the times of `--since` and `--before`, as people write them.
 final class Times {
@@ -28,7 +29,7 @@ final class Times {
             () -> LocalDate.parse(iso).atStartOfDay(now.getZone()),
             () -> lastAt(LocalTime.parse(iso), now));
     return age(text)
-        .map(now.toInstant()::minus)
+        .flatMap(age -> attempt(() -> now.minus(age)))
         .or(() -> forms.stream().flatMap(form -> attempt(form).stream()).findFirst())
         .orElseThrow(
             () ->
@@ -37,10 +38,14 @@ final class Times {
                         + text));
   }
 
-  /// A time of day that has not come yet means that of yesterday.
+  /// A time of day that has not come yet means that of yesterday. When the clocks go back, it may
+  /// have come in the first pass of the present hour.
   private static ZonedDateTime lastAt(LocalTime time, ZonedDateTime now) {
     ZonedDateTime today = now.with(time);
-    return today.isAfter(now) ? now.minusDays(1).with(time) : today;
+    return Stream.of(today, today.withEarlierOffsetAtOverlap())
+        .filter(each -> !each.isAfter(now))
+        .findFirst()
+        .orElseGet(() -> now.minusDays(1).with(time));
   }
 
   private static Optional<Duration> age(String text) {

@@ -6,7 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Instant;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,8 +42,30 @@ class UsualFormsTest {
     assertEquals(expected, Times.parse(text, NOW));
   }
 
+  /// On that night, the clocks of Berlin show each time from 02:00 to 02:59 twice.
   @ParameterizedTest
-  @ValueSource(strings = {"", "5", "1 month", "1 5m", "-2h", "0 days", "2027-02-30", "25:00"})
+  @CsvSource({
+    "2026-10-25T02:15+01:00, 02:30, 2026-10-25T00:30:00Z",
+    "2026-10-25T02:15+01:00, 02:10, 2026-10-25T01:10:00Z",
+    "2026-10-25T02:45+02:00, 02:30, 2026-10-25T00:30:00Z"
+  })
+  void timeOfDayIsTheLastOneWhenTheClocksGoBack(String now, String text, Instant expected) {
+    assertEquals(expected, Times.parse(text, ZonedDateTime.parse(now + "[Europe/Berlin]")));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "99999999999999d",
+        "",
+        "5",
+        "1 month",
+        "1 5m",
+        "-2h",
+        "0 days",
+        "2027-02-30",
+        "25:00"
+      })
   void unclearTimeIsRefused(String text) {
     assertThrows(CommandFailure.class, () -> Times.parse(text, NOW));
   }
@@ -49,6 +76,7 @@ class UsualFormsTest {
     "postgresql://ada:a%2Fb+c@127.0.0.1:6432/shop, a/b+c, 6432",
     "postgres://ada:p@ss:word@127.0.0.1/shop, p@ss:word, 5432",
     "postgres://127.0.0.1:6432/shop?user=ada&password=a@b, a@b, 6432",
+    "postgres://127.0.0.1/shop?user=ada&password=a+b, a+b, 5432",
     "jdbc:postgresql://127.0.0.1/shop?user=ada&password=secret, secret, 5432"
   })
   void addressIsRead(String url, String password, int port) {
@@ -69,11 +97,68 @@ class UsualFormsTest {
         "require", Database.source("postgres://ada@[::1]/shop?sslmode=require").getSslMode());
   }
 
+  @Test
+  void plusInTheNameOfADatabaseIsNoSpace() {
+    assertEquals("a+b c", Database.source("postgres://127.0.0.1/a+b%20c").getDatabaseName());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "read-write, primary",
+    "primary, primary",
+    "read-only, secondary",
+    "standby, secondary",
+    "prefer-standby, preferSecondary",
+    "any, any"
+  })
+  void optionsOfPsqlReachTheDriver(String target, String serverType) {
+    var source =
+        Database.source(
+            "postgres://127.0.0.1/shop?channel_binding=require&require_auth=scram-sha-256"
+                + "&connect_timeout=3&application_name=night&target_session_attrs="
+                + target);
+    assertEquals(
+        List.of("require", "scram-sha-256", 3, "night", serverType),
+        List.of(
+            source.getChannelBinding(),
+            source.getRequireAuth(),
+            source.getConnectTimeout(),
+            source.getApplicationName(),
+            source.getTargetServerType()));
+  }
+
   @ParameterizedTest
   @ValueSource(
-      strings = {"postgres://ada:secret%@127.0.0.1/shop", "postgres://ada:1/secret@127.0.0.1/shop"})
+      strings = {
+        "postgres://ada:secret%@127.0.0.1/shop",
+        "postgres://ada:1/secret@127.0.0.1/shop",
+        "postgres://127.0.0.1/shop/?password=secret",
+        "jdbc:postgresql://127.0.0.1?password=secret",
+        "jdbc:postgresql://ada:secret@127.0.0.1/shop",
+        "jdbc:postgresql://ada:secret@127.0.0.1:5432/shop"
+      })
   void refusalHidesThePassword(String url) {
-    var refusal = assertThrows(CommandFailure.class, () -> Database.source(url));
-    assertFalse(refusal.getMessage().contains("secret"));
+    List<String> shown = new ArrayList<>();
+    var console =
+        new Handler() {
+          @Override
+          public void publish(LogRecord line) {
+            shown.add(new SimpleFormatter().formatMessage(line));
+          }
+
+          @Override
+          public void flush() {}
+
+          @Override
+          public void close() {}
+        };
+    Logger driver = Logger.getLogger("org.postgresql");
+    driver.addHandler(console);
+    try {
+      shown.add(String.valueOf(assertThrows(CommandFailure.class, () -> Database.source(url))));
+    } finally {
+      driver.removeHandler(console);
+    }
+    assertFalse(shown.toString().contains("secret"), shown::toString);
   }
 }
