@@ -171,6 +171,32 @@ class ChangesTest extends Office {
     assertOneChargeAfterDeploy(code, "old");
   }
 
+  private void pay(String key) throws InterruptedException {
+    charges.put(key, "paid");
+    gate.pass();
+  }
+
+  private String renamed(Workflow flow) {
+    if (flow.changed("pay")) {
+      flow.run("pay", key -> pay(key));
+    } else {
+      flow.run("charge", key -> pay(key));
+    }
+    return "paid";
+  }
+
+  @Test
+  void renameBehindChangedKeepsTheKeyOfAFirstStepThatWasCutOff() {
+    start(
+        (_, flow) -> {
+          flow.run("charge", this::pay);
+          return "paid";
+        });
+    gate.awaitArrival();
+    crash();
+    assertOneChargeAfterDeploy((_, flow) -> renamed(flow), "paid");
+  }
+
   private String printLabel(String sku) {
     return effect("label of " + sku);
   }
