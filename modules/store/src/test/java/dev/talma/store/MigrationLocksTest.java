@@ -71,6 +71,26 @@ class MigrationLocksTest extends StoreFixture {
     assertEquals(STORED, commit(Draft.after(ANN, load(ANN), 1).state("1")));
   }
 
+  /// In another order, the migration and a commit would each wait for a table of the other.
+  @Test
+  void migrationAndScriptLockTheStatesFirstAsCommitsDo() throws SQLException {
+    reopenAfter(
+        """
+        delete from talma_migration where number >= 5;
+        create table seen (has_lock boolean);
+        create function look() returns event_trigger language plpgsql as
+        $$ begin insert into seen select exists (select 1 from pg_locks where pid = pg_backend_pid()
+          and relation = 'talma_state'::regclass and mode = 'AccessExclusiveLock'); end $$;
+        create event trigger look on ddl_command_start when tag in ('ALTER TABLE', 'CREATE INDEX')
+        execute function look()\
+        """);
+    Loaded _ = load(ANN);
+    assertEquals(List.of("t"), Sql.run(source, "select distinct has_lock from seen"));
+    Sql.run(source, "truncate seen");
+    Sql.run(source, Stores.postgresSql());
+    assertEquals(List.of("t"), Sql.run(source, "select distinct has_lock from seen"));
+  }
+
   @Test
   void versionGetsReplicaIdentityButDumpDelaysNoStart() throws SQLException {
     reopenAfter("alter table talma_version replica identity default");

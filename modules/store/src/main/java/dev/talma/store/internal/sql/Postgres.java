@@ -173,6 +173,9 @@ public final class Postgres implements Database {
       case "impatient" -> "set local lock_timeout = '5s'";
       // a waiting change of a table blocks all other nodes
       case "brief" -> "set local lock_timeout = '200ms'";
+      // Commits lock this table first, too. In another order, each would wait for the other.
+      case "statesFirst" ->
+          "do 'begin execute format(''lock table %I.talma_state'', current_schema); exception when undefined_table then null; end'";
       case "writable" ->
           "lock table talma_state, talma_timer, talma_message, talma_reply, talma_failure, talma_entry, talma_index, talma_indexed, talma_event, talma_batch, talma_inbox, talma_row, talma_ended in row exclusive mode";
       case "exists" ->

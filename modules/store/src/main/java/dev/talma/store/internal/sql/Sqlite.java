@@ -119,7 +119,7 @@ public final class Sqlite implements Database {
       case "batch" -> "r.id";
       case "oldKeys" -> "$keys";
       case "own" -> "instr(?, ',' || type || ',') > 0";
-      case "lock", "impatient", "brief", "writable" ->
+      case "lock", "impatient", "brief", "statesFirst", "writable" ->
           "select 1"; // only one transaction writes at a time
       case "functions" -> "select 1"; // only PostgreSQL has them
       case "epoch" -> "(select epoch from talma_epoch)";

@@ -262,7 +262,7 @@ public final class Tables {
             number ->
                 "%s;\ninsert into talma_migration values (%s) on conflict do nothing"
                     .formatted(MIGRATIONS.get(number - 1), number))
-        .collect(Collectors.joining(";\n"));
+        .collect(Collectors.joining(";\n", "$statesFirst;\n", ""));
   }
 
   /// Applies the missing migrations.
