@@ -119,6 +119,27 @@ class PostgresLimitsTest extends StoreFixture {
     assertEquals(List.of(STORED), commitAll(ann));
   }
 
+  @Test
+  @Tag("DU-35")
+  void sweepThatIsTooSlowGoesOnInSmallerGroups() throws SQLException {
+    Loaded _ = load(ANN);
+    Sql.run(
+        source,
+        """
+        insert into talma_state (type, name, epoch, revision, changed, label)
+        select 'trip', n, 1, 1, now(), 'DONE' from generate_series(1, 10) as n;
+        insert into talma_ended select type, name, label, '2000-01-01' from talma_state where type = 'trip';
+        create function slow() returns trigger language plpgsql as
+        $$ begin if (select count(*) from gone) > 3 then raise query_canceled; end if; return null; end $$;
+        create trigger slow after delete on talma_state referencing old table as gone
+        for each statement execute function slow()\
+        """);
+    while (store.ended().orElseThrow().deleteUntil("trip", NOW)) {
+      // more is left
+    }
+    assertEquals(List.of(), store.labelled("trip", "DONE", "", 99));
+  }
+
   /// The server's process is paused, so its connection is as silent as one that a firewall has
   /// dropped.
   @Test

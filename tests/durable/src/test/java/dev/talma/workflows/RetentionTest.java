@@ -3,15 +3,18 @@ package dev.talma.workflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.EndedActors;
+import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -95,19 +98,29 @@ class RetentionTest extends Office {
     awaitDone();
   }
 
+  @Test
+  void failingSweepDoesNotHoldUpTheOtherCleaning() {
+    var cleaned = new AtomicBoolean();
+    EndedActors failing =
+        (_, _) -> {
+          throw new StoreException("the disk is damaged");
+        };
+    Supplier<Store> own = stores;
+    stores =
+        () ->
+            Spy.on(
+                own.get(),
+                (method, _, call) -> {
+                  cleaned.compareAndSet(false, method.equals("clean"));
+                  return method.equals("ended") ? Optional.of(failing) : call.run();
+                });
+    type = type.withRetention(Duration.ofNanos(1)); // so each round has a sweep
+    ActorSystem _ = system();
+    advanceUntil("the store is cleaned", cleaned::get);
+  }
+
   private static Store withoutSweep(Store store) {
-    return (Store)
-        Proxy.newProxyInstance(
-            Store.class.getClassLoader(),
-            new Class<?>[] {Store.class},
-            (_, method, arguments) -> {
-              try {
-                return method.getName().equals("ended")
-                    ? Optional.empty()
-                    : method.invoke(store, arguments);
-              } catch (InvocationTargetException thrown) {
-                throw thrown.getCause();
-              }
-            });
+    return Spy.on(
+        store, (method, _, call) -> method.equals("ended") ? Optional.empty() : call.run());
   }
 }

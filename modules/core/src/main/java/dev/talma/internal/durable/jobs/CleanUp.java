@@ -56,25 +56,34 @@ final class CleanUp {
 
   /// Each part does nothing if its last run was a short time ago.
   void run() {
+    for (ActorType<?> type : knownTypes().filter(it -> it.companion().isPresent()).toList()) {
+      attempt(sweeps.computeIfAbsent(type.name(), _ -> new EndedSweep(type, writer, host))::run);
+    }
+    attempt(this::clean);
+  }
+
+  /// A part that fails does not hold up the others.
+  private void attempt(Runnable part) {
     try {
-      for (ActorType<?> type : knownTypes().filter(it -> it.companion().isPresent()).toList()) {
-        sweeps.computeIfAbsent(type.name(), _ -> new EndedSweep(type, writer, host)).run();
-      }
-      Instant now = host.time().now();
-      if (now.isBefore(next)) {
-        return;
-      }
-      next = now.plus(PAUSE);
-      while (step(host.time().now()) && !host.isClosing()) {
-        // more is left
-      }
-      hasFailed = false;
+      part.run();
     } catch (CompletionException failure) {
       if (!hasFailed && !host.isClosing()) {
         log.notCleaned(failure.getCause());
       }
       hasFailed = true;
     }
+  }
+
+  private void clean() {
+    Instant now = host.time().now();
+    if (now.isBefore(next)) {
+      return;
+    }
+    next = now.plus(PAUSE);
+    while (step(host.time().now()) && !host.isClosing()) {
+      // more is left
+    }
+    hasFailed = false;
   }
 
   /// {@return whether there is more to delete}

@@ -70,6 +70,9 @@ public final class EndedRows implements EndedActors {
   private final Sessions sessions;
   private final OwnTables tables;
 
+  /// Long journals can make a group too slow. Then the groups are smaller until none is due.
+  private volatile int groupSize = MOST;
+
   EndedRows(Sessions sessions, OwnTables tables) {
     this.sessions = sessions;
     this.tables = tables;
@@ -115,18 +118,35 @@ public final class EndedRows implements EndedActors {
     if (!tables.exist(Set.of(type))) {
       return false;
     }
+    int most = groupSize;
     List<ActorId> due = new ArrayList<>();
     boolean _ =
         sessions.read(
             "look for ended actors",
             session -> {
               due.clear();
-              session.read(DUE, row -> due.add(ActorRows.actor(row)), type, latest, MOST);
+              session.read(DUE, row -> due.add(ActorRows.actor(row)), type, latest, most);
               return true;
             });
-    return !due.isEmpty()
-        && sessions.write("delete ended actors", session -> delete(session, due, latest)) > 0
-        && due.size() == MOST;
+    try {
+      boolean hasMore = !due.isEmpty() && delete(due, latest) > 0 && due.size() == most;
+      groupSize = hasMore ? most : MOST;
+      return hasMore;
+    } catch (Sessions.FailedException failure) {
+      if (failure.trouble != Database.Trouble.SLOW || due.size() == 1) {
+        throw failure;
+      }
+      groupSize = due.size() / 2;
+      return true;
+    }
+  }
+
+  private int delete(List<ActorId> due, Instant latest) {
+    return sessions.run(
+        "delete ended actors",
+        Session.Mode.WRITE,
+        Sessions.Patience.of(due.size()),
+        session -> delete(session, due, latest));
   }
 
   /// {@return how many actors are deleted}
