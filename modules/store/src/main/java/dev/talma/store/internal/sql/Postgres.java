@@ -274,7 +274,7 @@ public final class Postgres implements Database {
       case "42P05", "26000" ->
           "A pooler such as PgBouncer does not know the prepared statements: add prepareThreshold=0 to the URL";
       case "42501" ->
-          "Grant the user select, insert, update and delete on the tables, and usage on the sequence. If the tables are missing or old, first let their owner run the SQL of Stores.postgresSql()";
+          "Grant the user select, insert, update and delete on the tables, and usage and update on the sequences. If the tables are missing or old, first let their owner run the SQL of Stores.postgresSql()";
       case Standby.UNCONFIRMED ->
           "Check the standbys in pg_stat_replication, and the setting synchronous_standby_names";
       case "25P03" -> "This process has paused for too long in the middle of a transaction";
