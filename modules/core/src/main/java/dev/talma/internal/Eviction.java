@@ -93,6 +93,7 @@ final class Eviction {
     Queue<Candidate> oldest = candidates();
     int all = oldest.size();
     int wanted = Math.ceilDiv(all, SHARE);
+    oldest.removeIf(each -> !Passivation.mayLeave(each.cell));
     int left = 0;
     while (left < wanted && !oldest.isEmpty() && !host.isClosing()) {
       left += ask(oldest, Math.min(Math.min(ASKED, oldest.size()), wanted - left));

@@ -94,6 +94,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         endOfRun();
         return false;
       } else {
+        Passivation.waits(cell, false);
         cell.awaitMessage(Deadline.forever());
       }
     }
@@ -400,6 +401,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         warned = true;
         Log.clogged(cell);
       }
+      Passivation.waits(cell, true);
       if (!cell.awaitMessage(wait)) {
         return false;
       }

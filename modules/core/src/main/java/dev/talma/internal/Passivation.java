@@ -146,14 +146,12 @@ final class Passivation {
     if (kept != null) {
       kept.questioned = true;
     }
-    ActorResources has = self.resourcesIfAny();
-    int callbacksOfNode = self.system.extension().isPresent() ? 1 : 0;
     boolean leaves =
-        self.steps().hasStoredAll()
+        !wouldLose(self)
+            && !hasRelatives(self)
+            && !self.steps().isBusy()
             && self.front == null
-            && isIdle(self)
-            && (has == null || !has.hasTies())
-            && !self.hasRelations(callbacksOfNode);
+            && isIdle(self);
     if (leaves) {
       if (kept == null) {
         kept = new Passivation(self, Long.MAX_VALUE);
@@ -162,6 +160,29 @@ final class Passivation {
       kept.end(self);
     }
     return leaves;
+  }
+
+  /// Called before a loop waits for messages.
+  static void waits(ActorRuntime<?> self, boolean isSelective) {
+    if (self.gate != null) {
+      self.steps().stays(isSelective || wouldLose(self));
+    }
+  }
+
+  /// Whether a [SystemSignal.MemoryQuestion] can end an actor. Any thread may call this. A question
+  /// in vain costs memory: a loop that wakes gets a second stack of about 1 kB.
+  static boolean mayLeave(ActorCell<?> cell) {
+    return !cell.steps().stays() && !hasRelatives(cell);
+  }
+
+  private static boolean wouldLose(ActorRuntime<?> self) {
+    ActorResources has = self.resourcesIfAny();
+    return !self.steps().isReplaceable() || (has != null && (has.hasTies() || !has.isAtRest()));
+  }
+
+  private static boolean hasRelatives(ActorCell<?> cell) {
+    int callbacksOfNode = cell.system.extension().isPresent() ? 1 : 0;
+    return cell.hasRelations(callbacksOfNode) || cell.hasChildren();
   }
 
   private void end(ActorRuntime<?> self) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(180)
 class EvictionTest {
   @ParameterizedTest
-  @CsvSource({"Serial, cluster", "G1, alone"})
+  @CsvSource({"Serial, cluster", "G1, alone", "G1, loops"})
   @Tag("DU-16")
   void unusedActorsLeaveFullHeapIfTheyLoseNothing(
       String collector, String kind, @TempDir Path folder) throws Exception {

@@ -37,13 +37,37 @@ final class SmallHeapProcess {
   private static final ActorType<Visit> PAGE =
       ActorType.of("page", Visit.class, SmallHeapProcess::page).withState(Page.class).durable();
 
+  private static final ActorType<Visit> LOOP =
+      ActorType.of("loop", Visit.class, SmallHeapProcess::loop).withState(Page.class).durable();
+
+  /// {@return a loop that has to stay, for the reason that its name gives}
+  private static Actor<Visit> loop(String name) {
+    return (mailbox, ctx) -> {
+      int visits = 0;
+      if (!name.startsWith("unsaved")) {
+        ctx.save(new Page(0, ""));
+      }
+      if (name.startsWith("timer")) {
+        Cancellable _ = ctx.schedule(new Visit(), Duration.ofDays(1));
+      }
+      while (name.startsWith("selective")) {
+        ctx.reply(mailbox.take(), ++visits);
+      }
+      for (Visit visit : mailbox) {
+        ctx.reply(visit, ++visits);
+      }
+    };
+  }
+
   private static Actor<Visit> page(String name) {
     STARTS.merge(name, 1, Integer::sum);
     if (name.equals("unsaved")) {
+      return loop(name);
+    } else if (name.equals("unknown")) {
       return (mailbox, ctx) -> {
-        int visits = 0;
+        int visits = ctx.saved(Page.class).map(Page::visits).orElse(0);
         for (Visit visit : mailbox) {
-          ctx.reply(visit, ++visits);
+          ctx.reply(visit, visits);
         }
       };
     }
@@ -66,7 +90,7 @@ final class SmallHeapProcess {
     this.system = system;
   }
 
-  /// @param args the file of the store, and `alone` or `cluster`
+  /// @param args the file of the store, and `alone`, `cluster` or `loops`
   static void main(String[] args) {
     try {
       Store store = Stores.sharedSqliteWithoutFlush(Path.of(args[0]));
@@ -78,9 +102,13 @@ final class SmallHeapProcess {
                           c.withTiming(Timing.wan())
                               .withTypes(PAGE)
                               .withSystem(s -> s.withStore(store)))
-                  : ActorSystem.create("small", s -> s.withStore(store).withTypes(PAGE)));
-      process.useManyNames();
-      process.fillHeapWithOtherData();
+                  : ActorSystem.create("small", s -> s.withStore(store).withTypes(PAGE, LOOP)));
+      if (args[1].equals("loops")) {
+        process.fillHeapWithLoopsThatStay();
+      } else {
+        process.useManyNames();
+        process.fillHeapWithOtherData();
+      }
       IO.println(DONE);
     } catch (Throwable failure) {
       IO.println(failure);
@@ -95,6 +123,7 @@ final class SmallHeapProcess {
   private void useManyNames() {
     List<String> staying = List.of("unsaved", "timer", "watcher");
     staying.forEach(name -> assertEquals(1, visit(name)));
+    assertEquals(0, visit("unknown"));
     for (int visits = 1; visits <= 2; visits++) {
       for (int i = 0; i < 50; i++) {
         assertEquals(visits, visit("n" + i));
@@ -112,8 +141,28 @@ final class SmallHeapProcess {
     }
     assertEquals(3, visit("n0"));
     assertEquals(2, STARTS.get("n0"));
+    assertEquals(0, visit("unknown"));
+    assertEquals(2, STARTS.get("unknown"));
     staying.forEach(name -> assertEquals(2, visit(name), name));
     staying.forEach(name -> assertEquals(1, STARTS.get(name), name));
+  }
+
+  /// A loop that wakes gets a second stack, so a question to each of them would fill the heap.
+  private void fillHeapWithLoopsThatStay() {
+    List<String> reasons = List.of("unsaved", "timer", "selective");
+    Runtime runtime = Runtime.getRuntime();
+    int count = 0;
+    while (runtime.totalMemory() - runtime.freeMemory() < runtime.maxMemory() * 82 / 100) {
+      IntStream.range(count, count + 200)
+          .mapToObj(i -> system.actor(LOOP, reasons.get(i % 3) + i).askAsync(new Visit(), LONG))
+          .toList()
+          .forEach(reply -> assertEquals(1, reply.join()));
+      count += 200;
+      System.gc();
+    }
+    Await.until("the full heap is reported", LONG, this::isReported);
+    reasons.forEach(
+        it -> assertEquals(2, system.actor(LOOP, it + reasons.indexOf(it)).ask(new Visit(), LONG)));
   }
 
   private void fillHeapWithOtherData() {

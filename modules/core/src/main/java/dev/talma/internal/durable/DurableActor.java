@@ -43,6 +43,7 @@ public final class DurableActor implements Steps {
   private volatile Ownership ownership;
 
   private volatile long lastUse = System.nanoTime();
+  private volatile boolean stays;
 
   /// Null until the actor has read the loaded data.
   private @Nullable ActorData data;
@@ -232,15 +233,23 @@ public final class DurableActor implements Steps {
     return OptionalLong.of(lastUse);
   }
 
-  /// Whether the next actor of the name would go on where this one is. An actor that has handled
-  /// messages and has no state may keep its data in local variables. A companion decides itself when
-  /// its actors end.
   @Override
-  public boolean hasStoredAll() {
+  public void stays(boolean value) {
+    stays = value;
+  }
+
+  @Override
+  public boolean stays() {
+    return stays;
+  }
+
+  /// An actor that has handled messages and uses no state may keep its data in local variables. A
+  /// companion decides itself when its actors end.
+  @Override
+  public boolean isReplaceable() {
     return data != null
         && !isStarting
-        && !isBusy()
-        && (!hasHandled || data.isStored())
+        && (!hasHandled || data.isUsed())
         && type.companion().isEmpty()
         && !type.alwaysRunning().contains(id.name());
   }

@@ -69,8 +69,16 @@ public interface Steps {
     return OptionalLong.empty();
   }
 
-  /// Whether the next actor of the name would go on where this one is.
-  default boolean hasStoredAll() {
+  /// Whether the next actor of the name would go on where this one is, once its steps are stored.
+  default boolean isReplaceable() {
+    return false;
+  }
+
+  /// Called before a loop waits, with whether it has to stay in memory until it wakes.
+  default void stays(boolean value) {}
+
+  /// {@return the last value of [#stays(boolean)]} Any thread may call this.
+  default boolean stays() {
     return false;
   }
 

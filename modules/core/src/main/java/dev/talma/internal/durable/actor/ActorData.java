@@ -90,8 +90,8 @@ public final class ActorData {
   }
 
   /// Whether the actor keeps data in the store, as a state or in rows.
-  public boolean isStored() {
-    return state.exists() || (rows != null && rows.isUsed());
+  public boolean isUsed() {
+    return state.isUsed() || (rows != null && rows.isUsed());
   }
 
   /// Deletes the state and the rows.

@@ -61,6 +61,9 @@ public final class StoredState implements StepPart {
   /// Whether a state was loaded, and the program has not looked at it.
   private boolean isUnread;
 
+  /// Whether the program has asked for its state, even if there was none.
+  private boolean wasAskedFor;
+
   public StoredState(
       ActorType<?> type,
       ActorId id,
@@ -129,9 +132,9 @@ public final class StoredState implements StepPart {
     }
   }
 
-  /// Whether there is a state, or the program has deleted it.
-  public boolean exists() {
-    return state != null || isDeleted;
+  /// Whether there is a state, or the program has deleted it or asked for it.
+  public boolean isUsed() {
+    return state != null || isDeleted || wasAskedFor;
   }
 
   /// Whether the present step would leave a state if it ended now.
@@ -141,6 +144,7 @@ public final class StoredState implements StepPart {
 
   public Optional<Object> get() {
     unsaved.reads(type);
+    wasAskedFor = true;
     isUnread = false;
     return Optional.ofNullable(saved != null || deletes ? saved : state);
   }
