@@ -5,7 +5,6 @@ import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.Timing;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,8 +105,10 @@ final class NodesAsProcesses implements Nodes {
 
   @Override
   public void close() {
-    List<NodeProcess> all = new ArrayList<>(others.values());
-    all.forEach(NodeProcess::close);
-    here.close();
+    try {
+      here.close(); // the first: without a quorum, it would wait for its leave timeout
+    } finally {
+      others.values().forEach(NodeProcess::close);
+    }
   }
 }
