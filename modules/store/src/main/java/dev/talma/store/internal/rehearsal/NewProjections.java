@@ -24,6 +24,8 @@ final class NewProjections {
   /// The new projections of each type of actors.
   private final Map<String, List<Start>> starts = new HashMap<>();
 
+  private final Map<String, Map<String, Long>> readers = new HashMap<>();
+
   NewProjections(List<ActorType<?>> types, RehearsalRows rows, Set<String> ignored) {
     this.projections = types.stream().flatMap(it -> ProjectionActors.of(it).stream()).toList();
     this.rows = rows;
@@ -73,17 +75,21 @@ final class NewProjections {
                 .formatted(fact, String.join(", ", gone)));
   }
 
+  private Map<String, Long> readers(String type) {
+    return readers.computeIfAbsent(type, rows::readers);
+  }
+
   private Stream<ProjectionActors> present(String type) {
     return projections.stream().filter(it -> it.feed().type().name().equals(type));
   }
 
   private Stream<ProjectionActors> unknown(String type) {
-    return present(type).filter(it -> !rows.readers(type).containsKey(it.feed().name()));
+    return present(type).filter(it -> !readers(type).containsKey(it.feed().name()));
   }
 
   /// {@return the positions of the projections that the program no longer has}
   private Map<String, Long> gone(String type) {
-    Map<String, Long> gone = new TreeMap<>(rows.readers(type));
+    Map<String, Long> gone = new TreeMap<>(readers(type));
     present(type).forEach(it -> gone.remove(it.feed().name()));
     gone.keySet().removeIf(name -> ignored.contains(EventFeed.actorType(name)));
     return gone;
