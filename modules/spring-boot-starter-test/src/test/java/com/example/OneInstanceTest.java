@@ -8,11 +8,13 @@ import dev.talma.spring.ActorRefs;
 import dev.talma.spring.test.TalmaTest;
 import dev.talma.testkit.TestSystem;
 import java.time.Duration;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 
+/// One instance serves all tests, so nested tests use the system in its field, too.
 @TalmaTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OneInstanceTest {
@@ -26,12 +28,33 @@ class OneInstanceTest {
     this.system = system;
   }
 
-  @RepeatedTest(3)
-  void eachTestHasARunningSystemOfItsOwn() {
+  private void checkSystem() {
     assertFalse(system.isTerminated());
     assertEquals(0, devices.get("door").ask(new Device.Temperature()));
     devices.get("door").send(new Device.Report(21));
     system.advance(Duration.ofHours(1));
     verify(alerts).send("door is silent");
+  }
+
+  @RepeatedTest(3)
+  void eachTestHasARunningSystemOfItsOwn() {
+    checkSystem();
+  }
+
+  @Nested
+  class InstanceForEachTest {
+    @RepeatedTest(2)
+    void eachTestHasARunningSystemOfItsOwn() {
+      checkSystem();
+    }
+
+    @Nested
+    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+    class OneInstance {
+      @RepeatedTest(2)
+      void eachTestHasARunningSystemOfItsOwn() {
+        checkSystem();
+      }
+    }
   }
 }
