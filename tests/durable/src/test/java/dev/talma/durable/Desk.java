@@ -10,6 +10,7 @@ import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.SystemSettings;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.observation.Counters;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
@@ -199,6 +200,17 @@ final class Desk implements AutoCloseable {
 
   void awaitStored(String actor, String... jobs) {
     eventually(() -> assertEquals(List.of(jobs), stored(actor)));
+  }
+
+  /// Waits until so many actors have crashed and ended. The next one may live already, because the
+  /// search of the store starts an actor at any time before its reminder is due.
+  void awaitCrashes(int count) {
+    Await.untilPasses(
+        () -> {
+          Counters counters = system().counters();
+          assertEquals(count, counters.crashes(), "crashes");
+          assertEquals(count, counters.started() - counters.live(), "ended actors");
+        });
   }
 
   ParkedWork.Item awaitParked() {

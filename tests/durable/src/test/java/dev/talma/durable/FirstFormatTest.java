@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorType;
 import dev.talma.durable.Desk.Job;
-import dev.talma.testkit.Await;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -57,7 +56,7 @@ class FirstFormatTest extends AtDesk {
     desk.fail("ring", 5);
     desk.run("a", ctx -> ctx.remind("alarm", Duration.ZERO, new Job.Do("ring")));
     desk.eventually(() -> assertEquals(5, desk.system().counters().crashes()));
-    Await.until("the actor has ended", () -> desk.system().counters().live() == 0);
+    desk.awaitCrashes(5);
     desk.run("a", ctx -> assertEquals(List.of(), ctx.reminders()));
     assertEquals(1, rows("a").timers().size());
     desk.restart();

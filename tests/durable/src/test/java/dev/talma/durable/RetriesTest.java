@@ -135,7 +135,7 @@ class RetriesTest extends AtDesk {
     ParkedWork.Item item = desk.awaitParked();
     assertEquals(Optional.of("alarm"), item.reminder());
     assertEquals(5, desk.attempts("ring"));
-    Await.until("the actor has crashed", () -> desk.system().counters().live() == 0);
+    desk.awaitCrashes(5);
     desk.run("a", ctx -> ctx.remind("alarm", Duration.ofDays(1), new Job.Do("tomorrow")));
     assertTrue(desk.system().parkedWork().retry(item.id()));
     desk.awaitStored("a", "ring");
@@ -156,14 +156,23 @@ class RetriesTest extends AtDesk {
     desk.awaitStored("a", "tick");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("DU-23")
-  void cancelledReminderIsNotRetried() {
+  @ValueSource(booleans = {false, true})
+  void cancelledReminderIsNotRetried(boolean isStartedBySearch) {
+    if (isStartedBySearch) {
+      desk.changeType(
+          type -> type.withRetries(new Retries(5, Backoff.fixed(Duration.ofSeconds(14)))));
+    }
     desk.fail("ring", 100);
     desk.run("a", ctx -> ctx.remind("alarm", Duration.ZERO, new Job.Do("ring")));
     List<ActorId> owner = List.of(new ActorId("desk", "a"));
     Await.until("the attempt is stored", () -> !desk.store.failures(owner).isEmpty());
-    Await.until("the actor has crashed", () -> desk.system().counters().live() == 0);
+    desk.awaitCrashes(1);
+    if (isStartedBySearch) {
+      desk.time.advance(Duration.ofSeconds(10));
+      Await.until("the next actor has started", () -> desk.system().counters().started() == 2);
+    }
     desk.run("a", ctx -> ctx.cancelReminder("alarm"));
     assertEquals(List.of(), desk.store.failures(owner));
     desk.time.advance(Duration.ofMinutes(1));
