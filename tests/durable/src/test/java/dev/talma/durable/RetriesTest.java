@@ -161,6 +161,7 @@ class RetriesTest extends AtDesk {
   @ValueSource(booleans = {false, true})
   void cancelledReminderIsNotRetried(boolean isStartedBySearch) {
     if (isStartedBySearch) {
+      // The first search looks 10 s ahead, and misses this retry. The search after 10 s finds it.
       desk.changeType(
           type -> type.withRetries(new Retries(5, Backoff.fixed(Duration.ofSeconds(14)))));
     }

@@ -213,7 +213,8 @@ class PostgresBadDaysTest {
       Cluster node = nodes.get(0);
       Tally.lock(node).close();
       assertEquals(List.of(), problems(node, Kind.LOST_COMMITS));
-      // A restore locks the table. So no renewal reads the row before it, and writes after it.
+      // Lock the table, as a restore does. Otherwise, a concurrent renewal could read the beat from
+      // before the update, and see no loss.
       run(source, "begin; lock table talma_node; update talma_node set beat = 1; commit");
       Await.until("the loss is reported", LONG, () -> !problems(node, Kind.LOST_COMMITS).isEmpty());
       assertTrue(node.isReady());
