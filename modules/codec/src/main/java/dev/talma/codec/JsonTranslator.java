@@ -90,6 +90,12 @@ public final class JsonTranslator implements Translator {
       public T read(String json) {
         return (T) JsonTranslator.this.read(values, json);
       }
+
+      @Override
+      @SuppressWarnings("unchecked") // the caller has named the type
+      public T readStrictly(String json) {
+        return (T) JsonTranslator.readStrictly(values, json);
+      }
     };
   }
 
@@ -219,7 +225,8 @@ public final class JsonTranslator implements Translator {
 
   @Override
   public Object readMessage(String text) {
-    return read(json.messages(), text);
+    // The SQL functions put a space before their JSON.
+    return text.startsWith(" ") ? readStrictly(json.messages(), text) : read(json.messages(), text);
   }
 
   @Override
@@ -315,6 +322,14 @@ public final class JsonTranslator implements Translator {
   private Object read(Json.Kind kind, String text) {
     try {
       return refusesMerges ? kind.readWhole(text) : kind.read(text);
+    } catch (MalformedException e) {
+      throw unreadable(e);
+    }
+  }
+
+  private static Object readStrictly(Json.Kind kind, String text) {
+    try {
+      return kind.readStrictly(text);
     } catch (MalformedException e) {
       throw unreadable(e);
     }

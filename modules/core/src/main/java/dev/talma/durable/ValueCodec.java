@@ -16,4 +16,13 @@ public interface ValueCodec<T> {
   /// @param json a result of [#write], maybe from an older version of the classes
   /// @throws UnreadableStateException if the present classes cannot read the text
   T read(String json);
+
+  /// {@return a value that another program has written} Unlike [#read], this method should refuse
+  /// an unknown field, and a missing one without a default. By default, it calls [#read].
+  ///
+  /// @param json the value
+  /// @throws UnreadableStateException if the text does not fit the present classes
+  default T readStrictly(String json) {
+    return read(json);
+  }
 }

@@ -5,6 +5,7 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.TaskResult;
+import dev.talma.spi.BehaviourContext;
 import java.time.Duration;
 import java.util.function.Consumer;
 
@@ -112,14 +113,22 @@ public abstract non-sealed class GenServer<M, S> extends Server<M> {
 
   /// Handles all messages that are neither calls nor casts: messages from a plain send, a timer, a
   /// monitor or an [adapter][dev.talma.Context#adapt]. By default, this method logs the message and
-  /// drops it.
+  /// drops it. A durable server parks a stored message instead, such as one from SQL.
   ///
   /// @param message the message
   /// @param state the state
   /// @return [#noReply(Object)] or [#stop(ExitReason, Object)]
   /// @throws Exception any exception; it crashes the server
   protected CastResult<S> handleInfo(M message, S state) throws Exception {
-    ServerLog.unexpectedInfo(self(), message);
+    var unhandled =
+        new IllegalStateException(
+            "%s has no handleInfo for the stored message %s. Write handleInfo, and retry the message"
+                .formatted(getClass().getName(), message.getClass().getName()));
+    try {
+      BehaviourContext.of(ctx()).reject(unhandled, true);
+    } catch (IllegalStateException notStored) {
+      ServerLog.unexpectedInfo(self(), message);
+    }
     return noReply(state);
   }
 

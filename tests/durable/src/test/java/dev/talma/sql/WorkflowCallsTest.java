@@ -94,6 +94,21 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
+  @Tag("SQ-1")
+  void startOvertakesTheMessagesThatWaitForIt() throws SQLException {
+    Duration day = Duration.ofDays(1);
+    start(CHECKOUT.actors().withRetries(new Retries(2, Backoff.between(day, day))));
+    sql(approve("a", "1", "sales") + start("a", "tea"));
+    awaitResult("a", "DONE tea sales");
+
+    sql(approve("b", "1", "sales") + approve("b", "2", "legal"));
+    awaitRows("select count(*) from talma_failure where name = 'b'", "1");
+    sql(start("b", " ") + start("b", "tea"));
+    awaitResult("b", "DONE tea sales");
+    awaitParked(1, "an order has an item");
+  }
+
+  @Test
   void inputWhoseKeysMergeIsParked() throws SQLException {
     start(
         impatient(

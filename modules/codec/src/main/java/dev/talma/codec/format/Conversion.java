@@ -3,6 +3,7 @@ package dev.talma.codec.format;
 import dev.talma.ActorRef;
 import java.lang.reflect.Type;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ public final class Conversion {
 
   private final Function<Object, ? extends @Nullable Object> write;
   private final Function<Object, ? extends @Nullable Object> read;
+  private final Function<Object, ? extends @Nullable Object> readStrictly;
 
   @SuppressWarnings("unchecked") // Class.cast would refuse the box of a primitive substitute
   <T, S> Conversion(
@@ -41,6 +43,17 @@ public final class Conversion {
       boolean isJson,
       Function<Object, ? extends @Nullable Object> write,
       Function<Object, ? extends @Nullable Object> read) {
+    this(type, substitute, isJson, write, read, read);
+  }
+
+  Conversion(
+      Class<?> type,
+      Type substitute,
+      boolean isJson,
+      Function<Object, ? extends @Nullable Object> write,
+      Function<Object, ? extends @Nullable Object> read,
+      Function<Object, ? extends @Nullable Object> readStrictly) {
+    this.readStrictly = readStrictly;
     this.type = type;
     this.substitute = substitute;
     this.isJson = isJson;
@@ -138,6 +151,11 @@ public final class Conversion {
       throw new MalformedException(failure("has returned null"));
     }
     return result;
+  }
+
+  /// {@return the value of a substitute that another program has written}
+  Object fromForeign(Object value) {
+    return Objects.requireNonNull(readStrictly.apply(value), "it is null");
   }
 
   private String failure(String what) {

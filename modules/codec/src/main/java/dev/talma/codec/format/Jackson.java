@@ -195,6 +195,8 @@ public final class Jackson {
     writer = set(writer, "with", WRITING, "WRITE_DATES_WITH_ZONE_ID");
     UnaryOperator<Object> write = function(writer, "writeValueAsString", Object.class);
     UnaryOperator<Object> read = function(reader, "readValue", String.class);
+    Object strict =
+        set(reader, "with", READING, "FAIL_ON_UNKNOWN_PROPERTIES", "FAIL_ON_NULL_FOR_PRIMITIVES");
     return new Conversion(
         raw,
         String.class,
@@ -204,7 +206,8 @@ public final class Jackson {
           JacksonLosses.check(value, read.apply(json), raw.getSimpleName());
           return json;
         },
-        read);
+        read,
+        function(strict, "readValue", String.class));
   }
 
   /// {@return a reader or writer with or without features, as far as this version has them}

@@ -242,9 +242,15 @@ public final class Json {
     /// @throws MalformedException if the text is not valid JSON, or does not fit the classes of
     ///   this program
     public Object read(String text) {
-      // The SQL functions put a space before their JSON, whose keys no map of Java has kept apart.
-      Merges merges = text.startsWith(" ") ? Merges.IN_SETS : Merges.EVERYWHERE;
-      return read(text, new JsonConverter.From(null, merges));
+      return read(text, new JsonConverter.From(null));
+    }
+
+    /// {@return the value that another program has written}
+    ///
+    /// @param text the value as JSON
+    /// @throws MalformedException also if a part of the text would be lost, or a value made up
+    public Object readStrictly(String text) {
+      return read(text, JsonConverter.From.foreign());
     }
 
     /// {@return as [#read(String)]}

@@ -65,9 +65,18 @@ interface JsonConverter {
       this.merges = merges;
     }
 
+    /// {@return the beginning of a text that another program has written}
+    static From foreign() {
+      return new From(null, Merges.IN_SETS);
+    }
+
+    boolean isForeign() {
+      return merges == Merges.IN_SETS;
+    }
+
     /// Called for each map, whose equal keys have merged.
     void keptKeys(int count, int stored) {
-      if (merges == Merges.IN_SETS && count < stored) {
+      if (isForeign() && count < stored) {
         throw new JsonMisfit(
             "only %d of %d keys differ, so a value would be lost. Write each key once"
                 .formatted(count, stored));

@@ -60,7 +60,7 @@ final class JsonConverters {
               where);
       case ConvertedType(Conversion conversion, JavaType substitute) ->
           mapped(
-              conversion.isJson ? embedded() : of(substitute, where),
+              conversion.isJson ? new JsonBean(conversion) : of(substitute, where),
               conversion::toSubstitute,
               it -> restore(conversion, it));
       case OptionalType optional ->
@@ -84,21 +84,6 @@ final class JsonConverters {
       @Override
       public Object read(JsonNode node, From from) {
         return back.apply(other.read(node, from));
-      }
-    };
-  }
-
-  /// {@return a converter for texts of JSON, which stay readable within the stored JSON}
-  private static JsonConverter embedded() {
-    return new JsonConverter() {
-      @Override
-      public void write(Object value, To to) {
-        JsonText.write(JsonText.parse((String) value), to.out);
-      }
-
-      @Override
-      public Object read(JsonNode node, From from) {
-        return JsonText.write(out -> JsonText.write(node, out));
       }
     };
   }

@@ -157,6 +157,9 @@ final class JsonRecord implements JsonConverter {
   ///
   /// @param inUnion whether one of the fields is [#TYPE]
   Object read(Map<String, JsonNode> fields, boolean inUnion, From from) {
+    if (from.isForeign()) {
+      return readForeign(fields, inUnion, from);
+    }
     if (from.unknown != null) {
       refuseMisspelt(fields, inUnion, from.unknown.history);
     }
@@ -189,6 +192,32 @@ final class JsonRecord implements JsonConverter {
           record, value, unknown(fields, inUnion, from.unknown.history.removed(record)));
     }
     return value;
+  }
+
+  private Object readForeign(Map<String, JsonNode> fields, boolean inUnion, From from) {
+    Set<String> strange = unknown(fields, inUnion, Set.copyOf(record.removed())).keySet();
+    if (!strange.isEmpty()) {
+      throw new JsonMisfit(
+          "%s has no field %s on this node. Deploy that field, or make the call without it"
+              .formatted(record.name, PlainText.of(String.join(", ", strange))));
+    }
+    Map<Integer, @Nullable Object> given = new HashMap<>();
+    from.enter();
+    for (int place = 0; place < parts.size(); place++) {
+      Part part = parts.get(place);
+      JsonNode field = fields.get(part.key(inUnion));
+      if (field != null && (field != JsonNode.Null.NULL || part.isOptional || !part.isNullable)) {
+        given.put(place, JsonConverters.read(part.converter, field, "." + part.name, from));
+      } else if (part.isIn(fields, inUnion)) {
+        given.put(place, null);
+      }
+    }
+    from.leave();
+    return new OmittedFields(record, given, this).complete();
+  }
+
+  @Nullable Object component(Object value, int place) {
+    return get(parts.get(place).accessor, value);
   }
 
   /// A slip in an edit by hand must not turn a balance into the default of a new field.
@@ -247,7 +276,7 @@ final class JsonRecord implements JsonConverter {
                         + record.remedyForNewField())));
   }
 
-  private Object construct(LocalRecord.Creator constructor, @Nullable Object[] arguments) {
+  Object construct(LocalRecord.Creator constructor, @Nullable Object[] arguments) {
     try {
       return Objects.requireNonNull(handles.get(constructor)).invokeExact(arguments);
     } catch (Throwable e) {

@@ -17,6 +17,7 @@ import java.time.Period;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.IllformedLocaleException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
@@ -61,9 +62,25 @@ record JsonScalar(Scalar kind) implements JsonConverter {
       case Digits(String digits) when isNumber() -> value(digits);
       case Text(String text)
           when isNumber() ? isFloating() && NOT_FINITE.contains(text) : kind != Scalar.BOOLEAN ->
-          value(text);
+          from.isForeign() ? exactValue(text) : value(text);
       default -> throw JsonMisfit.of(node, "a value of type " + kind.text);
     };
+  }
+
+  /// Two parsers of the JDK take a malformed text for another value.
+  private Object exactValue(String text) {
+    Object value = value(text);
+    try {
+      if (kind == Scalar.LOCALE && !text.isEmpty()) {
+        var _ = new Locale.Builder().setLanguageTag(text);
+      }
+    } catch (IllformedLocaleException e) {
+      throw new JsonMisfit(new Text(text).words() + " is no language tag, such as en-GB", e);
+    }
+    if (kind == Scalar.UUID_VALUE && !value.toString().equalsIgnoreCase(text)) {
+      throw new JsonMisfit(new Text(text).words() + " is no UUID of 32 digits");
+    }
+    return value;
   }
 
   private boolean isNumber() {

@@ -62,7 +62,19 @@ final class Channel {
   }
 
   void add(OutboxEntry entry) {
-    entry.place = places++;
+    put(entry, places++);
+  }
+
+  /// Adds an entry before all those of [#add], and ends their pause.
+  void addAhead(OutboxEntry entry) {
+    if (entries.headMap(0L).isEmpty()) {
+      pause = null;
+    }
+    put(entry, Long.MIN_VALUE + places++);
+  }
+
+  private void put(OutboxEntry entry, long place) {
+    entry.place = place;
     entries.put(entry.place, entry);
     waiting.put(entry.place, entry);
   }

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The [channels][Channel] of one sender. This class decides which of its stored messages are in
@@ -45,6 +46,7 @@ final class Channels {
 
   private final Budget budget;
   private final BiConsumer<Channel, Instant> pause;
+  private final Predicate<StoredMessage> overtakes;
   private Map<ActorId, Channel> channels = Collections.emptyMap();
   private Map<Long, OutboxEntry.Stored> held = Collections.emptyMap();
 
@@ -107,7 +109,9 @@ final class Channels {
   record Page(Optional<ActorId> receiver, long first, long last, int limit) {}
 
   /// @param pause pauses a channel until its first message may come again
-  Channels(Budget budget, BiConsumer<Channel, Instant> pause) {
+  /// @param overtakes whether a message goes ahead of the earlier ones in its channel
+  Channels(Budget budget, BiConsumer<Channel, Instant> pause, Predicate<StoredMessage> overtakes) {
+    this.overtakes = overtakes;
     this.budget = budget;
     this.pause = pause;
   }
@@ -187,7 +191,11 @@ final class Channels {
   private Channel hold(OutboxEntry.Stored entry) {
     Channel channel = channelTo(entry.to);
     admitDeferred(channel, Math.min(entry.stored.number(), firstUnread(channel)));
-    channel.add(entry);
+    if (overtakes.test(entry.stored)) {
+      channel.addAhead(entry);
+    } else {
+      channel.add(entry);
+    }
     held = Lazy.writable(held);
     held.put(entry.stored.number(), entry);
     weigh(channel, OutboxEntry.weight(entry.stored));

@@ -86,7 +86,14 @@ public final class Outbox {
     this.id = id;
     this.channels =
         new Channels(
-            budget, (channel, end) -> pause(channel, Duration.between(host.time().now(), end)));
+            budget,
+            (channel, end) -> pause(channel, Duration.between(host.time().now(), end)),
+            this::overtakes);
+  }
+
+  /// See [Starts].
+  boolean overtakes(StoredMessage message) {
+    return message.target().equals(id) && Starts.overtakes(host.type(id.type()), message);
   }
 
   // --- the actors of the name
@@ -336,7 +343,12 @@ public final class Outbox {
         answered(channel, entry, new AskFailure.NotSent(entry.to, ErrorTexts.text(noTranslator)));
         return;
       } catch (RuntimeException unreadable) {
-        answered(channel, entry, new AskFailure.Failed(unreadable));
+        // SQL puts a space before its JSON. No retry mends what its caller has written.
+        boolean isFromSql = entry.stored.message().startsWith(" ");
+        answered(
+            channel,
+            entry,
+            new AskFailure.Failed(isFromSql ? new FinalRefusal(unreadable) : unreadable));
         return;
       }
     }

@@ -20,6 +20,7 @@ import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -202,7 +203,8 @@ public final class OutputBuffer {
       Step internal = new Step();
       internal.taken = page.stream().map(StoredMessage::number).toList();
       Instant now = time.now();
-      for (StoredMessage each : page) {
+      Comparator<StoredMessage> startsFirst = Comparator.comparing(it -> !outbox.overtakes(it));
+      for (StoredMessage each : page.stream().sorted(startsFirst).toList()) {
         var message = new StoredMessage(MessageNumbers.next(false), id, now, each.message());
         store(new OutboxEntry.Stored(message, actor.courier(id), null), internal);
       }

@@ -19,14 +19,13 @@ record SqlValues<I>(WorkflowRef<I, ?> self) {
     };
   }
 
-  /// {@return a message from SQL, with an input as Java would have written it}
+  /// {@return a message from SQL, with a value as Java would have written it}
   ///
   /// @throws UnreadableStateException if the classes cannot read its value
   /// @throws IllegalArgumentException if the type does not take its value
   Command checked(Command message) {
     if (message instanceof Command.Launch(Encoded input, Optional<Recipient> starter)) {
-      return new Command.Launch(
-          self.encodedInput(self.codecs().read(self.type().input(), input)), starter);
+      return new Command.Launch(self.encodedInput(read(self.type().input(), input)), starter);
     }
     var deliver = (Command.Deliver) message;
     Class<?> declared =
@@ -37,7 +36,20 @@ record SqlValues<I>(WorkflowRef<I, ?> self) {
                     new IllegalArgumentException(
                         "The workflow %s receives no %s. Name the class in withMessages"
                             .formatted(self, PlainText.of(deliver.messageClass()))));
-    Object _ = self.codecs().read(ValueType.of(declared), deliver.message());
-    return deliver;
+    return new Command.Deliver(
+        deliver.id(), deliver.messageClass(), complete(ValueType.of(declared), deliver.message()));
+  }
+
+  /// The journal needs the omitted fields. The space stays, because a fork may get the message.
+  private <T> Encoded complete(ValueType<T> type, Encoded value) {
+    Encoded whole = self.codecs().write(type, read(type, value));
+    return new Encoded(whole.type(), " " + whole.json());
+  }
+
+  private <T> T read(ValueType<T> type, Encoded value) {
+    return self.codecs()
+        .storage()
+        .codec(self.codecs().owner(), value.type(), type)
+        .readStrictly(value.json());
   }
 }

@@ -116,7 +116,7 @@ public final class WorkflowActor {
     try {
       checked = new SqlValues<>(self).checked(message);
     } catch (UnreadableStateException | IllegalArgumentException unreadable) {
-      BehaviourContext.of(ctx).reject(unreadable, false);
+      BehaviourContext.of(ctx).reject(unreadable, true);
       return;
     }
     // A retry of a refused start could only succeed after the deletion, and would run it again.
@@ -127,7 +127,11 @@ public final class WorkflowActor {
             refusalIn(action)
                 .ifPresentOrElse(
                     why -> BehaviourContext.of(ctx).reject(new IllegalStateException(why), isFinal),
-                    () -> run(action)));
+                    () -> {
+                      if (!(action instanceof Action.Reply<?>)) {
+                        run(action);
+                      }
+                    }));
   }
 
   private static Optional<String> refusalIn(Action action) {

@@ -36,7 +36,7 @@ class ChannelsTest {
   private static final ActorId STUCK = new ActorId("t", "0");
 
   private Channels.Budget budget = new Channels.Budget(3, 16, 1_000, new AtomicLong());
-  private Channels channels = new Channels(budget, (_, _) -> {});
+  private Channels channels = new Channels(budget, (_, _) -> {}, _ -> false);
   private final NavigableMap<Long, StoredMessage> store = new TreeMap<>();
   private final Set<Channel> known = new LinkedHashSet<>();
   private final Map<ActorId, List<String>> sent = new HashMap<>();
@@ -82,7 +82,7 @@ class ChannelsTest {
   @Tag("DU-39")
   void stuckReceiverThatHasExceededBudgetHoldsBackNoOther() {
     budget = new Channels.Budget(1_000, 20_000, 500, new AtomicLong());
-    channels = new Channels(budget, (_, _) -> {});
+    channels = new Channels(budget, (_, _) -> {}, _ -> false);
     IntStream.range(0, 900).forEach(_ -> send(STUCK));
     ActorId free = new ActorId("t", "free");
     IntStream.range(0, 100).forEach(_ -> send(free));
