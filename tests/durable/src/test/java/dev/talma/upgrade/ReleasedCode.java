@@ -26,35 +26,44 @@ import javax.tools.ToolProvider;
 /// versions of the libraries, and kept in `target`.
 public final class ReleasedCode {
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = "a6cd283ad39f068ea510dd25eef4b1351fc13617";
+  static final String COMMIT = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow");
   private static final Path ROOT = Path.of("../..");
-  private static final Path FOLDER = Path.of("target", "released-" + COMMIT).toAbsolutePath();
 
   /// The folder with the classes and resources of the release.
-  static final Path CLASSES = FOLDER.resolve("classes");
+  static final Path CLASSES = classesOf(COMMIT);
 
   private ReleasedCode() {}
+
+  private static Path classesOf(String commit) {
+    return Path.of("target", "released-" + commit, "classes").toAbsolutePath();
+  }
 
   /// {@return a class path with the release, the tests and the libraries} Skips the test if the
   /// checkout lacks the commit.
   ///
   /// @param work an empty folder for the sources
   public static String classPath(Path work) throws IOException {
+    return classPath(COMMIT, work);
+  }
+
+  /// As [#classPath(Path)], for any release.
+  static String classPath(String commit, Path work) throws IOException {
     List<String> libraries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(ReleasedCode::isLibrary)
             .toList();
     String path = String.join(File.pathSeparator, libraries);
-    if (!Files.exists(CLASSES)) {
+    if (!Files.exists(classesOf(commit))) {
       assumeTrue(
-          hasCommit(),
+          hasCommit(commit),
           "this checkout has no git history with the last release. In a shallow clone, run `git fetch --unshallow`");
-      compile(path, work);
+      compile(commit, path, work);
     }
-    return String.join(File.pathSeparator, CLASSES.toString(), locationOf(Jobs.class), path);
+    return String.join(
+        File.pathSeparator, classesOf(commit).toString(), locationOf(Jobs.class), path);
   }
 
   /// {@return the folder or jar from which a class was loaded}
@@ -78,23 +87,25 @@ public final class ReleasedCode {
     }
   }
 
-  private static boolean hasCommit() {
+  private static boolean hasCommit(String commit) {
     try {
-      git(List.of("cat-file", "-e", COMMIT));
+      git(List.of("cat-file", "-e", commit));
       return true;
     } catch (IOException _) {
       return false;
     }
   }
 
-  /// The folder [#CLASSES] appears only when it is complete.
-  private static void compile(String libraries, Path work) throws IOException {
+  /// The folder of the classes appears only when it is complete.
+  private static void compile(String commit, String libraries, Path work) throws IOException {
+    Path target = classesOf(commit);
     Path archive = work.resolve("sources.zip");
-    List<String> export = new ArrayList<>(List.of("archive", "--output=" + archive, COMMIT));
+    List<String> export = new ArrayList<>(List.of("archive", "--output=" + archive, commit));
     MODULES.forEach(module -> export.add("modules/" + module + "/src/main"));
     git(export);
 
-    Path classes = Files.createTempDirectory(Files.createDirectories(FOLDER), "incomplete");
+    Path classes =
+        Files.createTempDirectory(Files.createDirectories(target.getParent()), "incomplete");
     copyScaleCube(classes);
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn"));
     arguments.addAll(List.of("-cp", classes + File.pathSeparator + libraries));
@@ -116,9 +127,9 @@ public final class ReleasedCode {
             .run(null, null, errors, arguments.toArray(String[]::new));
     assertEquals(0, exitCode, () -> "The release does not compile:\n" + errors.toString(UTF_8));
     try {
-      Files.move(classes, CLASSES, ATOMIC_MOVE);
+      Files.move(classes, target, ATOMIC_MOVE);
     } catch (IOException failure) {
-      if (!Files.exists(CLASSES)) { // otherwise, a test in another process was faster
+      if (!Files.exists(target)) { // otherwise, a test in another process was faster
         throw failure;
       }
     }

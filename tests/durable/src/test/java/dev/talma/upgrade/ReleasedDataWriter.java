@@ -86,6 +86,7 @@ final class ReleasedDataWriter {
 
   private static void write(Supplier<Store> stores, DataSource source, Path database)
       throws IOException, SQLException {
+    Shelves.write(stores.get(), source);
     OpenWork work = new OpenWork();
     work.writeAndClose(stores.get(), source);
 

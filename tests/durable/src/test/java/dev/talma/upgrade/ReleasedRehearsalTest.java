@@ -22,7 +22,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
   }
 
   @Test
-  void oldTablesAreReadAndStayAsTheyAre() throws SQLException {
+  void oldTablesAreReadAndStayAsTheyAre() throws IOException, SQLException {
     List<Object> attempts = new CopyOnWriteArrayList<>();
     var jobs = new Jobs(attempt -> String.valueOf(attempts.add(attempt)));
     var orders = new Orders(attempt -> String.valueOf(attempts.add(attempt)));
@@ -34,6 +34,8 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 source,
                 Wallet.TYPE,
                 Wallet.GUEST,
+                Shelves.TYPE,
+                Shelves.RESTOCK.actors(),
                 jobs.type.actors(),
                 jobs.limited.actors(),
                 jobs.closed.actors(),
@@ -46,7 +48,12 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 parcels.log.actors())
             .run();
 
-    assertEquals(List.of(), report.findings());
+    // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
+    assertEquals(
+        since(4).contains(released)
+            ? List.of("job: ended workflows", "order: ended workflows")
+            : List.of(),
+        report.findings().stream().map(it -> it.type() + ": " + it.kind()).toList());
     assertTrue(
         report.checked().keySet().containsAll(Set.of("states", "reminders", "messages", "replies")),
         report::toString);
