@@ -107,6 +107,7 @@ public final class KafkaProbe {
     var open = new CountDownLatch(RECORDS);
     try (var _ =
         Feed.<Long>start(
+            system,
             settings,
             topic,
             value -> Long.valueOf(new String(value, UTF_8)),

@@ -4,6 +4,8 @@ import dev.talma.TalmaException;
 import dev.talma.spi.PlainText;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -48,7 +50,18 @@ public final class TalmaCli {
   ///
   /// @param args the command line
   public static void main(String[] args) {
-    System.exit(commandLine().execute(args));
+    CommandLine command = commandLine();
+    // Without a locale, Java would print a question mark for each other character.
+    if (System.out.charset().equals(StandardCharsets.US_ASCII)) {
+      command.setOut(new PrintWriter(System.out, true, StandardCharsets.UTF_8));
+      command.setErr(new PrintWriter(System.err, true, StandardCharsets.UTF_8));
+    }
+    try {
+      System.exit(command.execute(TypedArguments.of(args, Path.of("/proc/self/cmdline"))));
+    } catch (CommandFailure unreadable) {
+      say(command, String.valueOf(unreadable.getMessage()));
+      System.exit(unreadable.exitCode);
+    }
   }
 
   static CommandLine commandLine() {

@@ -209,6 +209,11 @@ public final class JsonTranslator implements Translator {
   }
 
   @Override
+  public Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
+    return states().snapshot(state, isLoaded, listener);
+  }
+
+  @Override
   public Object copyMessage(Object message) {
     return json.messages().copy(message);
   }

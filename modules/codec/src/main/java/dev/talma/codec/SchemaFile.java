@@ -53,7 +53,9 @@ public final class SchemaFile {
 
   private static void check(Path file, List<ActorType<?>> types, boolean withNodes) {
     try {
-      KnownSchemas known = new KnownSchemas(Files.exists(file) ? Files.readString(file) : "{}");
+      KnownSchemas known =
+          new KnownSchemas(
+              Files.exists(file) ? Files.readString(file).replaceFirst("^\\uFEFF", "") : "{}");
       List<String> problems = new ArrayList<>();
       types.forEach(type -> known.add(type, withNodes).ifPresent(problems::add));
       if (!problems.isEmpty()) {

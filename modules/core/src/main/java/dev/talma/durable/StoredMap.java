@@ -15,7 +15,8 @@ import java.util.SequencedMap;
 ///
 /// *Values* follow the rules for states, and have up to 1 Mi characters of JSON. If the actor
 /// changes a value in place that it has read or put, the step stores that change. This holds until
-/// the actor takes its next message. From then on, the object is only a copy.
+/// the row is replaced or removed. Talma watches only a few arrays, beans, sorted collections and
+/// collections of the program beyond their message, and logs a warning when it has too many.
 ///
 /// *Threading*: only the actor.
 ///
@@ -46,7 +47,7 @@ public interface StoredMap<V> {
   /// @param key the key
   void remove(String key);
 
-  /// Removes all entries, without reading them.
+  /// Removes all entries, and reads at most one. For an empty map, this is no change.
   void clear();
 
   /// {@return a page of the entries, in the order of the keys} It cannot be modified. Only the last

@@ -81,6 +81,12 @@ public interface Translator {
 
     /// {@return a snapshot with the same copy, and a new state with the content of that copy}
     Snapshot restored();
+
+    /// {@return whether each change in place runs the listener of this snapshot} Otherwise only
+    /// [#hasChanged()] finds a change. False by default.
+    default boolean reportsChanges() {
+      return false;
+    }
   }
 
   /// {@return the first snapshot of an actor's state; empty if no state of the type can change in
@@ -90,6 +96,17 @@ public interface Translator {
   /// @param isLoaded whether the state comes from [#loadState(String)]. Then it becomes the copy
   default Optional<Snapshot> snapshot(Object state, boolean isLoaded) {
     return Optional.empty();
+  }
+
+  /// {@return as [#snapshot(Object, boolean)], with a state that may [report its
+  /// changes][Snapshot#reportsChanges()]} By default, it reports none.
+  ///
+  /// @param state the state
+  /// @param isLoaded whether the state comes from [#loadState(String)]
+  /// @param listener runs in the thread that changes the state. The changeable parts keep it
+  ///   reachable. Give the same listener for the next snapshot of the state
+  default Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
+    return snapshot(state, isLoaded);
   }
 
   /// {@return a message that later changes in place do not reach} By default, the message itself.

@@ -225,6 +225,13 @@ public final class SystemStorage implements Storage {
 
   void startDueActors(ActorType<?> type) {
     durable.jobs.add(type);
+    if (system.extension().map(node -> node.runs(type)).orElse(true)) {
+      durable.sql.publish(type, system.companions.of(type));
+    }
+  }
+
+  void awaitSqlCalls() {
+    durable.sql.await();
   }
 
   void ownersChanged() {

@@ -72,6 +72,10 @@ final class TypedActors {
     }
     begun = true;
     types.values().forEach(this::startThoseWithWork);
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null && types.values().stream().anyMatch(it -> !it.sqlCalls().isEmpty())) {
+      storage.awaitSqlCalls();
+    }
   }
 
   /// See [dev.talma.remote.Gateway#runNoNamedActors()].

@@ -33,6 +33,13 @@ public interface Extension {
     return true;
   }
 
+  /// {@return whether this node has the role that the actors of a type need}
+  ///
+  /// @param type the type
+  default boolean runs(ActorType<?> type) {
+    return true;
+  }
+
   /// {@return an object that stays the same as long as no named actor moves; empty while actors
   /// move, or while a member cannot be reached}
   default Optional<Object> settledPlacement() {

@@ -34,6 +34,8 @@ final class AgedData {
         'FAILING', 1, 0, gone, 'error' from names;
       insert into talma_row select 'account', name, 'items', 'a', '1'::json from names union all
         select 'account', 'large', 'items', name, '1' from names;
+      insert into talma_row select 'account', 'large', 'items', name || '-' || copy, '1'
+        from names, generate_series(1, 4) as copy order by md5(name || copy);
       insert into talma_index select 'account', name, 'status', 'closed' from names;
       insert into talma_indexed select 'account', name, 'status', 1 from names;
       with head as (select value from talma_mark where kind = 'head' and type = 'account'),

@@ -87,7 +87,16 @@ class AgedStoreTest {
     Sql.run(source, "analyze");
     source.setOptions("-c jit_above_cost=0");
     try (Store store = Stores.postgres(source)) {
-      measure("after a start", new EachCall(store, source), source, costs);
+      EachCall calls = new EachCall(store, source);
+      measure("after a start", calls, source, costs);
+      Sql.run(
+          source,
+          "insert into talma_inbox (type, name, sent, message) select 'account', case when n <= %d then 'large' else 'late' end, now(), '1' from generate_series(1, %d) as n"
+              .formatted(4 * names, 5 * names));
+      Sql.run(source, "analyze talma_inbox; select pg_stat_statements_reset()");
+      calls.readBacklog();
+      calls.callFromSql();
+      collect("with a backlog", source, costs);
     }
     source.setOptions("");
     return costs;
@@ -106,23 +115,28 @@ class AgedStoreTest {
     for (int group : List.of(1, 20)) {
       Sql.run(source, "select pg_stat_statements_reset()");
       calls.run(++round, group);
-      String own =
-          " from pg_stat_statements as s where query like '%talma\\_%' and query not like '%pg\\_%'";
-      String buffers = "(shared_blks_hit + shared_blks_read)::float / calls";
-      for (String row : Sql.run(source, "select " + buffers + " || ' ' || query" + own)) {
-        String[] parts =
-            row.replace(source.getCurrentSchema().split(",", 2)[0] + ".", "").split(" ", 2);
-        String key = "%s, in groups of %d: %s".formatted(situation, group, shortened(parts[1]));
-        costs.merge(key, Double.valueOf(parts[0]), Math::max);
-      }
-      // PostgreSQL has this column from version 15 on
-      assertEquals(
-          List.of(),
-          Sql.run(
-              source,
-              "select query"
-                  + own
-                  + " and to_jsonb(s) ->> 'jit_functions' <> '0' and query not like 'insert%inbox%'"));
+      collect(situation + ", in groups of " + group, source, costs);
     }
+  }
+
+  private static void collect(
+      String situation, PGSimpleDataSource source, Map<String, Double> costs) throws SQLException {
+    String own =
+        " from pg_stat_statements as s where query like '%talma\\_%' and query not like '%pg\\_%'";
+    String buffers = "(shared_blks_hit + shared_blks_read)::float / calls";
+    for (String row : Sql.run(source, "select " + buffers + " || ' ' || query" + own)) {
+      String[] parts =
+          row.replace(source.getCurrentSchema().split(",", 2)[0] + ".", "").split(" ", 2);
+      String key = situation + ": " + shortened(parts[1]);
+      costs.merge(key, Double.valueOf(parts[0]), Math::max);
+    }
+    // PostgreSQL has this column from version 15 on
+    assertEquals(
+        List.of(),
+        Sql.run(
+            source,
+            "select query"
+                + own
+                + " and to_jsonb(s) ->> 'jit_functions' <> '0' and query not like 'insert%inbox%'"));
   }
 }

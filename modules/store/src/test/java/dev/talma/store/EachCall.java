@@ -33,6 +33,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ import javax.sql.DataSource;
 final class EachCall implements References {
   private static final Instant OLD = NOW.minus(Duration.ofDays(40));
   private static final int PAGE = 10;
+  private static final Rows<Integer> FEW = Rows.of("few", Integer.class);
   private static final Rows<Integer> ITEMS = Rows.of("items", Integer.class);
   static final ActorType<String> TYPE =
       ActorType.of(
@@ -60,7 +62,8 @@ final class EachCall implements References {
               () -> Actor.<String, Integer>stateful(() -> 0, (n, _, _) -> n))
           .withState(Integer.class)
           .durable()
-          .withRows(ITEMS);
+          .withRows(ITEMS)
+          .withRows(FEW);
 
   private final Set<String> uncalled = new TreeSet<>();
   private final DataSource source;
@@ -280,6 +283,45 @@ final class EachCall implements References {
     var _ = rows.page(large, Optional.of("n0001005"), PAGE);
     var _ = admin.rows(large, PAGE);
     update(List.of(large.actor()), put, it -> it);
+    List<ActorId> uneven =
+        Stream.concat(actors.stream().skip(1), Stream.of(large.actor())).toList();
+    update(uneven, new RowStore.Update("items", false, Map.of(), Set.of("a")), it -> it);
+    update(uneven, new RowStore.Update("few", false, put.put(), Set.of()), it -> it);
+    update(uneven, new RowStore.Update("few", true, Map.of(), Set.of()), it -> it);
+    for (ActorId actor : List.of(actors.getFirst(), large.actor())) {
+      var _ = rows.page(new RowStore.Key(actor, "items", ""), Optional.empty(), PAGE);
+      var _ = rows.page(new RowStore.Key(actor, "few", ""), Optional.empty(), PAGE);
+      var _ = admin.hasData(actor);
+    }
+  }
+
+  /// Reads the inbox while one actor has nearly all of it.
+  void readBacklog() {
+    var _ = inbox.messages(new ActorId("account", "large"), PAGE);
+    var _ = inbox.messages(new ActorId("account", "late"), PAGE);
+    var _ = inbox.messages(new ActorId("account", "none"), PAGE);
+  }
+
+  /// Uses the functions and the views. The calls are rolled back.
+  void callFromSql() throws SQLException {
+    String statements =
+        """
+        insert into talma_call select 'flow', k, 'Go', '', '', false, '{"root": {"is": "any"}}', '' from unnest('{send,start,deliver}'::text[]) as k on conflict do nothing
+        begin; select talma_send('flow', 'a', 'Go', '1', 'id'), talma_start('flow', 'a'), talma_deliver('flow', 'a', 'id', 'Go'); rollback
+        select * from talma_examples
+        select * from talma_workflows where type = 'flow' and name = 'n0000007'
+        select * from talma_workflows where type = 'flow' and name in ('n0000007', 'n0000008')
+        select * from talma_workflows where type = 'flow' and phase in ('STUCK', 'FAILED')
+        select * from talma_workflows where type = 'flow' and name > 'n0001000' order by name limit 10
+        select * from (values ('n0000007'), ('n0000008')) as o(id) join talma_workflows on type = 'flow' and name = id
+        select * from (values ('n0000007'), ('n0000008')) as o(id) left join talma_workflows on type = 'flow' and name = id""";
+    try (Connection connection = source.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("set jit = off");
+      for (String each : statements.lines().toList()) {
+        statement.execute(each);
+      }
+    }
   }
 
   private void update(List<ActorId> actors, RowStore.Update update, UnaryOperator<Draft> more) {

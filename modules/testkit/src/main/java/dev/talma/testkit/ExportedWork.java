@@ -16,6 +16,7 @@ import dev.talma.durable.StoredTimer;
 import dev.talma.durable.Translator;
 import dev.talma.spi.PlainText;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,8 +53,9 @@ public final class ExportedWork {
   /// @throws IllegalArgumentException if the file is no export
   public static ExportedWork read(Path file) {
     var fields = new Properties();
-    try (var reader = Files.newBufferedReader(file)) {
-      fields.load(reader);
+    try {
+      // An editor may have put a byte order mark in front.
+      fields.load(new StringReader(Files.readString(file).replaceFirst("^\\uFEFF", "")));
     } catch (IOException e) {
       throw new UncheckedIOException("Cannot read the export " + file.toAbsolutePath(), e);
     }

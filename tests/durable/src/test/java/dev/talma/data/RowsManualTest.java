@@ -48,15 +48,26 @@ class RowsManualTest {
   }
 
   static Stock intoRows(Stock stock, Context<?> ctx) {
+    if (stock.items().isEmpty()) {
+      return stock;
+    }
     stock.items().forEach(ctx.rows(ITEMS)::put);
-    return new Stock(Map.of());
+    var moved = new Stock(Map.of());
+    ctx.save(moved);
+    return moved;
   }
 
   static Stock outOfRows(Stock stock, Context<?> ctx) {
+    var rows = ctx.rows(ITEMS).after("", Integer.MAX_VALUE);
+    if (rows.isEmpty()) {
+      return stock;
+    }
     var items = new HashMap<>(stock.items());
-    items.putAll(ctx.rows(ITEMS).after("", Integer.MAX_VALUE));
+    items.putAll(rows);
     ctx.rows(ITEMS).clear();
-    return new Stock(items);
+    var moved = new Stock(items);
+    ctx.save(moved);
+    return moved;
   }
 
   private static Stock before(Stock stock, Add add, Context<Add> ctx) {

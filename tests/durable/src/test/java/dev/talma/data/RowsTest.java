@@ -8,16 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.Rows;
 import dev.talma.durable.StoredMap;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -135,6 +141,73 @@ class RowsTest extends Shop {
             });
     assertFails("The key \"a\" of the rows \"notes\"", () -> ask(name, tooLarge));
     assertRows(name, "{} {a=[after the put, after a commit]}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"loop", "handler"})
+  @Tag("DA-25")
+  void keptValueBelongsToItsRowUntilThatIsReplaced(String name) {
+    List<List<String>> kept = new ArrayList<>();
+    for (String key : List.of("a", "b", "c")) {
+      change(
+          name,
+          ctx -> {
+            kept.add(new ArrayList<>());
+            ctx.rows(NOTES).put("own " + key, kept.getLast());
+            ctx.rows(NOTES).put("read " + key, List.of());
+            kept.add(ctx.rows(NOTES).get("read " + key).orElseThrow());
+          });
+    }
+    change(name, _ -> kept.forEach(it -> it.add("1")));
+    for (String kind : List.of("own", "read")) {
+      change(
+          name,
+          ctx -> {
+            ctx.rows(NOTES).get(kind + " a").orElseThrow().add("2");
+            ctx.rows(NOTES).put(kind + " b", List.of());
+            ctx.rows(NOTES).remove(kind + " c");
+          });
+    }
+    change(name, _ -> kept.forEach(it -> it.add("3")));
+    assertRows(name, "{} {own a=[1, 2, 3], own b=[], read a=[1, 2, 3], read b=[]}");
+  }
+
+  @Test
+  @Tag("DA-25")
+  void anyNumberOfReadValuesIsWatchedAndTooManyOthersAreReported() {
+    List<List<String>> kept = new ArrayList<>();
+    try (var log = new LoggedErrors(Level.WARN)) {
+      change(
+          "s",
+          ctx -> IntStream.range(0, 500).forEach(i -> ctx.rows(NOTES).put("k" + i, List.of())));
+      change("s", ctx -> kept.addAll(ctx.rows(NOTES).after("", 500).values()));
+      change("s", _ -> kept.forEach(it -> it.add("x")));
+      crash();
+      assertEquals(
+          "[[x]]",
+          ask("s", shelf.show(ctx -> Set.copyOf(ctx.rows(NOTES).after("", 500).values()))));
+      assertFalse(log.messages().toString().contains("no longer watches"));
+
+      change(
+          "s",
+          ctx ->
+              IntStream.range(0, 500)
+                  .forEach(i -> ctx.rows(NOTES).put("k" + i, new ArrayList<>())));
+      Await.until("the warning", () -> log.messages().toString().contains("no longer watches"));
+    }
+  }
+
+  @Test
+  @Tag("DA-25")
+  void valueThatTheProgramHasDroppedIsNotHeldWithinItsMessage() {
+    change(
+        "s",
+        ctx -> {
+          ctx.rows(NOTES).put("a", List.of("x"));
+          var read = new WeakReference<>(ctx.rows(NOTES).after("", 1).get("a"));
+          System.gc();
+          assertTrue(read.refersTo(null));
+        });
   }
 
   @Test

@@ -11,9 +11,9 @@ import ch.qos.logback.classic.Level;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
+import dev.talma.Backoff;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Retries;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.store.MemoryStore;
@@ -23,6 +23,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.TestSystem;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -146,9 +147,10 @@ class SendTest extends OnPostgres {
             Map.entry("'account', 'ada', 'Deposit', null", "the JSON is null"),
             Map.entry("'account', 'ada', 'Deposit', '[]'", "must be an object"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cent\": 1}'", "Its fields are: cents"),
-            Map.entry("'account', 'ada', 'Deposit', '{\"cents\": \"1\"}'", "a whole number"),
+            Map.entry("'account', 'ada', 'Deposit', '{\"cents\": \"1,000\"}'", "a whole number"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": 1.5}'", "a whole number"),
-            Map.entry("'account', 'ada', 'Deposit', '{\"cents\": 1.0}'", "no decimal point"),
+            Map.entry(
+                "'account', 'ada', 'Deposit', '{\"cents\": 1, \"Cents\": 2}'", "two spellings"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": 1e19}'", "a whole number"),
             Map.entry("'account', 'ada', 'Deposit', '{\"cents\": null}'", "a whole number"),
             Map.entry("'account', 'ada', 'Switch', '\"MELT\"'", "one of [\"FREEZE\", \"THAW\"]"),
@@ -171,8 +173,9 @@ class SendTest extends OnPostgres {
 
   @Test
   @Tag("SQ-4")
-  void messageThatOnlyJavaRefusesIsParked() throws SQLException {
-    start(LOOP);
+  void messageThatOnlyJavaRefusesIsParkedWithoutARetry() throws SQLException {
+    Duration day = Duration.ofDays(1);
+    start(LOOP.withRetries(new Retries(2, Backoff.between(day, day))));
     sql(deposit("loop", "ada", -1) + "; " + deposit("loop", "ada", 2));
     awaitHistory(system, LOOP, "ada", "+2");
     String error = system.parkedWork().list(10).getFirst().error();
@@ -263,31 +266,32 @@ class SendTest extends OnPostgres {
       double size, float weight, Map<Integer, String> names, Set<String> tags, List<byte[]> data) {}
 
   @Test
-  void valueArrivesAsGivenOrIsParked() throws SQLException {
+  void valueArrivesAsGivenOrIsRefused() throws SQLException {
     var arrived = new CopyOnWriteArrayList<Sample>();
     start(
         ActorType.of("lab", Sample.class, () -> (mailbox, _) -> mailbox.forEach(arrived::add))
             .withState(Integer.class)
             .durable()
-            .withRetries(new Retries(1, Retries.standard().backoff()))
             .withSqlMessages(Sample.class));
     String send =
         """
         select talma_send('lab', 'a', 'Sample', '{"size": 1, "weight": 1, "names": {}, "tags": ["a", "a"], "data": []}'::jsonb || %s)""";
-    sql(send.formatted("'{\"size\": 1e400}'"));
-    sql(send.formatted("'{\"weight\": -1e400}'"));
-    sql(send.formatted("'{\"names\": {\"1\": \"a\", \"01\": \"b\"}}'"));
-    sql(send.formatted("'{\"names\": [[1, \"a\"], [1, \"b\"]]}'"));
+    assertRefused(source, send.formatted("'{\"size\": 1e400}'"), "a double can hold");
+    assertRefused(source, send.formatted("'{\"weight\": -1e400}'"), "a float can hold");
+    assertRefused(
+        source,
+        send.formatted("'{\"names\": {\"1\": \"a\", \"01\": \"b\"}}'"),
+        "only 1 of 2 keys differ");
+    assertRefused(
+        source,
+        send.formatted("'{\"names\": [[1, \"a\"], [1, \"b\"]]}'"),
+        "only 1 of 2 keys differ");
     sql(
         send.formatted(
             "jsonb_build_object('data', array[encode(repeat('x', 200)::bytea, 'base64')])"));
     Await.until("a sample arrives", PATIENCE, () -> !arrived.isEmpty());
     assertEquals("x".repeat(200), new String(arrived.getFirst().data().getFirst(), UTF_8));
-    List<ParkedWork.Item> parked = system.parkedWork().list(10);
-    assertEquals(4, parked.size());
-    for (String cause : List.of("is no double", "is no float", "only 1 of 2 keys differ")) {
-      assertTrue(parked.stream().anyMatch(it -> it.error().contains(cause)), cause);
-    }
+    assertEquals(0, system.parkedWork().count());
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.talma.sql.Shop.Receipt;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowType;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -109,12 +110,14 @@ class WorkflowCallsTest extends OnPostgres {
   }
 
   @Test
-  void inputWhoseKeysMergeIsParked() throws SQLException {
+  void inputWhoseKeysMergeIsRefused() {
     start(
         impatient(
             WorkflowType.of("seats", Seats.class, String.class, (_, _) -> "").withSqlStart()));
-    sql("select talma_start('seats', 'a', '{\"guests\": {\"1\": \"ada\", \"01\": \"bob\"}}')");
-    awaitParked(1, "only 1 of 2 keys differ");
+    assertRefused(
+        source,
+        "select talma_start('seats', 'a', '{\"guests\": {\"1\": \"ada\", \"01\": \"bob\"}}')",
+        "only 1 of 2 keys differ");
   }
 
   record Seats(Map<Integer, String> guests) {}
@@ -199,6 +202,24 @@ class WorkflowCallsTest extends OnPostgres {
     assertEquals(
         List.of("a"), sql(caller(), "select name from talma_workflows where detail ~ 'rejected'"));
     assertEquals(List.of("a"), sql("select name from talma_workflows"));
+
+    // A function of the caller gets no hidden row, however cheap it says that it is.
+    try (Connection curious = as("caller_" + source.getCurrentSchema()).getConnection()) {
+      sql(
+          curious,
+          """
+          create function pg_temp.sees(text) returns boolean language plpgsql immutable cost 1e-45 as $$
+          begin if $1 in ('secret', 's', 'DONE', '"x"') then raise 'saw %', $1; end if; return true; end $$;
+          set enable_nestloop = off""");
+      for (String cost : List.of("0.0025", "0")) {
+        sql(curious, "set cpu_operator_cost = " + cost);
+        for (String column : List.of("type", "name", "phase", "result::text")) {
+          assertEquals(
+              List.of("a"),
+              sql(curious, "select name from talma_workflows where pg_temp.sees(" + column + ")"));
+        }
+      }
+    }
   }
 
   @Test

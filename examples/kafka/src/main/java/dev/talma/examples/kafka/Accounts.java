@@ -63,6 +63,7 @@ final class Accounts {
   /// @param settings those of Kafka's clients
   static Feed<Long> feed(ActorSystem system, Map<String, Object> settings, String topic) {
     return Feed.start(
+        system,
         settings,
         topic,
         value -> Long.valueOf(new String(value, UTF_8)),

@@ -46,7 +46,7 @@ final class Node {
                           .withTiming(Timing.local())
                           .withPostgres(database)
                           .withSystem(s -> s.withStore(Stores.postgres(database)))
-                          .withTypes(Accounts.ACCOUNT, balances.actors()));
+                          .withTypes(Accounts.ACCOUNT, Feed.POSITIONS, balances.actors()));
           var _ = Accounts.feed(node, kafka, "deposits")) {
         byte[] _ = System.in.readAllBytes();
       }

@@ -15,6 +15,9 @@ public record Offsets(Map<String, Long> last) {
   /// The offsets of a new actor.
   public static final Offsets NONE = new Offsets(Map.of());
 
+  /// Begins the text of a refusal, which the feed also recognizes from another node.
+  static final String GAP = "The actor lacks records that it has confirmed";
+
   /// Copies the map.
   public Offsets {
     last = Map.copyOf(last);
@@ -24,8 +27,13 @@ public record Offsets(Map<String, Long> last) {
   ///
   /// @param batch the records
   /// @param <T> the type of the values
+  /// @throws IllegalStateException if the actor has lost earlier records, as by a restore
   public <T> List<T> unseen(Batch<T> batch) {
     long seen = last.getOrDefault(batch.partition(), -1L);
+    if (seen >= 0 && seen < batch.previous()) { // a deleted state has no offset, and no gap
+      throw new IllegalStateException(
+          "%s: it is at offset %d, and was at %d".formatted(GAP, seen, batch.previous()));
+    }
     return batch.items().stream().filter(it -> it.offset() > seen).map(Batch.Item::value).toList();
   }
 

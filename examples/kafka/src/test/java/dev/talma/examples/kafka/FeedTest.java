@@ -3,6 +3,7 @@ package dev.talma.examples.kafka;
 import static dev.talma.examples.kafka.Accounts.ACCOUNT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
@@ -22,6 +23,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -204,6 +207,92 @@ class FeedTest {
       send("again", 0, "ada", "8", "16");
       awaitCents(system, "ada", 31);
       assertEquals(2, show(system, "ada").offsets().last().size());
+    }
+  }
+
+  private static void awaitGap(Feed<?> feed, String advice) {
+    Await.until("the feed stops", PATIENCE, () -> feed.gap().isPresent());
+    assertTrue(feed.gap().orElseThrow().contains(advice), feed.gap()::toString);
+  }
+
+  /// Resets the group that has the name of its topic.
+  private static void reset(String topic, long offset) throws Exception {
+    var id =
+        broker.admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).topicId();
+    broker
+        .admin()
+        .alterConsumerGroupOffsets(
+            topic + "-" + id, Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(offset)))
+        .all()
+        .get();
+  }
+
+  @Test
+  void restoredStoreStopsTheFeedUntilAResetButAnErasureDoesNot() throws Exception {
+    broker.create("lost", 1);
+    send("lost", 0, "ada", "1");
+    try (var system = system();
+        var _ = Accounts.feed(system, settings("lost"), "lost")) {
+      awaitCents(system, "ada", 1);
+      assertTrue(system.erase(ACCOUNT, "ada"));
+      send("lost", 0, "ada", "2");
+      awaitCents(system, "ada", 2);
+    }
+    send("lost", 0, "ada", "4");
+    try (var restored = system()) {
+      try (var feed = Accounts.feed(restored, settings("lost"), "lost")) {
+        awaitGap(feed, "after a restore");
+      }
+      reset("lost", 0);
+      try (var _ = Accounts.feed(restored, settings("lost"), "lost")) {
+        awaitCents(restored, "ada", 7);
+      }
+    }
+  }
+
+  @Test
+  void actorRefusesABatchAfterRecordsThatItHasLost() {
+    var batch = new Batch<>("t/0", List.of(new Batch.Item<>(9, 1L)), 5);
+    assertThrows(IllegalStateException.class, () -> new Offsets(Map.of("t/0", 4L)).unseen(batch));
+    assertEquals(List.of(1L), new Offsets(Map.of("t/0", 5L)).unseen(batch));
+  }
+
+  @Test
+  void settingDecidesOnlyWhereANewFeedBegins() throws Exception {
+    Map<String, Object> latest = new HashMap<>(settings("late"));
+    latest.put("auto.offset.reset", "latest");
+    broker.create("late", 1);
+    send("late", 0, "ada", "1");
+    try (var system = system()) {
+      try (var _ = Accounts.feed(system, latest, "late")) {
+        Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(0, 1L), committed("late", "late")));
+      }
+      broker.admin().createPartitions(Map.of("late", NewPartitions.increaseTo(2))).all().get();
+      send("late", 1, "ada", "2");
+      try (var _ = Accounts.feed(system, latest, "late")) {
+        awaitCents(system, "ada", 2);
+      }
+
+      send("late", 0, "ada", "4", "8");
+      broker
+          .admin()
+          .deleteRecords(Map.of(new TopicPartition("late", 0), RecordsToDelete.beforeOffset(2)))
+          .all()
+          .get();
+      try (var feed = Accounts.feed(system, latest, "late")) {
+        awaitGap(feed, "no longer has the records");
+      }
+      reset("late", 2);
+      try (var _ = Accounts.feed(system, latest, "late")) {
+        awaitCents(system, "ada", 10);
+      }
+
+      broker.admin().deleteTopics(List.of("late")).all().get();
+      broker.create("late", 1);
+      send("late", 0, "ada", "16");
+      try (var _ = Accounts.feed(system, latest, "late")) {
+        awaitCents(system, "ada", 26);
+      }
     }
   }
 

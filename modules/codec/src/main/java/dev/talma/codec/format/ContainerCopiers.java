@@ -73,6 +73,13 @@ final class ContainerCopiers {
     return isCopied;
   }
 
+  private static Object finished(Object container, Object copy, Copier.Pass pass) {
+    if (!isImmutable(container)) {
+      pass.meets(container);
+    }
+    return pass.made(copy);
+  }
+
   record OfCollection(Copier element) implements Copier {
     @Override
     public boolean canChange() {
@@ -96,7 +103,7 @@ final class ContainerCopiers {
             default -> new ArrayList<>(elements.length);
           };
       copy.addAll(Arrays.asList(elements));
-      return copy;
+      return finished(all, copy, pass);
     }
 
     @Override
@@ -142,7 +149,7 @@ final class ContainerCopiers {
       for (int i = 0; i < keys.length; i++) {
         copy.put(keys[i], values[i]);
       }
-      return copy;
+      return finished(all, copy, pass);
     }
 
     @Override
@@ -172,6 +179,7 @@ final class ContainerCopiers {
 
     @Override
     public Object copyParts(Object value, @Nullable Object former, Pass pass) {
+      pass.meets(value);
       int length = Array.getLength(value);
       Object copy = Array.newInstance(value.getClass().componentType(), length);
       System.arraycopy(value, 0, copy, 0, length);

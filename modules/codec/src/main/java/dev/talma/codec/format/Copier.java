@@ -57,13 +57,33 @@ interface Copier {
   ///
   /// @param earlier the copy of each record in the pass before
   /// @param copies the copy of each record in this pass
-  record Pass(IdentityHashMap<Object, Object> earlier, IdentityHashMap<Object, Object> copies) {
+  /// @param reporting null if no listener wants to hear of changes
+  record Pass(
+      IdentityHashMap<Object, Object> earlier,
+      IdentityHashMap<Object, Object> copies,
+      @Nullable Reporting reporting) {
     Pass(IdentityHashMap<Object, Object> earlier) {
-      this(earlier, new IdentityHashMap<>(earlier.size()));
+      this(earlier, new IdentityHashMap<>(earlier.size()), null);
+    }
+
+    Pass(Reporting reporting) {
+      this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), reporting);
     }
 
     Pass() {
       this(new IdentityHashMap<>(0));
+    }
+
+    /// Called for each part that can change by itself.
+    void meets(Object part) {
+      if (reporting != null) {
+        reporting.meets(part);
+      }
+    }
+
+    /// {@return the collection or map to use for a new copy}
+    Object made(Object copy) {
+      return reporting == null ? copy : reporting.made(copy);
     }
   }
 }

@@ -111,6 +111,7 @@ final class Copiers {
       implements Copier {
     @Override
     public Object copyParts(Object value, @Nullable Object former, Pass pass) {
+      pass.meets(value);
       return conversion.fromSubstitute(
           Objects.requireNonNull(substitute.copy(conversion.toSubstitute(value), null, pass)));
     }

@@ -201,6 +201,17 @@ public final class Json {
               : CopiedState.of(this, state, null, new Copier.Pass()));
     }
 
+    /// {@return a snapshot whose state reports its changes, as far as it can}
+    ///
+    /// @param state the state
+    /// @param isLoaded whether the program has not got the state yet
+    /// @param listener gets the reports
+    public Optional<Snapshot> snapshot(Object state, boolean isLoaded, Runnable listener) {
+      return copier().canChange()
+          ? Optional.of(CopiedState.reporting(this, state, isLoaded, listener))
+          : Optional.empty();
+    }
+
     /// {@return a value that shares nothing changeable with the given value}
     ///
     /// @param value the value

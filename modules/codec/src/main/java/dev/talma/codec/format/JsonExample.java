@@ -37,7 +37,9 @@ final class JsonExample {
       case OptionalType(_, JavaType value) -> of(value);
       case RefType _ -> new Text("type:name");
       case ConvertedType(Conversion conversion, JavaType substitute) ->
-          conversion.isJson ? new Fields(Map.of()) : of(substitute);
+          conversion.isJson
+              ? new Fields(Map.of())
+              : TextForms.example(conversion).orElseGet(() -> of(substitute));
       case ShapeType(LocalRecord record) -> record(record, false);
       case ShapeType(LocalEnum constants) -> constant(constants);
       case ShapeType(LocalUnion union) ->
@@ -94,7 +96,7 @@ final class JsonExample {
     return new Fields(fields);
   }
 
-  private static JsonNode scalar(Scalar kind) {
+  static JsonNode scalar(Scalar kind) {
     return switch (kind) {
       case BOOLEAN -> new Flag(true);
       case BYTE, SHORT, INT, LONG, BIG_INTEGER -> new Digits("1");

@@ -13,14 +13,15 @@ import dev.talma.codec.format.JsonNode.Fields;
 import dev.talma.codec.format.JsonNode.Items;
 import dev.talma.codec.format.JsonNode.Text;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /// Describes the JSON of a value, so that a database can check it without the classes. The SQL
-/// function `talma_misfit` reads this description, so the two change together:
+/// function `talma_read` reads this description, so the two change together:
 ///
 /// ```json
 /// {"root": {"is": "named", "of": "Deposit"},
@@ -29,7 +30,8 @@ import java.util.stream.IntStream;
 /// ```
 ///
 /// A form is stricter than [JsonRecord], which reads older data: it refuses an unknown field, and
-/// does not take a missing number for 0.
+/// does not take a missing number for 0. The functions of an older release may read a form, so a new
+/// fact gets a new field, and no new value of `is`.
 public final class JsonForm {
   private final Map<String, JsonNode> types = new LinkedHashMap<>();
 
@@ -94,16 +96,33 @@ public final class JsonForm {
     return switch (type) {
       case PlainType(Scalar kind, _) -> scalar(kind);
       case CollectionType(_, JavaType element) -> is("list", of(element));
-      case ArrayType(Class<?> component, _) when component == byte.class -> is("string");
+      case ArrayType(Class<?> component, _) when component == byte.class -> TextForms.BYTES;
       case ArrayType(_, JavaType element) -> is("list", of(element));
-      case MapType(_, _, JavaType value) -> is("map", of(value));
+      case MapType(_, JavaType key, JavaType value) -> map(of(key), of(value));
       case OptionalType(_, OptionalType _) -> is("any");
       case OptionalType(_, JavaType value) -> is("optional", of(value));
-      case RefType _ -> is("string");
+      case RefType _ -> TextForms.REFERENCE;
       case ConvertedType(Conversion conversion, JavaType substitute) ->
-          conversion.isJson ? is("any") : of(substitute);
+          conversion.isJson ? is("any") : TextForms.of(conversion).orElseGet(() -> of(substitute));
       case ShapeType(LocalShape shape) -> named(shape);
     };
+  }
+
+  private static JsonNode map(JsonNode key, JsonNode value) {
+    return key.equals(is("string")) || key.equals(is("any"))
+        ? is("map", value)
+        : new Fields(Map.of("is", new Text("map"), "key", key, "of", value));
+  }
+
+  private static JsonNode floating(String kind) {
+    return new Fields(
+        Map.of(
+            "is",
+            new Text("number"),
+            "as",
+            new Text(kind),
+            "wanted",
+            new Text("a number that a " + kind + " can hold")));
   }
 
   private static JsonNode scalar(Scalar kind) {
@@ -114,9 +133,12 @@ public final class JsonForm {
       case INT -> whole(Integer.MIN_VALUE, Integer.MAX_VALUE);
       case LONG -> whole(Long.MIN_VALUE, Long.MAX_VALUE);
       case BIG_INTEGER -> is("whole");
-      case FLOAT, DOUBLE, BIG_DECIMAL -> is("number");
+      case FLOAT -> floating("float");
+      case DOUBLE -> floating("double");
+      case BIG_DECIMAL -> is("number");
       case CAUSE, EXIT_REASON -> is("any");
-      default -> is("string");
+      case STRING -> is("string");
+      default -> TextForms.of(kind);
     };
   }
 
@@ -149,26 +171,31 @@ public final class JsonForm {
       JsonNode form = of(each.type());
       fields.put(each.name(), each.isNullable() ? is("optional", form) : form);
     }
-    List<String> needs =
-        IntStream.range(0, components.size())
-            .filter(place -> isNeeded(record, place))
-            .mapToObj(place -> components.get(place).name())
+    // The smallest comes last, because an error names a field that the last one needs.
+    List<List<String>> constructors =
+        record.constructors().stream()
+            .filter(each -> !each.isGuess())
+            .map(
+                each ->
+                    OmittedFields.needs(record, each).stream()
+                        .map(place -> components.get(place).name())
+                        .toList())
+            .sorted(Comparator.comparingInt(names -> -names.size()))
             .toList();
+    List<String> needs = new ArrayList<>(constructors.getFirst());
+    constructors.forEach(needs::retainAll);
     return new Fields(
         Map.of(
-            "is", new Text("record"),
-            "name", new Text(TypeNames.simple(record.name)),
-            "fields", new Fields(fields),
-            "needs", texts(needs)));
-  }
-
-  private static boolean isNeeded(LocalRecord record, int place) {
-    LocalRecord.Component component = record.components().get(place);
-    return !component.hasDefault()
-        && component.nulls() != LocalRecord.Nulls.DECLARED
-        && !(component.type() instanceof OptionalType)
-        && record.constructors().stream()
-            .allMatch(each -> each.isGuess() || each.places().contains(place));
+            "is",
+            new Text("record"),
+            "name",
+            new Text(TypeNames.simple(record.name)),
+            "fields",
+            new Fields(fields),
+            "constructors",
+            new Items(constructors.stream().map(JsonForm::texts).toList()),
+            "needs",
+            texts(needs)));
   }
 
   private static JsonNode is(String kind) {

@@ -81,6 +81,9 @@ final class RecordCopier implements Copier {
     }
     @Nullable Object[] arguments = new @Nullable Object[parts.size()];
     boolean isCopied = hasVariables;
+    if (hasVariables) {
+      pass.meets(value);
+    }
     for (int i = 0; i < arguments.length; i++) {
       Part part = parts.get(i);
       Object field = part.of(value);

@@ -147,6 +147,9 @@ public final class DurableActor implements Steps {
 
   @Override
   public void started() {
+    if (isStarting && data != null) {
+      data.started();
+    }
     isStarting = false;
   }
 
@@ -321,7 +324,7 @@ public final class DurableActor implements Steps {
   private void store(@Nullable Object present, List<Work> inHand, boolean isComplete) {
     boolean hasContent = data().endStep(outputs().step(), present, inHand, isComplete);
     if (isComplete && !isStarting) {
-      data().releaseValues();
+      data().endMessage();
     }
     if (hasHandled && present == null) {
       system.unsaved.handled(id, type, false);

@@ -25,6 +25,7 @@ public final class DurableSystem {
 
   public final StoreWriter writer;
   public final JobScheduler jobs;
+  public final SqlPublisher sql;
   final SystemHost host;
   final DurableLog log;
   final FailedWork failedWork;
@@ -44,6 +45,7 @@ public final class DurableSystem {
     this.writer = new StoreWriter(new StoreAdapter(store), host, log);
     this.failedWork = new FailedWork(writer.adapter, host, log);
     this.outboxes = new Outboxes(writer, host, log, failedWork);
+    this.sql = new SqlPublisher(writer, host, log);
     this.jobs = new JobScheduler(writer, host, log, outboxes, served);
   }
 

@@ -96,7 +96,8 @@ final class Ownership implements Committer.Owner {
                     state,
                     committer.rows(),
                     system.writer.rowTranslators(type),
-                    system.host.references()));
+                    system.host.references(),
+                    system.log));
     committer.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     outbox.begin(committer, actor::courier);
     if (repairs.hasChange()) {

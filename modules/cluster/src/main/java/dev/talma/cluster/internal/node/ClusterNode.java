@@ -296,6 +296,11 @@ public final class ClusterNode implements Cluster, Extension {
   }
 
   @Override
+  public boolean runs(ActorType<?> type) {
+    return type.role().map(parts::hasRole).orElse(true);
+  }
+
+  @Override
   public boolean owns(ActorId name) {
     Key key = Key.of(name.type(), name.name(), Optional.empty());
     return parts.mover.routing().owner(key).filter(id()::equals).isPresent();

@@ -298,6 +298,10 @@ final class NodeParts {
         : CompletableFuture.completedFuture(true);
   }
 
+  boolean hasRole(String role) {
+    return settings.roles().contains(role);
+  }
+
   private String engineInWords() {
     if (settings.postgres().isPresent()) {
       return ", and PostgreSQL keeps its view";

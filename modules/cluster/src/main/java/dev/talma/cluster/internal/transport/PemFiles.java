@@ -75,7 +75,7 @@ public record PemFiles(
         CERTIFICATE
             .matcher(new String(file, StandardCharsets.ISO_8859_1))
             .results()
-            .map(block -> block.group() + "\n")
+            .map(block -> block.group().replaceAll("\\s*\\R\\s*", "\n") + "\n")
             .collect(Collectors.joining());
     return blocks.isEmpty() ? file : blocks.getBytes(StandardCharsets.ISO_8859_1);
   }

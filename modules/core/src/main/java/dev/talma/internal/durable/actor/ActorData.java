@@ -102,10 +102,17 @@ public final class ActorData {
     }
   }
 
-  /// Called when the actor takes its next message. Values of rows are only copies from now on.
-  public void releaseValues() {
+  /// Called before the first message of a run.
+  public void started() {
     if (rows != null) {
-      rows.releaseValues();
+      rows.started();
+    }
+  }
+
+  /// Called when the actor takes its next message.
+  public void endMessage() {
+    if (rows != null) {
+      rows.endMessage();
     }
   }
 

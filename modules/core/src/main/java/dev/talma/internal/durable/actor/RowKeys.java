@@ -31,9 +31,14 @@ final class RowKeys {
     }
   }
 
+  /// {@return the lowest key after a key}
+  static String next(String key) {
+    return key + (char) 1; // no key has a NUL
+  }
+
   /// {@return the lowest key that has a prefix, and comes after a key}
   static String first(String prefix, String after) {
-    String next = after + (char) 1; // no key has a NUL
+    String next = next(after);
     return RowStore.ORDER.compare(prefix, next) > 0 ? prefix : next;
   }
 

@@ -7,10 +7,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.PlainText;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -18,26 +15,17 @@ import org.jspecify.annotations.Nullable;
 
 /// One stored map of an actor. This class converts between values and their JSON.
 ///
-/// Until the next message, it holds each value that can change in place, and each value whose row
-/// has fields of newer classes. Other values are not held, so one message can read any number.
+/// A value belongs to its row until the row is replaced or removed. For so long, a read gives the
+/// same object, and a step stores its changes in place: see [HeldValues].
 ///
 /// *Threading*: only the actor.
 final class RowValues<V> implements StoredMap<V> {
   private static final int LONGEST_JSON = 1024 * 1024;
 
-  /// A value that the program has.
-  ///
-  /// @param snapshot null if the value cannot change
-  /// @param writer keeps the unknown fields of the row; null if it has none
-  private record Held(
-      Object value,
-      Translator.@Nullable Snapshot snapshot,
-      Translator.@Nullable StateWriter writer) {}
-
   private final StoredRows texts;
   private final Rows<V> rows;
   private Translator translator;
-  private Map<String, Held> held = new HashMap<>();
+  private final HeldValues held = new HeldValues();
 
   RowValues(StoredRows texts, Rows<V> rows, Translator translator) {
     this.texts = texts;
@@ -48,8 +36,8 @@ final class RowValues<V> implements StoredMap<V> {
   @Override
   public Optional<V> get(String key) {
     RowKeys.check(key, 1, this);
-    Held known = held.get(key);
-    return known != null
+    HeldValue known = held.get(key);
+    return known != null && isCurrent(known)
         ? Optional.of(cast(known.value))
         : texts.get(rows.name(), key).map(json -> read(key, json));
   }
@@ -59,21 +47,32 @@ final class RowValues<V> implements StoredMap<V> {
     RowKeys.check(key, 1, this);
     Objects.requireNonNull(value, () -> "A value of " + this + " is null. Call remove instead");
     texts.requireState();
-    Held known = held.get(key);
-    write(key, value, known == null ? null : known.writer);
+    HeldValue known = held.get(key);
+    if (known == null) {
+      write(held.create(key), value, null);
+    } else {
+      boolean isSame = known.value == value;
+      known.isKept = isSame && (known.isKept || !isCurrent(known));
+      write(known, value, isSame || isCurrent(known) ? known.writer : null);
+    }
+  }
+
+  /// Whether the present message has read or written a value.
+  private boolean isCurrent(HeldValue known) {
+    return known.message == texts.message() && !known.isSpoiled;
   }
 
   @Override
   public void remove(String key) {
     RowKeys.check(key, 1, this);
-    held.remove(key);
+    held.forget(key);
     texts.remove(rows.name(), key);
   }
 
   @Override
   public void clear() {
-    release();
     texts.clear(rows.name());
+    release();
   }
 
   @Override
@@ -92,26 +91,37 @@ final class RowValues<V> implements StoredMap<V> {
     SequencedMap<String, V> page = new LinkedHashMap<>();
     texts
         .page(rows.name(), RowKeys.first(prefix, after), RowKeys.end(prefix), limit)
-        .forEach(
-            (key, json) -> {
-              Held known = held.get(key);
-              page.put(key, known == null ? read(key, json) : cast(known.value));
-            });
+        .forEach((key, json) -> page.put(key, read(key, json)));
     return Collections.unmodifiableSequencedMap(page);
   }
 
   private V read(String key, String json) {
-    Translator.LoadedState loaded = load(key, json);
+    if (held.isFull()) {
+      throw new IllegalStateException(
+          "One message has read more changeable values of %s than Talma can watch in this heap. Read fewer in one message, or make %s immutable, as with List.copyOf"
+              .formatted(this, rows.values()));
+    }
+    HeldValue known = held.get(key);
+    if (known == null || known.isSpoiled || known.hash != json.hashCode()) {
+      return read(held.create(key), json);
+    }
+    known.message = texts.message();
+    held.hold(known, json);
+    return cast(known.value);
+  }
+
+  private V read(HeldValue into, String json) {
+    Translator.LoadedState loaded = load(into.key, json);
     Object stored = loaded.state();
-    Translator.Snapshot snapshot = translator.snapshot(stored, true).orElse(null);
+    Translator.Snapshot snapshot = translator.snapshot(stored, true, into).orElse(null);
     Object value = snapshot == null ? stored : snapshot.state();
     String plain = translator.writeState(stored);
     boolean hasUnknown = !plain.equals(json) && !plain.equals(loaded.writer().write(stored).text());
     Translator.StateWriter writer = hasUnknown ? loaded.writer() : null;
     if (loaded.writer().hasUnstoredDefaults()) { // another read may give other defaults
-      write(key, value, writer);
+      write(into, value, writer);
     } else {
-      hold(key, value, snapshot, writer);
+      hold(into, value, snapshot, writer, json);
     }
     return cast(value);
   }
@@ -132,12 +142,13 @@ final class RowValues<V> implements StoredMap<V> {
     }
   }
 
-  private void write(String key, Object value, Translator.@Nullable StateWriter writer) {
+  private void write(HeldValue into, Object value, Translator.@Nullable StateWriter writer) {
+    String key = into.key;
     Translator.WrittenState written;
     Translator.Snapshot snapshot;
     try {
       written = (writer == null ? translator.stateWriter() : writer).write(value);
-      snapshot = translator.snapshot(value, false).orElse(null);
+      snapshot = translator.snapshot(value, false, into).orElse(null);
     } catch (IllegalArgumentException unwritable) {
       throw new IllegalArgumentException(refusal(key) + unwritable.getMessage(), unwritable);
     }
@@ -148,7 +159,8 @@ final class RowValues<V> implements StoredMap<V> {
                   .formatted(written.text().length(), LONGEST_JSON));
     }
     texts.put(rows.name(), key, written.text());
-    hold(key, value, snapshot, writer == null ? null : written.next());
+    into.step = texts.step();
+    hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
   }
 
   private String refusal(String key) {
@@ -156,44 +168,75 @@ final class RowValues<V> implements StoredMap<V> {
   }
 
   private void hold(
-      String key,
+      HeldValue into,
       Object value,
       Translator.@Nullable Snapshot snapshot,
-      Translator.@Nullable StateWriter writer) {
-    boolean canChange = snapshot != null && snapshot.copy() != value;
-    if (canChange || writer != null) {
-      held.put(key, new Held(value, canChange ? snapshot : null, writer));
-    } else {
-      held.remove(key);
-    }
+      Translator.@Nullable StateWriter writer,
+      String json) {
+    into.value = value;
+    into.snapshot = snapshot != null && snapshot.copy() != value ? snapshot : null;
+    into.writer = writer;
+    into.message = texts.message();
+    into.isSpoiled = false;
+    held.hold(into, json);
   }
 
   /// Puts the values that the program has changed in place.
   void putChangesInPlace() {
-    if (held.isEmpty()) {
-      return;
+    for (HeldValue each : held.changed()) {
+      if (each.isSpoiled) {
+        var cause =
+            new IllegalStateException(
+                "The actor has changed a %s that still has the changes of a failed message. Read the key again after a failure"
+                    .formatted(rows.values()));
+        throw new StateNotStoredException(refusal(each.key) + cause.getMessage(), cause);
+      }
+      each.isKept |= !isCurrent(each);
+      try {
+        write(each, Objects.requireNonNull(each.value), each.writer);
+      } catch (IllegalArgumentException refused) {
+        throw new StateNotStoredException(String.valueOf(refused.getMessage()), refused);
+      }
     }
-    for (Map.Entry<String, Held> each : List.copyOf(held.entrySet())) {
-      Held known = each.getValue();
-      if (known.snapshot != null && known.snapshot.hasChanged()) {
+  }
+
+  /// Called before the first message. What an actor reads at its start, it reads to keep.
+  void started() {
+    held.all().forEach(each -> each.isKept = true);
+  }
+
+  /// Called between two messages.
+  void endMessage() {
+    if (!held.shrink()) {
+      texts.log.rowNotWatched(texts.id, rows);
+    }
+  }
+
+  /// The changes of a discarded step stay in its values, so a further change of these is refused.
+  void discardStep() {
+    for (HeldValue each : held.all()) {
+      if (each.step == texts.step() || each.hasChanged()) {
+        each.isSpoiled = true;
         try {
-          write(each.getKey(), known.value, known.writer);
-        } catch (IllegalArgumentException refused) {
-          throw new StateNotStoredException(String.valueOf(refused.getMessage()), refused);
+          each.snapshot =
+              each.snapshot == null
+                  ? null
+                  : translator.snapshot(each.snapshot.state(), false, each).orElse(null);
+        } catch (IllegalArgumentException unstorable) {
+          held.forget(each.key);
         }
       }
     }
   }
 
+  /// Makes all values mere copies.
   void release() {
-    if (!held.isEmpty()) {
-      held = new HashMap<>(); // a cleared table would keep its size
-    }
+    held.forgetAll();
   }
 
   @SuppressWarnings("unchecked") // the translator is that of the declared type
-  private V cast(Object value) {
-    return (V) value;
+  private V cast(@Nullable Object value) {
+    return (V) Objects.requireNonNull(value);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.talma.durable.Rows;
 import dev.talma.durable.StoredMap;
 import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.RowChanges;
+import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.RowReader;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// *Threading*: only the actor.
 public final class StoredRows implements StepPart {
   final ActorId id;
+  final DurableLog log;
   private final ActorType<?> type;
   private final StoredState state;
   private final RowReader reader;
@@ -30,6 +32,11 @@ public final class StoredRows implements StepPart {
 
   private RowChanges present = new RowChanges();
   private boolean hasPut;
+  private long message;
+  private long step;
+
+  /// For the maps from which the actor has removed a row.
+  private final Map<String, EmptyRanges> emptied = new HashMap<>();
 
   public StoredRows(
       ActorId id,
@@ -37,7 +44,9 @@ public final class StoredRows implements StepPart {
       StoredState state,
       RowReader reader,
       Map<String, Translator> translators,
-      References references) {
+      References references,
+      DurableLog log) {
+    this.log = log;
     this.id = id;
     this.type = type;
     this.state = state;
@@ -53,6 +62,16 @@ public final class StoredRows implements StepPart {
         maps.computeIfAbsent(
             rows.name(),
             name -> new RowValues<>(this, rows, Objects.requireNonNull(translators.get(name))));
+  }
+
+  /// {@return a number that grows with each message}
+  long message() {
+    return message;
+  }
+
+  /// {@return a number that grows with each step}
+  long step() {
+    return step;
   }
 
   boolean isUsed() {
@@ -72,6 +91,26 @@ public final class StoredRows implements StepPart {
 
   /// {@return as [RowStore#page], as JSON in the order of the keys}
   Map<String, String> page(String map, String from, Optional<String> end, int limit) {
+    EmptyRanges empty = emptied.get(map);
+    if (empty == null) {
+      return read(map, from, end, limit);
+    }
+    Map<String, String> page =
+        empty.page(from, end, limit, (first, stop, count) -> read(map, first, stop, count));
+    String gap = from;
+    for (String key : page.keySet()) {
+      if (gap.equals(from) || present.lastOfMany(map, gap, Optional.of(key)).isPresent()) {
+        empty.add(gap, key);
+      }
+      gap = RowKeys.next(key);
+    }
+    if (page.size() < limit) {
+      empty.add(gap, present.lastOfMany(map, gap, end).map(RowKeys::next).orElse(gap));
+    }
+    return page;
+  }
+
+  private Map<String, String> read(String map, String from, Optional<String> end, int limit) {
     var first = new RowStore.Key(id, map, from);
     return present.slice(first, end, limit).over(count -> reader.page(first, end, count));
   }
@@ -88,32 +127,51 @@ public final class StoredRows implements StepPart {
   void put(String map, String key, String json) {
     present.write(map, key, Optional.of(json));
     hasPut = true;
+    EmptyRanges empty = emptied.get(map);
+    if (empty != null) {
+      empty.fill(key);
+    }
   }
 
   void remove(String map, String key) {
     present.write(map, key, Optional.empty());
+    emptied.computeIfAbsent(map, _ -> new EmptyRanges());
   }
 
+  /// An empty map stays unchanged, so work that has only cleared it can be tried again.
   void clear(String map) {
-    present.clear(map);
+    if (present.changes(map) || !page(map, "", Optional.empty(), 1).isEmpty()) {
+      present.clear(map);
+    }
   }
 
   void clearAll() {
-    type.rows().forEach(rows -> map(rows).clear());
+    maps.values().forEach(RowValues::release);
+    type.rows().forEach(rows -> present.clear(rows.name()));
   }
 
   /// Called before any part ends its step, because a changed value may be refused.
   void putChangesInPlace() {
     maps.values().forEach(RowValues::putChangesInPlace);
+    if (!present.isEmpty()) {
+      state.storeWithRows();
+    }
+  }
+
+  void started() {
+    maps.values().forEach(RowValues::started);
   }
 
   /// Called when the actor takes its next message.
-  void releaseValues() {
-    maps.values().forEach(RowValues::release);
+  void endMessage() {
+    message++;
+    maps.values().forEach(RowValues::endMessage);
+    emptied.values().forEach(EmptyRanges::endMessage);
   }
 
   @Override
   public void endStep(End end) {
+    step++;
     if (!present.isEmpty()) {
       if (hasPut && type.stateExpiry().isPresent()) {
         state.storeBeforeOutput(); // the state may have expired, or may be a constant one
@@ -129,6 +187,9 @@ public final class StoredRows implements StepPart {
   public void discardStep() {
     present = new RowChanges();
     hasPut = false;
-    releaseValues();
+    emptied.clear();
+    maps.values().forEach(RowValues::discardStep);
+    step++;
+    message++;
   }
 }

@@ -58,6 +58,9 @@ public final class StoredState implements StepPart {
 
   private boolean deletes;
 
+  /// Whether the present step changes rows.
+  private boolean hasRows;
+
   /// Whether a state was loaded, and the program has not looked at it.
   private boolean isUnread;
 
@@ -130,6 +133,11 @@ public final class StoredState implements StepPart {
     if (saved == null && !deletes && hasChangedInPlace()) {
       saved = state;
     }
+  }
+
+  /// Lets the changes in place share the commit of changed rows, also in the middle of a message.
+  void storeWithRows() {
+    hasRows = true;
   }
 
   /// Whether there is a state, or the program has deleted it or asked for it.
@@ -223,7 +231,7 @@ public final class StoredState implements StepPart {
     }
     boolean isInPlace =
         (next == state || (next == null && !deletes))
-            && (isComplete || isShown)
+            && (isComplete || isShown || hasRows)
             && hasChangedInPlace();
     next = isInPlace ? state : next;
     boolean isNew = next != null && (next != state || isInPlace);
@@ -292,6 +300,7 @@ public final class StoredState implements StepPart {
 
   @Override
   public void discardStep() {
+    hasRows = false;
     saved = null;
     deletes = false;
   }

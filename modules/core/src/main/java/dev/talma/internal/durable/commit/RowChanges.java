@@ -4,6 +4,7 @@ import dev.talma.durable.RowStore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ public final class RowChanges {
 
   /// So 20,000 small rows, or 8 million characters, reach [CommitState#MOST_WAITING].
   private static final int WEIGHT = 8_000;
+
+  /// Reading so many removed rows is cheaper than a further call of the store.
+  private static final int FEW = 8;
 
   /// One put, removal or clearing. It has an identity, so that [#forget] tells it from a later one
   /// with the same content.
@@ -49,8 +53,7 @@ public final class RowChanges {
     public NavigableMap<String, String> over(IntFunction<Map<String, String>> earlier) {
       NavigableMap<String, String> page = new TreeMap<>(RowStore.ORDER);
       if (!clears) {
-        long removed = writes.values().stream().filter(Optional::isEmpty).count();
-        page.putAll(earlier.apply(Math.clamp(limit + removed, 1, Integer.MAX_VALUE)));
+        page.putAll(enough(earlier));
       }
       writes.forEach(
           (key, json) -> json.ifPresentOrElse(it -> page.put(key, it), () -> page.remove(key)));
@@ -58,6 +61,21 @@ public final class RowChanges {
         page.pollLastEntry();
       }
       return page;
+    }
+
+    /// The removed keys may lie far behind the page, so the first read does not make up for all.
+    private Map<String, String> enough(IntFunction<Map<String, String>> earlier) {
+      long removed = writes.values().stream().filter(Optional::isEmpty).count();
+      for (long more = Math.max(limit, FEW); ; more *= FEW) {
+        int count = Math.clamp(limit + Math.min(more, removed), 1, Integer.MAX_VALUE);
+        Map<String, String> rows = earlier.apply(count);
+        if (more >= removed
+            || rows.size() < count
+            || rows.keySet().stream().filter(it -> !Optional.empty().equals(writes.get(it))).count()
+                >= limit) {
+          return rows;
+        }
+      }
     }
   }
 
@@ -81,6 +99,27 @@ public final class RowChanges {
   public void clear(String map) {
     of(map).writes.clear();
     of(map).clearing = new Write(Optional.empty());
+  }
+
+  /// Whether these changes have any for a map.
+  public boolean changes(String map) {
+    return maps.containsKey(map);
+  }
+
+  /// {@return the last changed key of a range; empty unless the range has many}
+  public Optional<String> lastOfMany(String map, String from, Optional<String> end) {
+    OfMap changes = maps.get(map);
+    if (changes == null || (end.isPresent() && RowStore.ORDER.compare(from, end.get()) >= 0)) {
+      return Optional.empty();
+    }
+    var range =
+        end.map(it -> changes.writes.subMap(from, it))
+            .orElseGet(() -> changes.writes.tailMap(from));
+    Iterator<String> keys = range.keySet().iterator();
+    for (int i = 0; i < FEW && keys.hasNext(); i++) {
+      String _ = keys.next();
+    }
+    return keys.hasNext() ? Optional.of(range.lastKey()) : Optional.empty();
   }
 
   /// Adds later changes, which stay as they are.

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
+import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
 import dev.talma.spi.PlainText;
@@ -24,6 +25,8 @@ public final class DurableLog {
   private final SystemHost host;
   private final Set<String> untranslatable = ConcurrentHashMap.newKeySet();
   private final Set<String> large = ConcurrentHashMap.newKeySet();
+
+  private final Set<List<String>> unwatched = ConcurrentHashMap.newKeySet();
 
   public DurableLog(SystemHost host) {
     this.host = host;
@@ -85,6 +88,26 @@ public final class DurableLog {
 
   public void typeRefused(ActorType<?> type, @Nullable Throwable cause) {
     host.log(() -> LOG.error("No actor of the type {} can start", type.name(), cause));
+  }
+
+  public void callsNotPublished(ActorType<?> type, @Nullable Throwable cause) {
+    host.log(
+        () ->
+            LOG.error(
+                "The SQL functions keep their former calls for the type {}", type.name(), cause));
+  }
+
+  /// Warns once for each map of a type.
+  public void rowNotWatched(ActorId actor, Rows<?> rows) {
+    if (unwatched.add(List.of(actor.type(), rows.name()))) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Talma no longer watches older values of the {} of {}, so a later change in place of such a {} is lost. Read a value again before you change it, or put it afterwards. Immutable values, as with List.copyOf, need no watching. This is logged once for each type",
+                  rows,
+                  plain(actor),
+                  rows.values()));
+    }
   }
 
   public void notCleaned(@Nullable Throwable cause) {

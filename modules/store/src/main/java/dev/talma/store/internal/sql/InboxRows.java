@@ -9,6 +9,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.jdbc.SqlCatalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -19,7 +20,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The table `talma_inbox`: messages that transactions of the program have sent.
-final class InboxRows implements InboxStore {
+final class InboxRows implements InboxStore, SqlCatalog {
   /// The inner limit keeps the server from reading the whole index of the names.
   private static final String WAITING =
       """
@@ -170,5 +171,27 @@ final class InboxRows implements InboxStore {
   public <T> ValueCodec<T> uncheckedCodec(
       ActorType<?> owner, ValueType<T> type, References references) {
     return JsonTranslator.ofValues(owner, type, references).values();
+  }
+
+  @Override
+  public boolean hasFunctions() {
+    return database instanceof Postgres;
+  }
+
+  @Override
+  public boolean hasCalls(String type) {
+    return sessions.read(
+        "read the calls of " + type, session -> SqlFunctions.hasCalls(session, type));
+  }
+
+  @Override
+  public void publish(ActorType<?> type) {
+    boolean _ =
+        sessions.write(
+            "store the calls of " + type.name(),
+            session -> {
+              SqlFunctions.publish(session, type);
+              return true;
+            });
   }
 }

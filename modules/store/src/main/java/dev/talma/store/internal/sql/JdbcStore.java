@@ -139,9 +139,6 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
               var result = Schemas.compare(session, database, type.name(), key, translator);
               if (key.equals(type.name())) {
                 IndexRows.noteUnknown(session, type);
-                if (hasFunctions() && type.isDurable() && result.problem().isEmpty()) {
-                  SqlFunctions.publish(session, type);
-                }
               }
               return result;
             });

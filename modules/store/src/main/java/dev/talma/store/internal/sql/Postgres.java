@@ -169,7 +169,7 @@ public final class Postgres implements Database {
       case "rowsEpoch" ->
           "alter table talma_state add $column rows_epoch bigint, drop constraint if exists %s, add %s not valid"
               .formatted(MapMarks.CONSTRAINT, MapMarks.CHECK);
-      case "functions" -> SqlFunctions.migration();
+      case "functions", "readers", "joins", "expiry" -> SqlFunctions.migration(word + ".sql");
       case "impatient" -> "set local lock_timeout = '5s'";
       // a waiting change of a table blocks all other nodes
       case "brief" -> "set local lock_timeout = '200ms'";

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The functions through which other programs fill the inbox on PostgreSQL, and the table
-/// `talma_call`, against which they check each call. The process that has started last decides what
-/// a type accepts.
+/// `talma_call`, against which they check each call. Of the systems that run a type, the last to
+/// start decides what it accepts.
 final class SqlFunctions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
@@ -52,24 +52,30 @@ final class SqlFunctions {
 
   private SqlFunctions() {}
 
-  /// {@return the migration, as one statement for [Tables]} That class ends a statement at a
+  /// {@return a script, as one statement for [Tables]} That class ends a statement at a
   /// semicolon before a line break, which a function has many of.
-  static String migration() {
-    try (InputStream in = SqlFunctions.class.getResourceAsStream("functions.sql")) {
-      byte[] script = Objects.requireNonNull(in, "functions.sql").readAllBytes();
+  static String migration(String file) {
+    try (InputStream in = SqlFunctions.class.getResourceAsStream(file)) {
+      byte[] script = Objects.requireNonNull(in, file).readAllBytes();
       return new String(script, StandardCharsets.UTF_8).strip().replaceAll(";\\R", "; \n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /// Replaces the calls of a type. A program without such calls needs no right on the table.
+  /// Whether the functions accept calls for a type. A program without such calls needs no right on
+  /// the table.
+  static boolean hasCalls(Session session, String type) throws SQLException {
+    return session.finds(MAY_CHANGE)
+        && session.finds("select 1 from talma_call where type = ?", type);
+  }
+
+  /// Replaces the calls of a type.
   ///
   /// @throws IllegalArgumentException if a class cannot be stored, or two have the same name
   static void publish(Session session, ActorType<?> type) throws SQLException {
-    if (type.sqlCalls().isEmpty() && !session.finds(MAY_CHANGE)) {
-      return;
-    }
+    session.read("$impatient", _ -> {});
+    session.read("$lock", _ -> {});
     if (!type.sqlCalls().isEmpty()) {
       checkRights(session, type);
     }

@@ -121,7 +121,12 @@ public final class Sqlite implements Database {
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "brief", "statesFirst", "writable" ->
           "select 1"; // only one transaction writes at a time
-      case "functions" -> "select 1"; // only PostgreSQL has them
+      case "functions", "readers", "joins" -> "select 1"; // only PostgreSQL has them
+      case "expiry" ->
+          """
+          create trigger if not exists talma_delete_rows after delete on talma_state when old.rows_expire
+          begin delete from talma_row where type = old.type and name = old.name; end\
+          """;
       case "epoch" -> "(select epoch from talma_epoch)";
       case "epochs" ->
           """

@@ -220,6 +220,9 @@ public final class Tables {
   /// See [SqlFunctions].
   private static final String FUNCTIONS = "$functions";
 
+  /// An older release deletes an expired state without its rows, so a trigger deletes them.
+  private static final String READERS_JOINS_AND_EXPIRY = "$readers;\n$joins;\n$expiry";
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
       List.of(
@@ -231,7 +234,8 @@ public final class Tables {
           OPEN_WORK,
           MAPS,
           ENDS_AND_NEXT_STEPS,
-          FUNCTIONS);
+          FUNCTIONS,
+          READERS_JOINS_AND_EXPIRY);
 
   private static final String BEGIN =
       """

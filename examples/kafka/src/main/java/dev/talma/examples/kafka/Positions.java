@@ -1,0 +1,33 @@
+package dev.talma.examples.kafka;
+
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Request;
+
+/// Keeps in the store how far each partition is applied. A restore takes this position back together
+/// with the actors, while the offsets in Kafka stay.
+final class Positions {
+  /// Moves a position on, unless it is behind. The reply is the former position.
+  ///
+  /// @param expected the position that was confirmed
+  /// @param next the offset of the next record to apply
+  record Advance(long expected, long next) implements Request<Advance, Long> {}
+
+  static final ActorType<Advance> TYPE =
+      ActorType.of(
+              "kafka-position", Advance.class, () -> Actor.stateful(() -> 0L, Positions::handle))
+          .withState(Long.class)
+          .withConstantInitialState()
+          .durable();
+
+  private Positions() {}
+
+  private static Long handle(Long position, Advance advance, Context<Advance> ctx) {
+    ctx.reply(advance, position);
+    if (position < advance.expected() || position >= advance.next()) {
+      return position;
+    }
+    return advance.next();
+  }
+}

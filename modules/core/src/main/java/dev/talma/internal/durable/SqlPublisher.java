@@ -1,0 +1,99 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorType;
+import dev.talma.durable.Companion;
+import dev.talma.durable.ValueType;
+import dev.talma.internal.durable.io.DurableLog;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.jdbc.SqlCatalog;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/// Tells the SQL functions what the types of this system accept. A type with a refused class changes
+/// nothing there.
+///
+/// *Threading*: any thread.
+public final class SqlPublisher {
+  private static final int LONGEST_WAIT_SECONDS = 30;
+  private static final int LOOK_MILLIS = 10;
+
+  private final StoreWriter writer;
+  private final SystemHost host;
+  private final DurableLog log;
+  private final Queue<CountDownLatch> awaited = new ConcurrentLinkedQueue<>();
+
+  SqlPublisher(StoreWriter writer, SystemHost host, DurableLog log) {
+    this.writer = writer;
+    this.host = host;
+    this.log = log;
+  }
+
+  /// Publishes a type that this system runs, in the background.
+  public void publish(ActorType<?> type, Optional<Companion> companion) {
+    if (writer.adapter.hasInbox()
+        && writer.adapter.store().inbox() instanceof SqlCatalog catalog
+        && catalog.hasFunctions()) {
+      var done = new CountDownLatch(1);
+      awaited.add(done);
+      host.inBackground(
+          "talma-sql-calls",
+          () -> {
+            try {
+              publish(catalog, type, companion);
+            } catch (CompletionException refused) {
+              if (!host.isClosing()) {
+                log.callsNotPublished(type, refused.getCause());
+              }
+            } finally {
+              done.countDown();
+            }
+          });
+    }
+  }
+
+  private void publish(SqlCatalog catalog, ActorType<?> type, Optional<Companion> companion) {
+    if (writer.translator(type).handle((_, refusal) -> refusal != null).join()) {
+      return; // the search for due actors reports it
+    }
+    if (type.sqlCalls().isEmpty()
+        && !writer.insist(null, _ -> catalog.hasCalls(type.name())).join()) {
+      return;
+    }
+    Map<String, ValueType<?>> values =
+        companion.map(it -> it.valueTypes(Set.of())).orElse(Map.of());
+    boolean _ =
+        writer
+            .insist(
+                null,
+                store -> {
+                  values.forEach(
+                      (name, value) -> store.codec(type, name, value, host.references()));
+                  catalog.publish(type);
+                  return true;
+                })
+            .join();
+  }
+
+  /// Waits until the types so far are published or refused, unless the store is down.
+  public void await() {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_WAIT_SECONDS);
+    try {
+      for (CountDownLatch done : awaited) {
+        while (!done.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+          if (writer.fails() || System.nanoTime() - deadline > 0) {
+            return;
+          }
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

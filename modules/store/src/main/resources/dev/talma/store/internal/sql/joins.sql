@@ -1,0 +1,21 @@
+-- PostgreSQL passes no condition of a join into a view with security_barrier. Without the barrier,
+-- it tests the conditions on a table by their cost, and those of the view first if costs are equal.
+-- A test for null costs nothing, and no function can cost less than this one. So no condition of a
+-- caller gets a hidden row.
+create or replace function talma_shows(type text, types text[])
+returns boolean language plpgsql immutable parallel safe cost 1e-45 as $$
+begin
+  return type operator(pg_catalog.=) any (types);
+end $$;
+
+grant execute on function talma_shows to public;
+
+create or replace view talma_workflows as
+select open.type, s.name, s.label as phase, state -> 'status' ->> 'detail' as detail,
+  (state -> 'result' ->> 'json')::json as result, s.changed
+from talma_state as s
+cross join lateral (select regexp_replace(s.body::text,
+  E'(\\\\\\\\)|\\\\u0000|\\\\ud[89a-f]..', E'\\1', 'g')::json) as readable(state)
+join (select distinct type from talma_call where kind <> 'send' offset 0) as open on open.type = s.type
+where s.label is not null and s.body is not null
+  and talma_shows(s.type, array(select type from talma_call where kind <> 'send'))

@@ -1,0 +1,139 @@
+package dev.talma.sql;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.codec.KnownAs;
+import dev.talma.otp.GenServer;
+import dev.talma.otp.InitResult;
+import dev.talma.store.Stores;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowType;
+import java.sql.SQLException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// What the functions accept after a start, and what becomes of a call that the classes do not fit.
+class AcceptedCallsTest extends OnPostgres {
+  record Line(String item, int quantity, boolean gift) {
+    Line(String item) {
+      this(item, 1, false);
+    }
+  }
+
+  @KnownAs("Bill")
+  record Bill(long cents) {}
+
+  @KnownAs("Bill")
+  record Renamed(long amount) {}
+
+  @KnownAs("Bill")
+  record Wider(long cents, long tip) {}
+
+  private ActorSystem create(ActorType<?> type) {
+    return ActorSystem.create("shop", s -> s.withStore(Stores.postgres(source)).withTypes(type));
+  }
+
+  private static <I> ActorType<?> billing(Class<I> input) {
+    return WorkflowType.of("bill", input, String.class, (bill, _) -> bill.toString())
+        .withSqlStart()
+        .actors();
+  }
+
+  private void assertParked(String cause) {
+    Await.untilPasses(PATIENCE, () -> assertEquals(1, system.parkedWork().count()));
+    var parked = system.parkedWork().list(1).getFirst();
+    assertTrue(parked.error().contains(cause), parked.error());
+    assertEquals(1, parked.attempts());
+  }
+
+  @Test
+  @Tag("SQ-3")
+  void omittedFieldGetsTheDefaultOfItsConstructor() throws SQLException {
+    start(
+        WorkflowType.of(
+                "cart",
+                Line.class,
+                String.class,
+                (line, flow) -> line + " " + flow.receive(Line.class))
+            .withMessages(Line.class)
+            .withSqlStart()
+            .withSqlMessages(Line.class)
+            .actors());
+    sql(
+        """
+        select talma_start('cart', 'a', '{"item": "tea", "quantity": 2}');
+        select talma_deliver('cart', 'a', '1', 'Line', '{"item": "jam", "gift": true}')""");
+    awaitRows(
+        "select result #>> '{}' from talma_workflows",
+        new Line("tea", 2, false) + " " + new Line("jam", 1, true));
+  }
+
+  @Test
+  @Tag("SQ-6")
+  void startPublishesAtOnceAndARefusedDeployChangesNothing() throws SQLException {
+    system = create(billing(Bill.class));
+    sql("select talma_start('bill', 'a', '{\"cents\": 5}')");
+    awaitRows("select phase from talma_workflows", "DONE");
+    // as if both records were versions of one class
+sql("insert into talma_schema select replace(type, 'Bill', 'Renamed'), number, since, body from talma_schema where type like '%Bill'");
+create(billing(Renamed.class)).close();
+    assertEquals(List.of("{\"cents\":1}"), sql("select example from talma_examples"));
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("SQ-6")
+  void nodeWithoutTheRoleOfATypePublishesNothing() throws SQLException {
+    create(billing(Bill.class)).close();
+    try (var _ =
+        DevelopmentCluster.start(
+            1,
+            node ->
+                node.withSystem(s -> s.withStore(Stores.postgres(source)))
+                    .withTypes(billing(Wider.class).withRole("back")))) {
+      assertEquals(List.of("{\"cents\":1}"), sql("select example from talma_examples"));
+    }
+  }
+
+  @Test
+  @Tag("SQ-4")
+  void nodeThatLacksAFieldParksTheCall() throws SQLException {
+    start(billing(Bill.class));
+    create(billing(Wider.class)).close();
+    sql("select talma_start('bill', 'a', '{\"cents\": 5, \"tip\": 1}')");
+    assertParked("has no field tip");
+  }
+
+  @Test
+  @Tag("SQ-4")
+  void waitingCallGetsNoZeroForANewField() throws SQLException {
+    create(billing(Bill.class)).close();
+    sql("select talma_start('bill', 'a', '{\"cents\": 5}')");
+    start(billing(Wider.class));
+    assertParked("needs the field tip");
+  }
+
+  private static final class Till extends GenServer<Bill, Long> {
+    @Override
+    protected InitResult<Long> init() {
+      return ok(0L);
+    }
+  }
+
+  @Test
+  @Tag("SQ-4")
+  void serverWithoutHandleInfoParksTheCall() throws SQLException {
+    start(
+        ActorType.of("till", Bill.class, () -> GenServer.actor(Till::new))
+            .withState(Long.class)
+            .durable()
+            .withSqlMessages(Bill.class));
+    sql("select talma_send('till', 'a', 'Bill', '{\"cents\": 5}')");
+    assertParked("has no handleInfo");
+  }
+}
