@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -13,6 +17,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +30,10 @@ class UsualFormsTest {
   @ParameterizedTest
   @CsvSource({
     "1h30m, 2027-01-31T09:30:00Z",
+    "1d12h, 2027-01-29T23:00:00Z",
+    "1 week 1 day, 2027-01-23T11:00:00Z",
+    "yesterday, 2027-01-29T23:00:00Z",
+    "Today 8:00, 2027-01-31T07:00:00Z",
     "7d, 2027-01-24T11:00:00Z",
     "1 day, 2027-01-30T11:00:00Z",
     "2 Hours ago, 2027-01-31T09:00:00Z",
@@ -160,5 +169,17 @@ class UsualFormsTest {
       driver.removeHandler(console);
     }
     assertFalse(shown.toString().contains("secret"), shown::toString);
+  }
+
+  @Test
+  void argumentWithoutALocaleIsRecoveredOrRefused(@TempDir Path folder) throws IOException {
+    String[] decoded = {
+      new String("Zoë".getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII), ""
+    };
+    Path line = Files.writeString(folder.resolve("line"), "java\0Zoë\0\0");
+    assertEquals(List.of("Zoë", ""), List.of(TypedArguments.of(decoded, line)));
+    Files.writeString(line, "java\0@options\0");
+    assertThrows(CommandFailure.class, () -> TypedArguments.of(decoded, line));
+    assertThrows(CommandFailure.class, () -> TypedArguments.of(decoded, folder.resolve("none")));
   }
 }

@@ -10,11 +10,17 @@ import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Rows;
 import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Simulation;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The examples of the manual's page on rows.
@@ -103,5 +109,58 @@ class RowsManualTest {
     assertEquals(Optional.of("{\"items\":{}}"), store.state(new ActorId("stock", "main")));
     assertEquals("{sku-101=Item[count=2], sku-200=Item[count=1]}", run(false, "sku-101"));
     assertEquals("{sku-101=Item[count=2], sku-200=Item[count=2]} [sku-200]", run(true, "sku-200"));
+  }
+
+  /// A stock that changes between the code of both deploys, and asks after it has moved its items.
+  private static ActorType<Add> deploying(ActorType<Add> prices) {
+    return type(
+        () ->
+            Actor.<Add, Stock>stateful(
+                () -> new Stock(Map.of()),
+                (stock, add, ctx) -> {
+                  boolean keepsRows = add.sku().startsWith("new");
+                  Stock moved = keepsRows ? intoRows(stock, ctx) : outOfRows(stock, ctx);
+                  String _ = ctx.system().actor(prices, "eu").ask(add);
+                  var items = new TreeMap<>(moved.items());
+                  if (keepsRows) {
+                    ctx.rows(ITEMS).put(add.sku(), Item.NONE);
+                  } else {
+                    items.put(add.sku(), Item.NONE);
+                  }
+                  ctx.reply(add, items.keySet().toString());
+                  return new Stock(items);
+                }));
+  }
+
+  @Test
+  @Tag("long")
+  void noFaultLosesAnItemOnItsWayBetweenStateAndRows() {
+    Simulation.defaults()
+        .withSeeds(30)
+        .check(
+            trial -> {
+              Set<String> asked = ConcurrentHashMap.newKeySet();
+              var prices =
+                  ActorType.of(
+                      "prices",
+                      Add.class,
+                      () ->
+                          Actor.<Add>handler(
+                              () ->
+                                  (add, ctx) -> {
+                                    if (asked.add(add.sku())) {
+                                      ctx.fail(add, new IOException("down for a moment"));
+                                    } else {
+                                      ctx.reply(add, "5");
+                                    }
+                                  }));
+              var stock = deploying(prices);
+              trial.start(new MemoryStore(), stock, prices);
+              String last = "";
+              for (String sku : List.of("old1", "new1", "old2", "new2", "old3")) {
+                last = trial.request(system -> system.actor(stock, "main").ask(new Add(sku)));
+              }
+              assertEquals("[new1, new2, old1, old2, old3]", last);
+            });
   }
 }

@@ -80,8 +80,9 @@ class AcceptedCallsTest extends OnPostgres {
     sql("select talma_start('bill', 'a', '{\"cents\": 5}')");
     awaitRows("select phase from talma_workflows", "DONE");
     // as if both records were versions of one class
-sql("insert into talma_schema select replace(type, 'Bill', 'Renamed'), number, since, body from talma_schema where type like '%Bill'");
-create(billing(Renamed.class)).close();
+    sql(
+        "insert into talma_schema select replace(type, 'Bill', 'Renamed'), number, since, body from talma_schema where type like '%Bill'");
+    create(billing(Renamed.class)).close();
     assertEquals(List.of("{\"cents\":1}"), sql("select example from talma_examples"));
   }
 

@@ -11,6 +11,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.support.JavaProcess;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -184,7 +185,8 @@ class FeedTest {
                         : system.actor(ACCOUNT, key).askAsync(new Accounts.Deposits(batch)))) {
       awaitCents(system, "eve", 2);
       send("held", 1, "bob", "8");
-      Await.untilPasses(PATIENCE, () -> assertEquals(Map.of(1, 2L), committed("held", "held")));
+      Await.untilPasses(
+          PATIENCE, () -> assertEquals(Map.of(0, 0L, 1, 2L, 2, 0L), committed("held", "held")));
       fails.set(false);
       broker.create("held.bad", 1);
       Await.untilPasses(
@@ -390,5 +392,24 @@ class FeedTest {
           }
           return balances.values().stream().mapToInt(List::size).sum() >= count;
         });
+  }
+
+  /// The test is the feed here, and repeats a batch until its actor has confirmed it.
+  @Test
+  void offsetsLetEachRecordCountOnceUnderFaults() {
+    Simulation.defaults()
+        .withSeeds(30)
+        .check(
+            trial -> {
+              trial.start(new MemoryStore(), ACCOUNT);
+              for (int offset = 0; offset < 8; offset++) {
+                var batch =
+                    new Batch<>(
+                        "t/0", List.of(new Batch.Item<>(offset, 1L << offset)), offset - 1L);
+                trial.submit(
+                    system -> system.actor(ACCOUNT, "ada").ask(new Accounts.Deposits(batch)));
+              }
+              assertEquals(255, show(trial.settle(), "ada").cents());
+            });
   }
 }
