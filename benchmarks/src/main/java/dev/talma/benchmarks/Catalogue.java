@@ -128,6 +128,7 @@ final class Catalogue {
         firstMessages(),
         firstRemoteMessages(),
         ScaleRow.row(),
+        ScaleRow.calls(),
         cores());
   }
 

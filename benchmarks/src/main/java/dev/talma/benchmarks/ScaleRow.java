@@ -1,5 +1,6 @@
 package dev.talma.benchmarks;
 
+import dev.talma.benchmarks.workload.CallsProbe;
 import dev.talma.benchmarks.workload.ScaleProbe;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,28 @@ final class ScaleRow {
         "one token visits 1 to 1,000,000 idle actors in turn; ns per message",
         Row.Group.CLASSIC,
         Row.Processes.SEVERAL,
+        lines);
+  }
+
+  static Row calls() {
+    var job = new Job.Probe(CallsProbe.class.getName(), List.of(), List.of());
+    var lines = new ArrayList<Line>();
+    for (String call : CallsProbe.CALLS) {
+      for (int size : CallsProbe.SIZES) {
+        String sample = call + "-" + size;
+        lines.add(
+            Line.of(
+                    "calls-" + sample,
+                    String.format(Locale.ROOT, "%s, among %,d", call, size),
+                    "µs")
+                .with(Side.EVENTS, job, sample));
+      }
+    }
+    return new Row(
+        "calls",
+        "calls about one actor among 500 and 50,000",
+        Row.Group.CLASSIC,
+        Row.Processes.ONE,
         lines);
   }
 

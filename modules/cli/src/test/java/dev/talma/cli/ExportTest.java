@@ -137,6 +137,7 @@ class ExportTest {
               database)
           .prints();
     }
+    Files.writeString(file, "\uFEFF" + Files.readString(file)); // as some editors save it
     ExportedWork work = ExportedWork.read(file);
     try (var system = start(new MemoryStore())) {
       assertEquals(

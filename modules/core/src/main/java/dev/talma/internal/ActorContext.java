@@ -391,9 +391,15 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public List<ActorRef<?>> children() {
     cell.requireSelf("Context.children");
     return cell.childList().stream()
-        .filter(child -> !child.isScope() && !(child instanceof Adapter))
+        .filter(Children::isActor)
         .<ActorRef<?>>map(child -> child)
         .toList();
+  }
+
+  @Override
+  public int childCount() {
+    cell.requireSelf("Context.childCount");
+    return cell.hasChildren() ? cell.children().actors() : 0;
   }
 
   @Override

@@ -543,7 +543,8 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     if (isKilled()) { // the kill may not have reached the children yet
       childList().forEach(ActorCell::killHere);
     }
-    new StopChildren(system, children(), blueprint.together(), done).begin();
+    new StopChildren(system, children(), blueprint.together(), system.closeOrder(this), done)
+        .begin();
   }
 
   // --- another run

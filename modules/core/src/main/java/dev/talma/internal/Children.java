@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The children of one actor. A linked list holds all children in the order of [Blueprint#place()].
@@ -32,6 +34,18 @@ final class Children {
   @GuardedBy("this")
   private boolean closed;
 
+  /// The children without a name, by their steps; null until the first search for such a child.
+  @GuardedBy("this")
+  private @Nullable Map<String, ActorCell<?>> unnamed;
+
+  /// Null until a child has to go before another one.
+  @GuardedBy("this")
+  private @Nullable NavigableMap<Long, ActorCell<?>> lastOfPlace;
+
+  /// The number of children that are neither scopes nor adapters.
+  @GuardedBy("this")
+  private int actors;
+
   /// Removes the name of an actor that ends, and adds its successor: the next actor with the same
   /// name.
   synchronized void replace(ActorCell<?> former, ActorCell<?> child) {
@@ -49,11 +63,35 @@ final class Children {
         throw taken(holder);
       }
     }
-    ActorCell<?> predecessor = last;
-    while (predecessor != null && predecessor.blueprint.place() > child.blueprint.place()) {
-      predecessor = predecessor.before;
+    long place = child.blueprint.place();
+    insertAfter(last == null || last.blueprint.place() <= place ? last : lastUpTo(place), child);
+    if (lastOfPlace != null) {
+      lastOfPlace.put(place, child);
     }
-    insertAfter(predecessor, child);
+    actors += isActor(child) ? 1 : 0;
+    if (unnamed != null && child.givenName == null) {
+      unnamed.put(child.step(), child);
+    }
+  }
+
+  @GuardedBy("this")
+  private @Nullable ActorCell<?> lastUpTo(long place) {
+    if (lastOfPlace == null) {
+      lastOfPlace = new TreeMap<>();
+      for (ActorCell<?> child = first; child != null; child = child.after) {
+        lastOfPlace.put(child.blueprint.place(), child);
+      }
+    }
+    var found = lastOfPlace.floorEntry(place);
+    return found == null ? null : found.getValue();
+  }
+
+  static boolean isActor(ActorCell<?> child) {
+    return !child.isScope() && !(child instanceof Adapter);
+  }
+
+  synchronized int actors() {
+    return actors;
   }
 
   private static NameTakenException taken(ActorCell<?> holder) {
@@ -119,8 +157,32 @@ final class Children {
     } else {
       child.after.before = child.before;
     }
+    if (lastOfPlace != null
+        && lastOfPlace.remove(child.blueprint.place(), child)
+        && child.before != null) {
+      lastOfPlace.put(child.before.blueprint.place(), child.before);
+    }
     child.before = null;
     child.after = null;
+    actors -= isActor(child) ? 1 : 0;
+    if (unnamed != null) {
+      unnamed.remove(child.step());
+    }
+  }
+
+  synchronized @Nullable ActorCell<?> byStep(String step) {
+    if (!step.startsWith("$")) {
+      return named.get(step);
+    }
+    if (unnamed == null) {
+      unnamed = new HashMap<>();
+      for (ActorCell<?> child = first; child != null; child = child.after) {
+        if (child.givenName == null) {
+          unnamed.put(child.step(), child);
+        }
+      }
+    }
+    return unnamed.getOrDefault(step, named.get(step));
   }
 
   synchronized @Nullable ActorCell<?> byName(String name) {

@@ -39,6 +39,7 @@ final class ClassInitializer implements Runnable {
       internal.Blueprint
       internal.Children
       internal.Companions
+      internal.Conveyors
       internal.Ending
       internal.Ending$Step
       internal.Erasure

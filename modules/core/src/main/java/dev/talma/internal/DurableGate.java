@@ -8,6 +8,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.Cast;
+import dev.talma.spi.Poll;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the effects of a durable actor until their step is stored. The store fences that commit,
@@ -58,7 +59,7 @@ record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements Eff
       ActorCell<?> self, AbstractActorRef<?> target, AskEnvelope request, boolean isAdmitted) {
     ActorId to = target.id();
     var output = new Outputs.Sent(target, request);
-    if (!isAdmitted) {
+    if (!isAdmitted && !(request.isSystem() && request.message instanceof Poll)) {
       steps.outputs().buffer(to, output);
     } else if (to == null || !steps.outputs().sendBehind(to, output)) {
       target.deliver(request);

@@ -24,6 +24,7 @@ import dev.talma.observation.DeadLetter;
 import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.Extension;
+import dev.talma.spi.Poll;
 import dev.talma.spi.TimeSource;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
@@ -73,6 +74,12 @@ public final class LocalSystem implements ActorSystem {
   /// Whether messages get a [History]. Other threads may see an older value for a moment, which
   /// does no harm.
   boolean recordsHistory;
+
+  /// Whether a topic has got a message since the last [flush][Conveyors#flush()].
+  volatile boolean hasPublished;
+
+  /// Null until [#close()].
+  private volatile @Nullable CloseOrder closeOrder;
 
   /// How many callers need histories. Guarded by the lock of this object.
   private int historyUsers;
@@ -202,6 +209,15 @@ public final class LocalSystem implements ActorSystem {
     return top.children().isClosed();
   }
 
+  /// {@return the order for the children of an actor; null unless it owns the actors of users}
+  @Nullable CloseOrder closeOrder(ActorCell<?> owner) {
+    if (owner != top || top.isKilled()) {
+      return null;
+    }
+    CloseOrder planned = closeOrder;
+    return planned == null ? new CloseOrder(top, Nanos.MAX) : planned;
+  }
+
   private ActorCell<?> scopeCell(@Nullable ActorCell<?> owner) {
     ActorCell<?> scope = cell(owner, null, Blueprint.SCOPE);
     if (owner != null) {
@@ -306,6 +322,9 @@ public final class LocalSystem implements ActorSystem {
   }
 
   void deadLetter(AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason reason) {
+    if (envelope.message instanceof Poll && reason == DeadLetter.Reason.ABANDONED) {
+      return; // its asker has heard "not yet"
+    }
     if (envelope.message instanceof WakeUp) {
       return; // nothing is lost: the next search for due actors sends it again
     }
@@ -417,15 +436,7 @@ public final class LocalSystem implements ActorSystem {
   }
 
   private static @Nullable ActorCell<?> childNamed(ActorCell<?> owner, String step) {
-    if (!step.startsWith("$")) {
-      return owner.hasChildren() ? owner.children().byName(step) : null;
-    }
-    for (ActorCell<?> child : owner.childList()) {
-      if (child.step().equals(step)) {
-        return child;
-      }
-    }
-    return null;
+    return owner.hasChildren() ? owner.children().byStep(step) : null;
   }
 
   /// {@return the actor of this system to which a reference leads} The reference of a named actor
@@ -533,9 +544,12 @@ public final class LocalSystem implements ActorSystem {
               + " closes the system that it lives in, and would wait for itself; call"
               + " terminate() instead");
     }
-    Duration left = drain();
+    long left = Nanos.of(drain());
+    var order = new CloseOrder(top, left);
+    order.conveyors.flush(); // while named receivers can still start
+    closeOrder = order;
     terminate();
-    SystemShutdown.await(root, Nanos.of(left));
+    SystemShutdown.await(root, Math.max(0, left - order.elapsed()));
     endReports(); // the JVM may end before `ended()` runs
     if (storage != null) {
       storage.awaitClosedOrGiveUp(Nanos.of(settings.shutdownTimeout()));

@@ -10,6 +10,9 @@ import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.Texts;
 import dev.talma.observation.DeadLetter;
 import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -190,6 +193,20 @@ final class Log {
     say(
         cell,
         () -> LOG.warn("{} did not stop within {} and is killed{}", cell, Texts.of(patience), at));
+  }
+
+  static void killingAll(List<ActorCell<?>> cells, String limit) {
+    say(
+        cells.getFirst(),
+        () ->
+            LOG.warn(
+                "{} actors have not ended within {}, and are killed without their clean-up. By type: {}",
+                cells.size(),
+                limit,
+                cells.stream()
+                    .collect(
+                        Collectors.groupingBy(
+                            Instruments::typeOf, TreeMap::new, Collectors.counting()))));
   }
 
   static void givenUp(ActorCell<?> cell, Thread thread) {

@@ -5,6 +5,7 @@ import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
+import dev.talma.spi.Poll;
 import dev.talma.spi.Tracing.Trace;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -131,14 +132,20 @@ abstract class PendingAsk implements PendingReply {
       return false;
     }
     if (observer != null) {
-      observer.asked(this, value);
+      observer.asked(this, counted(value));
     }
     LoadByType load = isMeasured ? system.observations.load : null;
     if (load != null) {
-      load.asked(this, value);
+      load.asked(this, counted(value));
     }
     completed();
     return true;
+  }
+
+  private Object counted(Object value) {
+    return value instanceof AskFailure.TimedOut && request instanceof Poll
+        ? new AskFailure.Cancelled()
+        : value;
   }
 
   /// Replies through the [EffectGate] of an actor, without waiting. Any thread may call this.

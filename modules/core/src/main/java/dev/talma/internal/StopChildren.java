@@ -2,9 +2,14 @@ package dev.talma.internal;
 
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
+import dev.talma.Supervision;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.RuntimeTimers;
+import dev.talma.internal.support.Threads;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Stops the children of an actor without blocking a thread. The children stop one after the other,
@@ -17,14 +22,18 @@ import org.jspecify.annotations.Nullable;
 final class StopChildren {
   private static final ExitReason REASON = ExitReason.shutdown();
 
+  /// More kills at once get one line in the log.
+  private static final int MOST_LINES = 10;
+
   private final LocalSystem system;
   private final Children children;
   private final boolean together;
+  private final @Nullable CloseOrder order;
   private final Runnable done;
 
-  /// The last child that was asked to stop, if the children stop one after the other.
+  /// The children that were last asked to stop.
   @GuardedBy("this")
-  private @Nullable ActorCell<?> told;
+  private List<ActorCell<?>> told = List.of();
 
   @GuardedBy("this")
   private long toldAt;
@@ -40,43 +49,76 @@ final class StopChildren {
 
   /// @param children the children; the actor can start no new child any more
   /// @param together whether all children stop at the same time
+  /// @param order chooses the next children of a closing system; null for other children
   /// @param done runs when all children have ended, on the thread that ended the last child
-  StopChildren(LocalSystem system, Children children, boolean together, Runnable done) {
+  StopChildren(
+      LocalSystem system,
+      Children children,
+      boolean together,
+      @Nullable CloseOrder order,
+      Runnable done) {
+    this.order = order;
     this.system = system;
     this.children = children;
     this.together = together;
     this.done = done;
   }
 
+  /// Asks the next children to stop. When these have ended, the method runs again.
   void begin() {
-    if (together) {
-      synchronized (this) {
-        toldAt = system.time().nanoTime();
+    while (true) {
+      if (order != null && order.conveyors.needFlush()) {
+        Conveyors conveyors = order.conveyors;
+        Threads.virtual(
+                "talma-close",
+                system.loader,
+                () -> {
+                  conveyors.flush();
+                  if (tellNext()) {
+                    begin();
+                  }
+                })
+            .start();
+        return;
       }
-      for (ActorCell<?> child : children.list()) {
-        tell(child, this::finishIfEmpty);
+      if (!tellNext()) {
+        return;
       }
-      finishIfEmpty();
-    } else {
-      next();
     }
   }
 
-  /// Asks the last child to stop. When this child has ended, the method runs again for the next
-  /// child.
-  private void next() {
-    ActorCell<?> last = children.last();
-    while (last != null) {
-      synchronized (this) {
-        told = last;
-        toldAt = system.time().nanoTime();
-      }
-      if (tell(last, this::next)) {
-        return;
-      }
-      last = children.last();
+  private List<ActorCell<?>> next() {
+    if (order != null) {
+      return order.next();
     }
-    finishIfEmpty();
+    ActorCell<?> last = children.last();
+    return together || last == null ? children.list() : List.of(last);
+  }
+
+  /// {@return whether the caller has to go on, because these children have ended already}
+  private boolean tellNext() {
+    List<ActorCell<?>> next = next();
+    if (next.isEmpty()) {
+      finishIfEmpty();
+      return false;
+    }
+    synchronized (this) {
+      told = next;
+      toldAt = system.time().nanoTime();
+    }
+    var open = new AtomicInteger(next.size() + 1);
+    Runnable ended =
+        () -> {
+          if (open.decrementAndGet() == 0) {
+            begin();
+          }
+        };
+    for (ActorCell<?> child : next) {
+      if (!tell(child, ended)) {
+        open.decrementAndGet();
+      }
+    }
+    return open.decrementAndGet() == 0;
   }
 
   /// Asks one child to stop.
@@ -93,9 +135,24 @@ final class StopChildren {
       child.killHere();
     } else {
       setTimer(child);
-      child.stopAtOnce(REASON);
+      if (finishesItsMessages(child)) {
+        child.deliver(new SystemSignal.StopCall(REASON)); // an order would forbid the restart
+      } else {
+        child.stopAtOnce(REASON);
+      }
     }
     return true;
+  }
+
+  /// Whether a child still restarts after a crash, so that one bad message does not lose the others.
+  /// On a virtual clock, its back-off would not end. A durable actor has its work in the store.
+  private boolean finishesItsMessages(ActorCell<?> child) {
+    return !(child.supervision() instanceof Supervision.Plain)
+        && child.waiting() > 0
+        && system.isClosing()
+        && system.time() == RuntimeTimers.SHARED
+        && DurableGate.of(child) == null
+        && (child.life == Life.RUNNING || ((ActorRuntime<?>) child).hasServed());
   }
 
   private void finishIfEmpty() {
@@ -135,8 +192,10 @@ final class StopChildren {
     synchronized (this) {
       timer = null;
       waited = system.time().nanoTime() - toldAt;
-      candidates = together ? children.list() : told == null ? List.of() : List.of(told);
+      candidates = told;
     }
+    List<ActorCell<?>> unlogged = new ArrayList<>();
+    int lines = 0;
     for (ActorCell<?> child : candidates) {
       if (child.isScope() || child.isKilled() || !child.isAlive()) {
         continue;
@@ -144,11 +203,17 @@ final class StopChildren {
       long left = Nanos.of(child.stopTimeout()) - waited;
       if (left > 0) {
         setTimer(child);
+      } else if (lines++ >= MOST_LINES) {
+        unlogged.add(child);
+        child.killHere();
       } else {
         String at = child.whereabouts(); // before the kill interrupts its code
         child.killHere();
         Log.killing(child, child.stopTimeout(), at);
       }
+    }
+    if (!unlogged.isEmpty()) {
+      Log.killingAll(unlogged, "their stop timeout");
     }
   }
 }

@@ -1,6 +1,8 @@
 package dev.talma.internal;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
 /// Waits for the end of a system or scope.
 final class SystemShutdown {
@@ -22,7 +24,11 @@ final class SystemShutdown {
     } catch (InterruptedException e) {
       interrupted = true;
     }
+    List<ActorCell<?>> late = interrupted ? List.of() : living(cell);
     cell.killHere();
+    if (!late.isEmpty()) {
+      Log.killingAll(late, "the shutdown timeout");
+    }
     long ended;
     boolean over = false;
     do {
@@ -40,5 +46,14 @@ final class SystemShutdown {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private static List<ActorCell<?>> living(ActorCell<?> root) {
+    List<ActorCell<?>> all = new ArrayList<>(root.childList());
+    for (int i = 0; i < all.size(); i++) {
+      all.addAll(all.get(i).childList());
+    }
+    all.removeIf(cell -> cell.isScope() || cell instanceof Adapter || cell.isKilled());
+    return all;
   }
 }

@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 /// forwarded to a routee just before the end of the routee, the message becomes a dead letter. If
 /// an asker waits for the reply, the ask fails at once.
 ///
+/// *Named routees* stay routees when their actors end: the next message starts the next actor.
+///
 /// *Routees that wait for their restart* get no messages while another routee can take them. This
 /// does not hold for [Routing#byKey(java.util.function.Function)], for a broadcast, or for a routee
 /// on another node. Messages that are in the mailbox of a crashed routee wait for its restart.

@@ -9,12 +9,16 @@ import dev.talma.MailboxFullException;
 import dev.talma.Request;
 import dev.talma.Signal;
 import dev.talma.spi.BehaviourContext;
+import dev.talma.spi.Cast;
+import dev.talma.spi.SystemMessage;
+import dev.talma.spi.SystemMessages;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +52,9 @@ final class RouterHandler<M> implements Handler<M> {
   /// Whether this run has logged a message that could not be routed.
   private boolean logged;
 
+  /// The cast that carries the present message; null for any other message.
+  private @Nullable Cast cast;
+
   RouterHandler(Routing<M> routing, Function<Context<M>, List<ActorRef<M>>> source) {
     this.source = source;
     this.choice =
@@ -60,17 +67,31 @@ final class RouterHandler<M> implements Handler<M> {
   @Override
   public void init(Context<M> ctx) {
     BehaviourContext.of(ctx).onSignal(signal -> ended(signal, ctx));
+    BehaviourContext.of(ctx).onSystemMessage(message -> handleCast(message, ctx));
     all = source.apply(ctx).stream().map(routee -> monitored(routee, ctx)).distinct().toList();
     routees.addAll(all);
     awaited.addAll(all);
     choice.ifPresent(each -> each.over(routees));
   }
 
-  /// {@return the actor that a reference leads to now} The router also monitors this actor.
+  /// {@return the actor that a reference leads to now} The router monitors it, unless it is named.
   private static <M> ActorRef<M> monitored(ActorRef<M> routee, Context<M> ctx) {
     ActorRef<M> actor = BehaviourContext.of(ctx).resolve(routee);
-    Cancellable _ = ctx.monitor(actor);
+    if (!isName(actor)) {
+      Cancellable _ = ctx.monitor(actor);
+    }
     return actor;
+  }
+
+  /// Only the path of a named actor has a colon in its last step: `/type:name`.
+  private static boolean isName(ActorRef<?> routee) {
+    String path = routee.path();
+    return path.lastIndexOf(':') > path.lastIndexOf('/');
+  }
+
+  /// A name outlives its actors, so it stays a routee.
+  private static boolean lives(ActorRef<?> routee) {
+    return routee.isAlive() || isName(routee);
   }
 
   // --- messages
@@ -84,6 +105,28 @@ final class RouterHandler<M> implements Handler<M> {
     }
   }
 
+  @SuppressWarnings("unchecked") // a cast carries a message of its target's protocol
+  private boolean handleCast(SystemMessage message, Context<M> ctx) {
+    if (!(message instanceof Cast carrier)) {
+      return false;
+    }
+    cast = carrier;
+    try {
+      handle((M) carrier.carried(), ctx);
+    } finally {
+      cast = null;
+    }
+    return true;
+  }
+
+  private void pass(M message, ActorRef<M> routee, Context<M> ctx) {
+    if (cast == null) {
+      ctx.forward(message, routee);
+    } else {
+      SystemMessages.send(routee, cast);
+    }
+  }
+
   private void passToOne(M message, Choice<M> choice, Context<M> ctx) {
     while (!routees.isEmpty()) {
       int index;
@@ -94,7 +137,7 @@ final class RouterHandler<M> implements Handler<M> {
         refuse(message, failure, ctx);
         return;
       }
-      if (routees.get(index).isAlive()) {
+      if (lives(routees.get(index))) {
         offer(message, index, choice.anyWillDo() ? routees.size() : 1, ctx);
         return;
       }
@@ -112,11 +155,11 @@ final class RouterHandler<M> implements Handler<M> {
     for (int i = 0; i < offers; i++) {
       ActorRef<M> routee = routees.get((first + i) % routees.size());
       // the caller has already checked the first routee
-      if (i > 0 && (!routee.isAlive() || routee.isRestarting() != (i >= tries))) {
+      if (i > 0 && (!lives(routee) || routee.isRestarting() != (i >= tries))) {
         continue;
       }
       try {
-        ctx.forward(message, routee);
+        pass(message, routee, ctx);
         return;
       } catch (MailboxFullException e) {
         refusal = e;
@@ -131,7 +174,7 @@ final class RouterHandler<M> implements Handler<M> {
   }
 
   private void passToAll(M message, Context<M> ctx) {
-    routees.removeIf(routee -> !routee.isAlive());
+    routees.removeIf(routee -> !lives(routee));
     if (routees.isEmpty()) {
       passToNobody(message, ctx);
       return;
@@ -140,7 +183,7 @@ final class RouterHandler<M> implements Handler<M> {
     boolean taken = false;
     for (ActorRef<M> routee : routees) {
       try {
-        ctx.forward(message, routee);
+        pass(message, routee, ctx);
         taken = true;
       } catch (RuntimeException e) { // full mailbox, or refused by the connection
         refusal = e;

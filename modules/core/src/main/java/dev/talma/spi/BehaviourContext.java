@@ -158,4 +158,9 @@ public interface BehaviourContext<M> extends Context<M> {
   ///
   /// @param event calls a method of the recorder
   default void record(Consumer<? super Metrics.Recorder> event) {}
+
+  /// {@return the size of [#children()], without making that list}
+  default int childCount() {
+    return children().size();
+  }
 }

@@ -11,6 +11,7 @@ import dev.talma.NoProcessException;
 import dev.talma.NotAnsweredException;
 import dev.talma.RequestFailedException;
 import dev.talma.TargetStoppedException;
+import dev.talma.internal.Conveyors;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.ThreadLocalRandom;
@@ -117,6 +118,10 @@ final class Follower<M, E> implements Handler<Object> {
   }
 
   private void failed(AskException failure, Context<Object> ctx) {
+    if (Conveyors.isClosing(ctx.self())) {
+      end(ctx); // the stream fails, because its source has not finished by itself
+      return;
+    }
     switch (failure) {
       case TargetStoppedException stopped when isFinished(stopped.reason()) -> complete(ctx);
       case NoProcessException ended when isFinished(ended.reason()) -> complete(ctx);

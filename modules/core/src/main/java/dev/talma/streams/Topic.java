@@ -7,6 +7,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.Done;
+import dev.talma.internal.Conveyors;
 import dev.talma.internal.TopicDelivery;
 import dev.talma.internal.TopicMessages.Published;
 import dev.talma.spi.SystemMessages;
@@ -45,7 +46,9 @@ public final class Topic<E> {
   /// @param message the message
   public void publish(E message) {
     Objects.requireNonNull(message, "message");
-    SystemMessages.send(actor(), new Published<>(type.protocol().cast(message)));
+    ActorRef<E> topic = actor();
+    SystemMessages.send(topic, new Published<>(type.protocol().cast(message)));
+    Conveyors.fed(topic);
   }
 
   /// Subscribes an actor, and waits until the subscription is confirmed. The subscription ends when

@@ -7,11 +7,17 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import io.micrometer.core.instrument.push.PushMeterRegistry;
+import io.micrometer.core.instrument.search.Search;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Registers the meters of one system, and removes them when the system has closed.
 ///
@@ -77,9 +83,9 @@ final class Meters {
   }
 
   /// After the system has closed, a late event can still register a meter. Then the meter leaves
-  /// the registry at once.
+  /// the registry as at [#close()].
   private synchronized <M extends Meter> M add(M meter) {
-    if (isClosed) {
+    if (isClosed && (meter instanceof Gauge || pushing(registry).findAny().isEmpty())) {
       registry.remove(meter);
     } else {
       registered.add(meter);
@@ -87,9 +93,30 @@ final class Meters {
     return meter;
   }
 
+  /// A registry that pushes has still to send the last interval, so only the gauges leave it.
   synchronized void close() {
     isClosed = true;
-    registered.forEach(registry::remove);
+    List<MeterRegistry> pushing = pushing(registry).toList();
+    // A counter refers weakly to its source, so it has to read its last value now.
+    pushing.forEach(each -> counters(each).forEach(FunctionCounter::count));
+    registered.stream()
+        .filter(it -> pushing.isEmpty() || it instanceof Gauge)
+        .forEach(registry::remove);
     registered.clear();
+  }
+
+  /// Removes the counters that a closed system with the same tags has left, because they read it.
+  void removeFormer() {
+    counters(registry).forEach(registry::remove);
+  }
+
+  private Collection<FunctionCounter> counters(MeterRegistry in) {
+    return Search.in(in).name(name -> name.startsWith("talma.")).tags(tags).functionCounters();
+  }
+
+  private static Stream<MeterRegistry> pushing(MeterRegistry registry) {
+    return registry instanceof CompositeMeterRegistry all
+        ? all.getRegistries().stream().flatMap(Meters::pushing)
+        : Stream.of(registry).filter(PushMeterRegistry.class::isInstance);
   }
 }

@@ -67,6 +67,7 @@ final class SystemMeters implements Metrics.Recorder {
               + system.name()
               + ". Systems that share a registry need different names");
     }
+    meters.removeFormer();
     register();
   }
 

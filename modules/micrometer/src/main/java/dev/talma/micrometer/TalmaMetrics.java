@@ -17,7 +17,7 @@ import java.util.Objects;
 ///
 /// The names of all meters begin with `talma.`. Each meter has the tag `system`, with the name of
 /// the system. So several systems can use one registry if they have different names. When a system
-/// closes, its meters leave the registry.
+/// closes, its meters leave the registry. A registry that pushes keeps the counters and timers.
 ///
 /// Reading the metrics takes the same time for one actor and for a million actors. There are tags
 /// for up to 100 types of actors. Further types share the tag `type=other`.

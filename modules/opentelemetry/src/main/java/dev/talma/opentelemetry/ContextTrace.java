@@ -16,6 +16,7 @@ import io.opentelemetry.context.ContextKey;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /// The trace of a message: the context of the code that has sent the message.
 final class ContextTrace implements Tracing.Trace {
@@ -77,7 +78,7 @@ final class ContextTrace implements Tracing.Trace {
     }
     long now = System.nanoTime();
     Long begin = context.get(BEGIN);
-    if (begin != null && now - begin > tracing.timeLimit.toNanos()) {
+    if (begin != null && now - begin > TimeUnit.NANOSECONDS.convert(tracing.timeLimit)) {
       return Tracing.Span.NONE;
     }
     String name = nameOf(type, message);

@@ -15,8 +15,11 @@ public final class ParallelOptions {
   private final int limit;
   private final Optional<Duration> timeout;
   private final boolean ordered;
+  private final boolean isReadByCaller;
 
-  private ParallelOptions(int limit, Optional<Duration> timeout, boolean ordered) {
+  private ParallelOptions(
+      int limit, Optional<Duration> timeout, boolean ordered, boolean isReadByCaller) {
+    this.isReadByCaller = isReadByCaller;
     this.limit = limit;
     this.timeout = timeout;
     this.ordered = ordered;
@@ -30,7 +33,8 @@ public final class ParallelOptions {
     if (limit < 1) {
       throw new IllegalArgumentException("The limit must be at least 1, but is " + limit);
     }
-    return new ParallelOptions(limit, Optional.empty(), /* ordered= */ true);
+    return new ParallelOptions(
+        limit, Optional.empty(), /* ordered= */ true, /* isReadByCaller= */ false);
   }
 
   /// {@return these options with a timeout for each item} An item that takes longer is cancelled,
@@ -43,13 +47,23 @@ public final class ParallelOptions {
       throw new IllegalArgumentException(
           "The timeout must be positive, but is " + TimeText.of(value));
     }
-    return new ParallelOptions(limit, Optional.of(value), ordered);
+    return new ParallelOptions(limit, Optional.of(value), ordered, isReadByCaller);
   }
 
   /// {@return these options without an order: the caller gets each result as soon as its task has
   /// ended} So a slow item does not delay the results of later items.
   public ParallelOptions withoutOrder() {
-    return new ParallelOptions(limit, timeout, /* ordered= */ false);
+    return new ParallelOptions(limit, timeout, /* ordered= */ false, isReadByCaller);
+  }
+
+  /// {@return these options for items that only the caller's thread may read} Use them if the iterator
+  /// needs a thread-local value, such as a transaction. While it blocks, finished results wait.
+  public ParallelOptions withItemsReadByCaller() {
+    return new ParallelOptions(limit, timeout, ordered, /* isReadByCaller= */ true);
+  }
+
+  boolean isReadByCaller() {
+    return isReadByCaller;
   }
 
   /// {@return how many items are processed at the same time}

@@ -3,8 +3,11 @@ package dev.talma.otp;
 import dev.talma.ActorOwner;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
+import dev.talma.Context;
+import dev.talma.Mailbox;
 import dev.talma.TaskResult;
-import java.util.Collections;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -12,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
@@ -26,19 +31,29 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only one thread at a time may use this object.
 final class ParallelRun<T, R> {
+  /// How long a result may wait for the source. A quicker source never runs beside the caller's code.
+  private static final long GRACE = Duration.ofMillis(50).toNanos();
+
   private final ActorOwner owner;
   private final ParallelOptions options;
   private final Task.Work<? super T, ? extends R> work;
-  private Iterator<? extends T> items;
+  private final ItemReader<T> items;
+
+  /// Whether another thread waits for the source while tasks run.
+  private boolean readsAside;
 
   /// The tasks that run. The key is the index of the task's item.
   private final Map<Integer, Task<R>> running = new HashMap<>();
 
-  private final BlockingQueue<Reply> replies = new LinkedBlockingQueue<>();
+  private final Queue<Reply> replies = new ConcurrentLinkedQueue<>();
+
+  /// Gets a permit for each reply, and for each answer of the source.
+  private final Semaphore news = new Semaphore(0);
+
   private int started;
 
   /// The reply of a task that has ended, or the failure of the ask for this reply.
-  private record Reply(int index, @Nullable Throwable failure) {}
+  private record Reply(int index, @Nullable Throwable failure, long time) {}
 
   /// A task that has ended, with its result and the index of its item.
   private record Ended<R>(int index, Task<R> task, TaskResult<R> result) {}
@@ -49,15 +64,22 @@ final class ParallelRun<T, R> {
       ParallelOptions options,
       Task.Work<? super T, ? extends R> work) {
     this.owner = Objects.requireNonNull(owner, "owner");
-    this.items = items.iterator();
+    this.items = new ItemReader<>(items.iterator(), news::release);
     this.options = Objects.requireNonNull(options, "options");
     this.work = Objects.requireNonNull(work, "work");
+    // The source of an actor may need its context, which no other thread can use.
+    this.readsAside =
+        !(items instanceof Collection
+            || items instanceof Mailbox
+            || owner instanceof Context
+            || options.isReadByCaller());
   }
 
   /// {@return all results}
   ///
   /// @throws TaskFailedException if a task has failed
   List<R> results() {
+    readsAside = false;
     Map<Integer, R> results = options.isOrdered() ? new TreeMap<>() : new LinkedHashMap<>();
     try {
       while (hasNext()) {
@@ -93,6 +115,7 @@ final class ParallelRun<T, R> {
   private final class InOrder implements Iterator<TaskResult<R>> {
     private final Map<Integer, TaskResult<R>> early = new HashMap<>();
     private int index;
+    private @Nullable ResultRoom room;
 
     @Override
     public boolean hasNext() {
@@ -102,7 +125,12 @@ final class ParallelRun<T, R> {
     @Override
     public TaskResult<R> next() {
       while (!early.containsKey(index)) {
-        Ended<R> ended = ParallelRun.this.next();
+        if (early.size() < options.limit()) {
+          room = null;
+        } else if (room == null) {
+          room = new ResultRoom();
+        }
+        Ended<R> ended = ParallelRun.this.next(room, early.size());
         early.put(ended.index, ended.result);
       }
       return Objects.requireNonNull(early.remove(index++));
@@ -112,20 +140,29 @@ final class ParallelRun<T, R> {
   // --- running
 
   private boolean hasNext() {
-    return !running.isEmpty() || items.hasNext();
+    try {
+      return !running.isEmpty() || items.hasNext();
+    } catch (InterruptedException e) {
+      cancelAll();
+      Thread.currentThread().interrupt();
+      throw new AskInterruptedException("The thread was interrupted while it waited for an item");
+    }
+  }
+
+  private Ended<R> next() {
+    return next(null, 0);
   }
 
   /// Waits until one more task has ended. If the wait fails, cancels all tasks.
-  private Ended<R> next() {
+  ///
+  /// @param room bounds the waiting results; null while they are few
+  private Ended<R> next(@Nullable ResultRoom room, int waiting) {
     if (!hasNext()) {
       throw new NoSuchElementException("there are no more results");
     }
     boolean succeeded = false;
     try {
-      while (running.size() < options.limit() && items.hasNext()) {
-        start(items.next());
-      }
-      Reply reply = replies.take();
+      Reply reply = awaitReply(room, waiting);
       if (reply.failure instanceof AskTimeoutException) {
         throw new AskTimeoutException(
             "The asker of the request in hand waits no longer; "
@@ -149,6 +186,53 @@ final class ParallelRun<T, R> {
     }
   }
 
+  private Reply awaitReply(@Nullable ResultRoom room, int waiting) throws InterruptedException {
+    boolean hasItems = true;
+    while (true) {
+      ResultRoom full = room == null || room.allows(waiting) ? null : room;
+      if (full == null && hasItems) {
+        hasItems = startItems();
+      }
+      news.drainPermits();
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      Reply reply = replies.poll();
+      if (reply != null) {
+        return reply;
+      }
+      if (full != null) {
+        if (!news.tryAcquire(full.pause().toNanos(), TimeUnit.NANOSECONDS)) {
+          full.measure(waiting);
+        }
+      } else if (!items.isAsked() || items.isWaiting()) {
+        news.acquire();
+      }
+    }
+  }
+
+  /// Starts as many items as the limit allows, and the source has now. {@return false at its end}
+  private boolean startItems() throws InterruptedException {
+    for (boolean isFirst = true; running.size() < options.limit(); isFirst = false) {
+      if (readsAside && !running.isEmpty() && !items.isAsked()) {
+        Reply oldest = replies.peek();
+        if (!isFirst && oldest != null && System.nanoTime() - oldest.time > GRACE) {
+          break;
+        }
+        items.ask(GRACE);
+      }
+      if (items.isWaiting()) {
+        break;
+      }
+      List<T> item = items.take();
+      if (item.isEmpty()) {
+        return false;
+      }
+      start(item.getFirst());
+    }
+    return true;
+  }
+
   private void start(T item) {
     int index = started++;
     TaskActor<R> actor =
@@ -157,12 +241,16 @@ final class ParallelRun<T, R> {
     running.put(index, task);
     var _ =
         task.ask(Start.FOREVER)
-            .whenComplete((_, failure) -> replies.add(new Reply(index, failure)));
+            .whenComplete(
+                (_, failure) -> {
+                  replies.add(new Reply(index, failure, System.nanoTime()));
+                  news.release();
+                });
   }
 
   /// Cancels the tasks that run, and waits for their end, even if the thread is interrupted.
   private void cancelAll() {
-    items = Collections.emptyIterator();
+    items.close();
     running.values().forEach(Task::cancel);
     boolean interrupted = false;
     for (Task<R> task : running.values()) {

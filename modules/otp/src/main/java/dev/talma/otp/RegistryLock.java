@@ -21,6 +21,22 @@ public final class RegistryLock implements AutoCloseable {
   /// Releases the lock, and does not wait. A second call has no effect.
   @Override
   public void close() {
+    unlock();
+    // A durable actor that crashes drops its messages. Actors run on virtual threads only.
+    if (Thread.currentThread().isVirtual() && !server.isEnding()) {
+      var _ =
+          server
+              .askAsync(new RegistryMessage.Confirm(), Start.FOREVER)
+              .exceptionallyAsync(
+                  _ -> {
+                    unlock();
+                    return false;
+                  },
+                  Thread::startVirtualThread);
+    }
+  }
+
+  private void unlock() {
     if (!server.isEnding()) {
       server.send(new RegistryMessage.Unlock(this));
     }

@@ -18,6 +18,9 @@ sealed interface RegistryMessage {
   /// Releases a lock, or ends the wait for a lock.
   record Unlock(RegistryLock lock) implements RegistryMessage {}
 
+  /// Follows an [Unlock], and fails if that was dropped.
+  record Confirm() implements RegistryMessage, Request<RegistryMessage, Boolean> {}
+
   /// The actor that has a lock has ended.
   record LockOwnerEnded(RegistryLock lock) implements RegistryMessage {}
 

@@ -35,6 +35,7 @@ final class RegistryServer<K, M> extends GenServer<RegistryMessage, Registry<K, 
   protected CallResult<Registry<K, M>> handleCall(
       Request<RegistryMessage, ?> request, Registry<K, M> sameRegistry) {
     return switch (request) {
+      case RegistryMessage.Confirm confirm -> reply(confirm, true, sameRegistry);
       case RegistryMessage.Resolve asked -> reply(asked, resolve(asked.reference()), sameRegistry);
       case RegistryMessage.Lock wanted -> {
         registry.locks().lock(wanted, ctx());
@@ -59,11 +60,13 @@ final class RegistryServer<K, M> extends GenServer<RegistryMessage, Registry<K, 
         monitors.remove(member);
       }
       case RegistryMessage.Unlock(RegistryLock lock) -> registry.locks().release(lock);
+
       case RegistryMessage.LockOwnerEnded(RegistryLock lock) -> registry.locks().release(lock);
       case RegistryMessage.Publish<?, ?> event -> publish(event);
       case RegistryMessage.ListenerEnded(ActorRef<?> listener) ->
           Objects.requireNonNull(outlets.remove(listener)).stop();
-      case RegistryMessage.Resolve _, RegistryMessage.Lock _ -> unexpected(message);
+      case RegistryMessage.Resolve _, RegistryMessage.Lock _, RegistryMessage.Confirm _ ->
+          unexpected(message);
     }
     return noReply(sameRegistry);
   }

@@ -125,7 +125,7 @@ final class ServerHandler<M, S> implements Handler<M> {
         if (isNext(message)) {
           cancelTimeout();
           M ofProtocol = ofProtocol(cast.carried());
-          trace(ServerEvent.Kind.CAST, ofProtocol);
+          begin(ServerEvent.Kind.CAST, ofProtocol);
           goOn("handleCast", server.handleCast(ofProtocol, state()));
         }
       }
@@ -155,7 +155,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     if (isSuspended) {
       idleTimer().tickedWhileSuspended();
     } else if (idleTimer().ticked() && pending().isEmpty()) {
-      trace(ServerEvent.Kind.TIMEOUT, "timeout");
+      begin(ServerEvent.Kind.TIMEOUT, "timeout");
       goOn("handleTimeout", server.handleTimeout(state()));
     }
   }
@@ -191,7 +191,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     if (message instanceof ServerMessage.ToSelf toSelf) {
       switch (toSelf) {
         case ServerMessage.TaskEnd end -> {
-          trace(ServerEvent.Kind.TASK_END, end.result());
+          begin(ServerEvent.Kind.TASK_END, end.result());
           goOn("handleTaskEnd", server.handleTaskEnd(end.task(), end.result(), state()));
         }
         case ServerMessage.TimeoutTick(TimeoutKey key) -> callBack(server.timeoutEvent(key));
@@ -201,30 +201,30 @@ final class ServerHandler<M, S> implements Handler<M> {
     } else if (message instanceof Request<?, ?> && ctx().isReplyWanted()) {
       call(asRequest(message));
     } else {
-      trace(ServerEvent.Kind.INFO, message);
+      begin(ServerEvent.Kind.INFO, message);
       goOn("handleInfo", server.handleInfo(message, state()));
     }
   }
 
   private void callBack(Signal signal) throws Exception {
     cancelTimeout();
-    trace(ServerEvent.Kind.SIGNAL, signal);
+    begin(ServerEvent.Kind.SIGNAL, signal);
     goOn("handleSignal", server.handleSignal(signal, state()));
   }
 
   private void callBack(Event<M> event) throws Exception {
     switch (event) {
-      case Event.Internal<M>(M message) -> trace(ServerEvent.Kind.INTERNAL, message);
-      case Event.Enter<M> _ -> trace(ServerEvent.Kind.ENTER, event);
-      case Event.Signal<M>(Signal signal) -> trace(ServerEvent.Kind.SIGNAL, signal);
-      case Event.TaskEnd<M> end -> trace(ServerEvent.Kind.TASK_END, end.result());
-      default -> trace(ServerEvent.Kind.TIMEOUT, event);
+      case Event.Internal<M>(M message) -> begin(ServerEvent.Kind.INTERNAL, message);
+      case Event.Enter<M> _ -> begin(ServerEvent.Kind.ENTER, event);
+      case Event.Signal<M>(Signal signal) -> begin(ServerEvent.Kind.SIGNAL, signal);
+      case Event.TaskEnd<M> end -> begin(ServerEvent.Kind.TASK_END, end.result());
+      default -> begin(ServerEvent.Kind.TIMEOUT, event);
     }
     goOn("handleEvent", server.handleMachineEvent(event, state()));
   }
 
   private void call(Request<M, Object> request) throws Exception {
-    trace(ServerEvent.Kind.CALL, request);
+    begin(ServerEvent.Kind.CALL, request);
     CallResult<S> result = server.handleCall(request, state());
     switch (Objects.requireNonNull(result, () -> returnedNull("handleCall"))) {
       case CallResult.Reply<S> reply -> {
@@ -279,7 +279,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     After todo = after;
     while (todo instanceof After.Continue more) {
       M message = ofProtocol(more.message());
-      trace(ServerEvent.Kind.CONTINUE, message);
+      begin(ServerEvent.Kind.CONTINUE, message);
       CastResult<S> result = server.handleContinue(message, state());
       switch (Objects.requireNonNull(result, () -> returnedNull("handleContinue"))) {
         case NoReply<S>(S following, After then) -> {
@@ -376,7 +376,9 @@ final class ServerHandler<M, S> implements Handler<M> {
 
   // --- parts
 
-  private void trace(ServerEvent.Kind kind, Object message) {
+  /// Called before each callback. Throws an exception if the server was killed.
+  private void begin(ServerEvent.Kind kind, Object message) {
+    boolean _ = ctx().isReplyWanted(); // the context refuses a killed actor
     sys().inspection().ifPresent(inspection -> inspection.received(kind, message));
   }
 

@@ -275,11 +275,12 @@ public final class Task<R> {
   /// [AskTimeoutException] or an [AskInterruptedException] in the same cases as [#join()]. After
   /// such an exception, no task of the stream runs.
   ///
-  /// While the caller waits for a slow item, later items run, and their results wait in memory. So
-  /// give endless items a timeout, or use [ParallelOptions#withoutOrder()].
+  /// While the caller waits for a slow item, later items run, and their results wait in memory. When
+  /// they have nearly filled the heap, the next items wait, too.
   ///
   /// *Threading*: only one thread may read the stream. If the owner is the context of an actor,
-  /// only this actor may read the stream.
+  /// only this actor may read the stream. With another owner, a further thread waits for items that
+  /// are no `Collection`: see [ParallelOptions#withItemsReadByCaller()].
   ///
   /// @param owner the owner of the tasks; a failed task does not end the owner
   /// @param items the items

@@ -5,6 +5,7 @@ import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Request;
+import dev.talma.spi.BehaviourContext;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +40,7 @@ final class TaskSupervisorServer extends GenServer<TaskSupervisor.Message, Integ
   }
 
   private Optional<ActorRef<?>> spawn(TaskSupervisor.Spawn request, int maximum) {
-    if (maximum < Integer.MAX_VALUE && ctx().children().size() >= maximum) {
+    if (BehaviourContext.of(ctx()).childCount() >= maximum) {
       return Optional.empty();
     }
     Actor<Object> actor = request.actor();

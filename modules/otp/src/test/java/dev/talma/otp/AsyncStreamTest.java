@@ -15,14 +15,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests [Task#asyncStream] with failures, timeouts, and results without an order.
 class AsyncStreamTest {
@@ -207,5 +213,60 @@ class AsyncStreamTest {
     assertThrows(IllegalArgumentException.class, () -> ParallelOptions.limit(0));
     assertThrows(
         IllegalArgumentException.class, () -> ParallelOptions.limit(1).withTimeout(Duration.ZERO));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("TK-11")
+  void finishedResultsDoNotWaitForAQuietSource(boolean isOrdered) {
+    var queue = new LinkedBlockingQueue<>(List.of(1, 2, 3));
+    var isReleased = new AtomicBoolean();
+    Iterable<Integer> jobs =
+        () ->
+            Stream.generate(
+                    () -> {
+                      try {
+                        return queue.take();
+                      } catch (InterruptedException e) {
+                        isReleased.set(true);
+                        throw new IllegalStateException(e);
+                      }
+                    })
+                .iterator();
+    var options = isOrdered ? ParallelOptions.limit(8) : ParallelOptions.limit(8).withoutOrder();
+    try (var stream = Task.asyncStream(system, jobs, options, job -> job)) {
+      var results = stream.iterator();
+      assertEquals(
+          Set.of(success(1), success(2), success(3)),
+          Set.of(results.next(), results.next(), results.next()));
+      queue.add(4);
+      assertEquals(success(4), results.next());
+    }
+    system.await("the close ends the wait for the source", isReleased::get);
+  }
+
+  @Test
+  void callerReadsTheItemsIfItSaysSo() {
+    Iterable<Thread> readers = () -> Stream.generate(Thread::currentThread).limit(5).iterator();
+    assertEquals(
+        List.of(success(Thread.currentThread())),
+        Task.asyncStream(
+                system, readers, ParallelOptions.limit(4).withItemsReadByCaller(), it -> it)
+            .distinct()
+            .toList());
+  }
+
+  @Test
+  void firstItemMayWaitForAMuchLaterOne() {
+    var last = new CompletableFuture<Boolean>();
+    List<Integer> items = IntStream.range(0, 3_000).boxed().toList();
+    assertEquals(
+        3_000,
+        Task.asyncStream(
+                system,
+                items,
+                ParallelOptions.limit(4),
+                i -> i == 0 ? last.get() : i == 2_999 && last.complete(true))
+            .count());
   }
 }

@@ -13,10 +13,13 @@ import dev.talma.observation.Counters;
 import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -209,7 +212,7 @@ public final class TestSystem implements ActorSystem {
   ///   system count as idle
   /// @throws IllegalStateException if the system runs on real time
   public void advance(Duration by, ActorRef<?>... busy) {
-    move(by, Optional.empty(), busy);
+    move(by, Optional.empty(), () -> false, busy);
   }
 
   /// As [#advance], but the clock also stops at the due time of each stored reminder, and at the
@@ -224,10 +227,33 @@ public final class TestSystem implements ActorSystem {
     move(
         by,
         system.settings().store().map(store -> new StoredReminders(store, system, context, time())),
+        () -> false,
         busy);
   }
 
-  private void move(Duration by, Optional<StoredReminders> stored, ActorRef<?>... busy) {
+  /// As [#advanceThrough], but stops as soon as a message has made a condition true.
+  void advanceUntil(Instant latest, BooleanSupplier isOver) {
+    var handled = new AtomicLong(counters().handled());
+    move(
+        Duration.between(time().now(), latest),
+        system
+            .settings()
+            .store()
+            .filter(store -> store.admin().isPresent())
+            .map(store -> new StoredReminders(store, system, context, time())),
+        () -> {
+          if (counters().handled() == handled.get()) {
+            return false;
+          }
+          boolean result = isOver.getAsBoolean();
+          settle();
+          handled.set(counters().handled());
+          return result;
+        });
+  }
+
+  private void move(
+      Duration by, Optional<StoredReminders> stored, BooleanSupplier isOver, ActorRef<?>... busy) {
     VirtualTime time = time();
     if (by.isNegative()) {
       throw new IllegalArgumentException(
@@ -239,6 +265,10 @@ public final class TestSystem implements ActorSystem {
     long quietSince = time.timersSet();
     while (true) {
       Duration stop = stored.map(reminders -> reminders.nextStop(target, busy)).orElse(target);
+      if (isOver.getAsBoolean()) {
+        time.moveSearches(time.elapsed().plusSeconds(1)); // back from the stop that does not come
+        return;
+      }
       time.skipPolls(quietSince, stop);
       Optional<Duration> next = time.untilNext().map(time.elapsed()::plus);
       if (next.isEmpty() || next.get().compareTo(stop) > 0) {

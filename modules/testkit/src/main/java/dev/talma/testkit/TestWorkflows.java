@@ -8,7 +8,6 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.inspect.StoredWork;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /// Runs workflows on virtual time, and crashes them. Needs the artifact `talma-workflow`, and a
 /// [TestSystem] with a store.
@@ -104,6 +104,7 @@ public final class TestWorkflows {
   }
 
   /// Moves the virtual clock from one deadline of a workflow to the next, until the workflow ends.
+  /// The timers and reminders of all actors come on the way, each at its time.
   ///
   /// @param system a system on virtual time
   /// @param workflow the workflow
@@ -126,14 +127,21 @@ public final class TestWorkflows {
             if (!workflow.status().equals(status)) {
               return true;
             }
+            List<WorkflowStatus> before = statuses(workflow, awaited);
             next.ifPresent(
-                time -> system.time().advance(Duration.between(system.time().now(), time)));
+                time ->
+                    system.advanceUntil(time, () -> !statuses(workflow, awaited).equals(before)));
             return next.isPresent();
           });
     }
     throw new ExpectationError(
         "The workflow %s has not ended after %d waits: %s. Does it loop, or give a step another name in each replay?"
             .formatted(workflow, MOST_WAITS, workflow.status()));
+  }
+
+  private static List<WorkflowStatus> statuses(
+      WorkflowHandle<?, ?> own, WorkflowHandle<?, ?>... awaited) {
+    return Stream.concat(Stream.of(own), Stream.of(awaited)).map(WorkflowHandle::status).toList();
   }
 
   private static Optional<Instant> nextDeadline(

@@ -4,6 +4,7 @@ import dev.talma.codec.format.JsonNode.Digits;
 import dev.talma.codec.format.JsonNode.Fields;
 import dev.talma.codec.format.JsonNode.Items;
 import java.math.BigDecimal;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Converts the texts of [Jackson], which stay readable within the stored JSON.
@@ -17,26 +18,33 @@ record JsonBean(Conversion conversion) implements JsonConverter {
   public Object read(JsonNode node, From from) {
     String text = JsonText.write(out -> JsonText.write(node, out));
     if (from.isForeign()) {
-      refuseCutNumbers(node, reread(text), "");
+      // The strict reader also refuses a computed property, which Jackson itself writes.
+      if (!isKept(node, reread(text, conversion::fromSubstitute), "")) {
+        JsonNode _ = reread(text, conversion::fromForeign);
+      }
     }
     return text;
   }
 
-  private JsonNode reread(String text) {
+  private JsonNode reread(String text, UnaryOperator<Object> reader) {
     try {
-      return JsonText.parse((String) conversion.toSubstitute(conversion.fromForeign(text)));
+      return JsonText.parse((String) conversion.toSubstitute(reader.apply(text)));
     } catch (RuntimeException e) {
       throw new JsonMisfit("Jackson refuses the value: " + e.getMessage(), e);
     }
   }
 
+  /// Whether the bean has each given field, and each null. Throws an exception for a cut number:
   /// Jackson can refuse 1.5 for an `int` only together with 1.0.
-  private static void refuseCutNumbers(JsonNode given, @Nullable JsonNode read, String place) {
+  private static boolean isKept(JsonNode given, @Nullable JsonNode read, String place) {
+    boolean isKept = read != null && (given != JsonNode.Null.NULL || read == JsonNode.Null.NULL);
     if (given instanceof Fields(var all) && read instanceof Fields(var kept)) {
-      all.forEach((name, each) -> refuseCutNumbers(each, kept.get(name), place + "." + name));
+      for (var each : all.entrySet()) {
+        isKept &= isKept(each.getValue(), kept.get(each.getKey()), place + "." + each.getKey());
+      }
     } else if (given instanceof Items(var all) && read instanceof Items(var kept)) {
       for (int i = 0; i < Math.min(all.size(), kept.size()); i++) {
-        refuseCutNumbers(all.get(i), kept.get(i), place + "[" + i + "]");
+        isKept &= isKept(all.get(i), kept.get(i), place + "[" + i + "]");
       }
     } else if (given instanceof Digits(String exact)
         && read instanceof Digits(String kept)
@@ -44,5 +52,6 @@ record JsonBean(Conversion conversion) implements JsonConverter {
         && new BigDecimal(exact).toBigInteger().toString().equals(kept)) {
       throw new JsonMisfit(given.words() + " is no whole number").in(place);
     }
+    return isKept;
   }
 }

@@ -9,10 +9,12 @@ import static dev.talma.codec.format.Versions.upgraded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
 import java.math.BigDecimal;
@@ -291,6 +293,26 @@ class JacksonTest {
           IllegalArgumentException.class,
           "in Attributes.all as",
           () -> plain(Attributes.class).writeState(bean));
+    }
+  }
+
+  static class Till {
+    public int cents;
+
+    public int getEuros() {
+      return cents / 100;
+    }
+  }
+
+  @Test
+  void beanOfAnotherProgramLosesNothingInSilence() {
+    var owner = ActorType.of("till", String.class, () -> (_, _) -> {});
+    var tills = new Json(owner, Till.class, null).states().orElseThrow();
+    assertEquals(100, ((Till) tills.readStrictly("{\"cents\": 100.0, \"euros\": 1}")).cents);
+    for (String json : List.of("{\"cent\": 1}", "{\"cents\": 1.5}", "{\"cents\": null}")) {
+      String refusal =
+          assertThrows(MalformedException.class, () -> tills.readStrictly(json)).getMessage();
+      assertTrue(refusal.contains("cent"), refusal);
     }
   }
 }

@@ -92,7 +92,11 @@ class PemFilesTest {
     Tls apart = Certificates.create(folder, List.of(Certificates.Node.parse("a"))).getFirst();
     String certificate = Files.readString(apart.certificate());
     String key = Files.readString(apart.key());
-    for (String both : List.of(certificate + key, "Bag Attributes\n" + key + certificate)) {
+    for (String both :
+        List.of(
+            certificate + key,
+            (certificate + key).replace("\n", " \t\r\n "),
+            "Bag Attributes\n" + key + certificate)) {
       assertEquals(PemFiles.read(apart), PemFiles.read(Tls.pem(file(both), apart.authority())));
     }
   }

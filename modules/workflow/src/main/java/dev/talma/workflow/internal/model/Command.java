@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.model;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
+import dev.talma.spi.Poll;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.WorkflowStatus;
 import java.util.List;
@@ -86,7 +87,7 @@ public sealed interface Command {
 
   record Show() implements Command, Request<Command, WorkflowStatus> {}
 
-  record AwaitEnd() implements Command, Request<Command, End> {}
+  record AwaitEnd() implements Command, Request<Command, End>, Poll {}
 
   // --- from other workflows
 

@@ -1,0 +1,94 @@
+package dev.talma.internal;
+
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.Nanos;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses which actors without a parent a closing system stops next. They stop in the reverse order
+/// of their start, with two exceptions: the [Conveyors] come last, and the actors of a named type stop
+/// together if the [ClosePace] says so.
+///
+/// *Threading*: one thread at a time.
+final class CloseOrder {
+  final Conveyors conveyors;
+  private final ActorCell<?> top;
+  private final ClosePace pace;
+  private final long begin = System.nanoTime();
+  private final Deque<ActorCell<?>> left = new ArrayDeque<>();
+
+  /// The type of the named actor that is stopping alone; null if there is none.
+  private @Nullable String measured;
+
+  private long toldAt;
+
+  /// @param timeout the nanoseconds until the system is killed
+  CloseOrder(ActorCell<?> top, long timeout) {
+    this.top = top;
+    this.pace = new ClosePace(timeout);
+    this.conveyors =
+        new Conveyors(
+            top, Math.min(timeout, Nanos.of(top.system.settings().shutdownTimeout())) / 4);
+  }
+
+  long elapsed() {
+    return System.nanoTime() - begin;
+  }
+
+  private static @Nullable String typeOf(ActorCell<?> cell) {
+    return Names.typeIn(cell.givenName);
+  }
+
+  /// {@return the actors to stop now; none if all have ended} Called when the former ones have ended.
+  List<ActorCell<?>> next() {
+    if (left.isEmpty()) {
+      plan();
+    }
+    long now = elapsed();
+    if (measured != null) {
+      pace.stopped(measured, now - toldAt);
+    }
+    toldAt = now;
+    measured = null;
+    if (left.isEmpty()) {
+      return List.of();
+    }
+    String type = typeOf(left.getFirst());
+    if (type == null) {
+      return List.of(left.removeFirst());
+    }
+    List<ActorCell<?>> next = pace.isTooSlow(type, now) ? take(type) : List.of(left.removeFirst());
+    pace.add(type, -next.size());
+    measured = next.size() == 1 ? type : null;
+    return next;
+  }
+
+  private void plan() {
+    List<ActorCell<?>> last = new ArrayList<>();
+    for (ActorCell<?> cell : top.childList().reversed()) {
+      (Conveyors.stage(cell) < 0 ? left : last).add(cell);
+      String type = typeOf(cell);
+      if (type != null) {
+        pace.add(type, 1);
+      }
+    }
+    last.sort(Comparator.comparingInt(Conveyors::stage));
+    left.addAll(last);
+  }
+
+  /// {@return at least half of the actors of a type} Beyond that, none overtakes a spawned actor.
+  private List<ActorCell<?>> take(String type) {
+    List<ActorCell<?>> taken = new ArrayList<>();
+    List<ActorCell<?>> passed = new ArrayList<>();
+    while (!left.isEmpty() && (left.getFirst().isNamed || 2 * taken.size() < pace.left(type))) {
+      ActorCell<?> cell = left.removeFirst();
+      (type.equals(typeOf(cell)) ? taken : passed).add(cell);
+    }
+    passed.reversed().forEach(left::addFirst);
+    return taken;
+  }
+}

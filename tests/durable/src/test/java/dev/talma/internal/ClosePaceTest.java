@@ -1,0 +1,30 @@
+package dev.talma.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClosePaceTest {
+  /// The times are milliseconds here, of 10,000.
+  @ParameterizedTest
+  @CsvSource({
+    "400, 20, 20, 400",
+    "2000, 20, 20, 50",
+    "2000, 2000, 1, 2000",
+    "3, 4000, 4000, 1",
+    "2, 4000, 4000, 2"
+  })
+  void actorsStopAloneAsLongAsAllFit(int actors, long first, long usual, int expected) {
+    var pace = new ClosePace(10_000);
+    pace.add("page", actors);
+    int alone = 0;
+    for (long now = 0; alone < actors && !pace.isTooSlow("page", now); alone++) {
+      long took = alone == 0 ? first : usual;
+      pace.add("page", -1);
+      pace.stopped("page", took);
+      now += took;
+    }
+    assertEquals(expected, alone);
+  }
+}
