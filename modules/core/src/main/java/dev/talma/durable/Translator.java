@@ -87,6 +87,11 @@ public interface Translator {
     default boolean reportsChanges() {
       return false;
     }
+
+    /// {@return the objects in the state that can change in place} By default, the state itself.
+    default List<Object> changeableParts() {
+      return List.of(state());
+    }
   }
 
   /// {@return the first snapshot of an actor's state; empty if no state of the type can change in

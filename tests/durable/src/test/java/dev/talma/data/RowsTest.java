@@ -163,13 +163,41 @@ class RowsTest extends Shop {
       change(
           name,
           ctx -> {
-            ctx.rows(NOTES).get(kind + " a").orElseThrow().add("2");
+            assertEquals(List.of("1"), ctx.rows(NOTES).get(kind + " a").orElseThrow());
             ctx.rows(NOTES).put(kind + " b", List.of());
             ctx.rows(NOTES).remove(kind + " c");
           });
     }
     change(name, _ -> kept.forEach(it -> it.add("3")));
-    assertRows(name, "{} {own a=[1, 2, 3], own b=[], read a=[1, 2, 3], read b=[]}");
+    change(name, ctx -> ctx.rows(NOTES).get("own a").orElseThrow().add("4"));
+    assertFails("differs from its row", () -> change(name, _ -> kept.getFirst().add("5")));
+    assertRows(name, "{} {own a=[1, 3, 4], own b=[], read a=[1, 3], read b=[]}");
+  }
+
+  record Cart(List<String> items) {}
+
+  @Test
+  @Tag("DA-25")
+  void changeOfTheStateOrOfOneRowLeavesOtherRowsAlone() {
+    use(shelf.type.withState(Cart.class));
+    List<String> cart = new ArrayList<>(List.of("tea"));
+    change(
+        "s",
+        ctx -> {
+          ctx.save(new Cart(cart));
+          ctx.rows(NOTES).put("order", cart);
+        });
+    change("s", _ -> cart.clear());
+    List<String> text = new ArrayList<>();
+    for (String version : List.of("1", "2", "3")) {
+      change(
+          "s",
+          ctx -> {
+            text.add(version);
+            ctx.rows(NOTES).put(version, text);
+          });
+    }
+    assertRows("s", "{} {1=[1], 2=[1, 2], 3=[1, 2, 3], order=[tea]}");
   }
 
   @Test
@@ -191,7 +219,7 @@ class RowsTest extends Shop {
       change(
           "s",
           ctx ->
-              IntStream.range(0, 500)
+              IntStream.range(0, 1_500)
                   .forEach(i -> ctx.rows(NOTES).put("k" + i, new ArrayList<>())));
       Await.until("the warning", () -> log.messages().toString().contains("no longer watches"));
     }

@@ -210,7 +210,14 @@ class WorkflowCallsTest extends OnPostgres {
           """
           create function pg_temp.sees(text) returns boolean language plpgsql immutable cost 1e-45 as $$
           begin if $1 in ('secret', 's', 'DONE', '"x"') then raise 'saw %', $1; end if; return true; end $$;
+          create function pg_temp.pair(text, text) returns boolean language plpgsql immutable as $$
+          begin return pg_temp.sees($1); end $$;
+          create operator pg_temp.<<< (function = pg_temp.pair, leftarg = text, rightarg = text, restrict = scalarltsel);
           set enable_nestloop = off""");
+      sql("analyze talma_state");
+      assertEquals(
+          List.of("a"),
+          sql(curious, "select name from talma_workflows where name operator(pg_temp.<<<) 'x'"));
       for (String cost : List.of("0.0025", "0")) {
         sql(curious, "set cpu_operator_cost = " + cost);
         for (String column : List.of("type", "name", "phase", "result::text")) {

@@ -2,6 +2,7 @@ package dev.talma.codec.format;
 
 import dev.talma.durable.Translator.Snapshot;
 import java.util.IdentityHashMap;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A [Snapshot] that a [Copier] has made.
@@ -63,5 +64,12 @@ record CopiedState(
   @Override
   public Snapshot restored() {
     return beginningWith(kind, copy);
+  }
+
+  @Override
+  public List<Object> changeableParts() {
+    Reporting check = Reporting.checking(() -> {});
+    Object _ = kind.copy(state, null, new Copier.Pass(check));
+    return check.silent;
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /// Gives a copy collections that report their changes to a listener, or checks that a value has no
@@ -18,7 +19,9 @@ final class Reporting {
 
   private final Runnable listener;
   private final boolean adds;
-  private boolean isComplete = true;
+
+  /// The changeable parts so far that do not report to the listener.
+  final List<Object> silent = new ArrayList<>();
 
   private Reporting(Runnable listener, boolean adds) {
     this.listener = listener;
@@ -34,12 +37,14 @@ final class Reporting {
   }
 
   void meets(Object part) {
-    isComplete &= part instanceof Part known && known.listener() == listener;
+    if (!adds && !(part instanceof Part known && known.listener() == listener)) {
+      silent.add(part);
+    }
   }
 
   /// Whether each changeable part so far reports to the listener.
   boolean isComplete() {
-    return isComplete;
+    return silent.isEmpty();
   }
 
   Object made(Object copy) {

@@ -134,7 +134,7 @@ public final class ActorData {
   public boolean endStep(
       Step step, @Nullable Object present, List<Work> inHand, boolean isComplete) {
     if (rows != null) {
-      rows.putChangesInPlace();
+      rows.putChangesInPlace(present);
     }
     List<Work> finished = incoming.finished();
     var end =

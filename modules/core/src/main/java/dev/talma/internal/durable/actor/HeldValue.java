@@ -4,12 +4,26 @@ import dev.talma.durable.Translator;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// The value of one row, while the program may have it. The value runs this object to report a
+/// A value of one row, while the program may have it. The value runs this object to report a
 /// change in place.
 ///
 /// *Threading*: only the actor, but any thread may call [#run()].
 final class HeldValue implements Runnable {
+  /// A row from one `put` to the next. Each message that reads it gets a value of its own.
+  static final class Row {
+    /// The value that was last read or written.
+    @Nullable HeldValue latest;
+
+    /// Counts the changes in place.
+    long version;
+  }
+
   final String key;
+  Row row;
+
+  /// The version of the row that the value has; -1 if it has changes of a step that has crashed.
+  long version;
+
   private final Queue<HeldValue> reports;
   volatile boolean isReported;
 
@@ -21,25 +35,17 @@ final class HeldValue implements Runnable {
   /// Keeps the unknown fields of the row; null if it has none.
   Translator.@Nullable StateWriter writer;
 
-  /// The hash code of the row's JSON, which shows an edit in the database.
-  int hash;
-
   /// About how many bytes the value and its copy take; 0 unless each step has to compare the two.
   long weight;
 
   /// The number of the last message that has read or written the row.
   long message = -1;
 
-  /// The number of the last step that has written the row.
-  long step = -1;
-
   /// Whether the program seems to keep the value in a variable.
   boolean isKept;
 
-  /// Whether the value has changes of a step that has crashed.
-  boolean isSpoiled;
-
-  HeldValue(String key, Queue<HeldValue> reports) {
+  HeldValue(String key, Row row, Queue<HeldValue> reports) {
+    this.row = row;
     this.key = key;
     this.reports = reports;
   }

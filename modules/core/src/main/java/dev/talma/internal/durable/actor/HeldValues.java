@@ -4,87 +4,95 @@ import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the values of one stored map that the program has changed in place.
 ///
 /// A value that reports its changes is held weakly, and costs nothing until it changes. Any other
-/// changeable value is held strongly, and each step compares it with its copy. Only a few of these
+/// changeable value is held strongly, and each step compares it with its copy. Only some of these
 /// outlast their message: the newest ones, and those that the program seems to keep.
 ///
 /// *Threading*: only the actor.
 final class HeldValues {
-  private static final int MOST_KEPT = 256;
+  private static final int MOST = 1_024;
   private static final long KEPT_BYTES = 8 << 20;
-  private static final int MOST_NEW = 64;
-  private static final long NEW_BYTES = 256 << 10;
+  private static final long NEW_BYTES = 1 << 20;
 
-  /// Replaces [#MOST_NEW] when that was too few. Such an actor should not pay for it at each step.
-  private static final int FEW_NEW = 4;
+  /// After so many comparisons that have found no kept value, only the [#FEW] newest values stay. An
+  /// actor that keeps none should not pay at each step.
+  private static final int PATIENCE = 1_000_000;
 
-  private static final class Weak extends WeakReference<HeldValue> {
+  private static final int FEW = 16;
+
+  private static final class Weak extends WeakReference<HeldValue.Row> {
     final String key;
 
-    Weak(HeldValue held, ReferenceQueue<HeldValue> queue) {
-      super(held, queue);
+    Weak(HeldValue held, ReferenceQueue<HeldValue.Row> queue) {
+      super(held.row, queue);
       this.key = held.key;
     }
   }
 
   private final Queue<HeldValue> reports = new ConcurrentLinkedQueue<>();
-  private final ReferenceQueue<HeldValue> unused = new ReferenceQueue<>();
-  private Map<String, Weak> weak = new HashMap<>();
+  private final ReferenceQueue<HeldValue.Row> unused = new ReferenceQueue<>();
+  private Map<String, Weak> rows = new HashMap<>();
 
-  /// The most recently used value is the last.
-  private SequencedMap<String, HeldValue> strong = new LinkedHashMap<>();
+  /// The newest value is the last.
+  private SequencedSet<HeldValue> strong = new LinkedHashSet<>();
 
   private long weight;
-  private int mostNew = MOST_NEW;
+  private long comparisons;
 
-  @Nullable HeldValue get(String key) {
-    Weak reference = weak.get(key);
-    return reference == null ? strong.get(key) : reference.get();
+  private HeldValue.@Nullable Row row(String key) {
+    Weak reference = rows.get(key);
+    return reference == null ? null : reference.get();
+  }
+
+  @Nullable HeldValue latest(String key) {
+    HeldValue.Row row = row(key);
+    return row == null ? null : row.latest;
+  }
+
+  /// Whether the row of a value was neither replaced nor removed.
+  boolean isLive(HeldValue held) {
+    return row(held.key) == held.row;
   }
 
   /// {@return an object for [#hold]}
   HeldValue create(String key) {
-    return new HeldValue(key, reports);
+    return new HeldValue(key, Objects.requireNonNullElseGet(row(key), HeldValue.Row::new), reports);
   }
 
-  /// Holds a value as firmly as it needs, in place of the former value of its key.
+  /// Holds a value as firmly as it needs.
   void hold(HeldValue held, String json) {
-    forget(held.key);
-    held.weight = held.needsComparing() ? weigh(json) : 0;
-    if (held.needsComparing() || held.writer != null) {
-      held.hash = json.hashCode();
-      strong.put(held.key, held);
-      weight += held.weight;
-    } else if (held.snapshot != null) {
-      held.hash = json.hashCode();
-      weak.put(held.key, new Weak(held, unused));
+    release(held);
+    held.row.latest = held;
+    held.version = held.row.version;
+    if ((held.snapshot != null || held.writer != null) && !isLive(held)) {
+      rows.put(held.key, new Weak(held, unused));
       dropUnused();
     }
+    if (held.needsComparing() || held.writer != null) {
+      held.weight = held.needsComparing() ? 500 + 2L * json.length() : 0;
+      strong.add(held);
+      weight += held.weight;
+    }
   }
 
-  private static long weigh(String json) {
-    long bytes = 500 + 2L * json.length();
-    for (int at = json.indexOf(','); at >= 0; at = json.indexOf(',', at + 1)) {
-      bytes += 48; // a further field or element
-    }
-    return bytes;
+  void release(HeldValue held) {
+    weight -= !strong.isEmpty() && strong.remove(held) ? held.weight : 0;
   }
 
   private void dropUnused() {
     while (unused.poll() instanceof Weak gone) {
-      weak.remove(gone.key, gone);
+      rows.remove(gone.key, gone);
     }
   }
 
@@ -93,36 +101,43 @@ final class HeldValues {
     return weight > KEPT_BYTES && weight > Runtime.getRuntime().maxMemory() / 2;
   }
 
+  /// Makes all values of a key mere copies.
   void forget(String key) {
-    weak.remove(key);
-    HeldValue former = strong.remove(key);
-    weight -= former == null ? 0 : former.weight;
+    HeldValue latest = latest(key);
+    if (latest != null) {
+      release(latest);
+    }
+    rows.remove(key);
   }
 
   void forgetAll() {
-    weak = new HashMap<>(); // a cleared table would keep its size
-    strong = new LinkedHashMap<>();
+    rows = new HashMap<>(); // a cleared table would keep its size
+    strong = new LinkedHashSet<>();
     weight = 0;
   }
 
-  List<HeldValue> all() {
-    return Stream.concat(strong.keySet().stream(), weak.keySet().stream())
-        .map(this::get)
-        .filter(Objects::nonNull)
-        .toList();
+  /// Called when the program has used a value of an earlier message.
+  void keep(HeldValue held) {
+    held.isKept = true;
+    comparisons = 0;
   }
 
-  /// {@return the values that differ from their rows}
+  void keepAll() {
+    strong.forEach(this::keep);
+  }
+
+  /// {@return the values that the program has changed}
   List<HeldValue> changed() {
     List<HeldValue> changed = new ArrayList<>(0);
     for (HeldValue each = reports.poll(); each != null; each = reports.poll()) {
       each.isReported = false;
-      if (get(each.key) == each && !strong.containsKey(each.key) && each.hasChanged()) {
+      if (isLive(each) && !strong.contains(each) && each.hasChanged()) {
         changed.add(each);
       }
     }
-    for (HeldValue each : strong.values()) {
-      if (each.hasChanged()) {
+    comparisons += strong.size();
+    for (HeldValue each : strong) {
+      if (each.hasChanged() && isLive(each)) {
         changed.add(each);
       }
     }
@@ -136,24 +151,20 @@ final class HeldValues {
       return true;
     }
     int size = strong.size();
-    var forKept = new Room(MOST_KEPT, KEPT_BYTES);
-    var forNew = new Room(mostNew, NEW_BYTES);
+    var forKept = new Room(MOST, KEPT_BYTES);
+    var forNew = new Room(comparisons > PATIENCE ? FEW : MOST, NEW_BYTES);
     boolean isComplete = true;
-    for (var values = strong.sequencedValues().reversed().iterator(); values.hasNext(); ) {
+    for (var values = strong.reversed().iterator(); values.hasNext(); ) {
       HeldValue each = values.next();
-      if (!each.needsComparing() || !(each.isKept ? forKept : forNew).takes(each)) {
+      boolean isNeeded = each.needsComparing() && isLive(each);
+      if (!isNeeded || !(each.isKept ? forKept : forNew).takes(each)) {
         values.remove();
         weight -= each.weight;
-        if (each.needsComparing()) {
-          isComplete = false;
-          mostNew = FEW_NEW;
-        } else if (each.snapshot != null) {
-          weak.put(each.key, new Weak(each, unused));
-        }
+        isComplete &= !isNeeded;
       }
     }
-    if (size > 2 * MOST_KEPT) {
-      strong = new LinkedHashMap<>(strong);
+    if (size > 4 * MOST) {
+      strong = new LinkedHashSet<>(strong);
     }
     return isComplete;
   }

@@ -7,16 +7,21 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.PlainText;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One stored map of an actor. This class converts between values and their JSON.
 ///
-/// A value belongs to its row until the row is replaced or removed. For so long, a read gives the
-/// same object, and a step stores its changes in place: see [HeldValues].
+/// A value belongs to its row until the row is replaced or removed. For so long, a step stores its
+/// changes in place: see [HeldValues].
 ///
 /// *Threading*: only the actor.
 final class RowValues<V> implements StoredMap<V> {
@@ -27,6 +32,12 @@ final class RowValues<V> implements StoredMap<V> {
   private Translator translator;
   private final HeldValues held = new HeldValues();
 
+  /// The changeable values that the present step has written.
+  private Set<HeldValue> written = new HashSet<>();
+
+  /// The result of [#findChanges()].
+  private List<HeldValue> changed = List.of();
+
   RowValues(StoredRows texts, Rows<V> rows, Translator translator) {
     this.texts = texts;
     this.rows = rows;
@@ -36,7 +47,7 @@ final class RowValues<V> implements StoredMap<V> {
   @Override
   public Optional<V> get(String key) {
     RowKeys.check(key, 1, this);
-    HeldValue known = held.get(key);
+    HeldValue known = held.latest(key);
     return known != null && isCurrent(known)
         ? Optional.of(cast(known.value))
         : texts.get(rows.name(), key).map(json -> read(key, json));
@@ -47,19 +58,19 @@ final class RowValues<V> implements StoredMap<V> {
     RowKeys.check(key, 1, this);
     Objects.requireNonNull(value, () -> "A value of " + this + " is null. Call remove instead");
     texts.requireState();
-    HeldValue known = held.get(key);
-    if (known == null) {
-      write(held.create(key), value, null);
-    } else {
-      boolean isSame = known.value == value;
-      known.isKept = isSame && (known.isKept || !isCurrent(known));
-      write(known, value, isSame || isCurrent(known) ? known.writer : null);
+    HeldValue known = held.latest(key);
+    boolean isKnown = known != null && (known.value == value || isCurrent(known));
+    HeldValue into = known != null && isKnown ? known : held.create(key);
+    into.isKept &= into.value == value;
+    if (isKnown && !isCurrent(into)) {
+      held.keep(into);
     }
+    write(into, value, into.writer, true);
   }
 
   /// Whether the present message has read or written a value.
   private boolean isCurrent(HeldValue known) {
-    return known.message == texts.message() && !known.isSpoiled;
+    return known.message == texts.message();
   }
 
   @Override
@@ -101,13 +112,8 @@ final class RowValues<V> implements StoredMap<V> {
           "One message has read more changeable values of %s than Talma can watch in this heap. Read fewer in one message, or make %s immutable, as with List.copyOf"
               .formatted(this, rows.values()));
     }
-    HeldValue known = held.get(key);
-    if (known == null || known.isSpoiled || known.hash != json.hashCode()) {
-      return read(held.create(key), json);
-    }
-    known.message = texts.message();
-    held.hold(known, json);
-    return cast(known.value);
+    HeldValue known = held.latest(key);
+    return known != null && isCurrent(known) ? cast(known.value) : read(held.create(key), json);
   }
 
   private V read(HeldValue into, String json) {
@@ -119,7 +125,7 @@ final class RowValues<V> implements StoredMap<V> {
     boolean hasUnknown = !plain.equals(json) && !plain.equals(loaded.writer().write(stored).text());
     Translator.StateWriter writer = hasUnknown ? loaded.writer() : null;
     if (loaded.writer().hasUnstoredDefaults()) { // another read may give other defaults
-      write(into, value, writer);
+      write(into, value, writer, false);
     } else {
       hold(into, value, snapshot, writer, json);
     }
@@ -142,7 +148,9 @@ final class RowValues<V> implements StoredMap<V> {
     }
   }
 
-  private void write(HeldValue into, Object value, Translator.@Nullable StateWriter writer) {
+  /// @param replaces whether the other values of the row become copies
+  private void write(
+      HeldValue into, Object value, Translator.@Nullable StateWriter writer, boolean replaces) {
     String key = into.key;
     Translator.WrittenState written;
     Translator.Snapshot snapshot;
@@ -159,8 +167,15 @@ final class RowValues<V> implements StoredMap<V> {
                   .formatted(written.text().length(), LONGEST_JSON));
     }
     texts.put(rows.name(), key, written.text());
-    into.step = texts.step();
+    if (replaces) {
+      held.forget(key);
+      into.row = new HeldValue.Row();
+    }
+    into.row.version++;
     hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
+    if (into.snapshot != null) {
+      this.written.add(into);
+    }
   }
 
   private String refusal(String key) {
@@ -177,23 +192,43 @@ final class RowValues<V> implements StoredMap<V> {
     into.snapshot = snapshot != null && snapshot.copy() != value ? snapshot : null;
     into.writer = writer;
     into.message = texts.message();
-    into.isSpoiled = false;
+
     held.hold(into, json);
   }
 
-  /// Puts the values that the program has changed in place.
-  void putChangesInPlace() {
-    for (HeldValue each : held.changed()) {
-      if (each.isSpoiled) {
+  /// {@return whether the program has changed a value of an earlier message}
+  boolean findChanges() {
+    changed = held.changed();
+    return !changed.isEmpty() && !changed.stream().allMatch(this::isCurrent);
+  }
+
+  /// {@return the values that the present step has changed or written}
+  Stream<HeldValue> touched() {
+    return Stream.concat(changed.stream(), written.stream()).distinct().filter(held::isLive);
+  }
+
+  /// Puts the values that [#findChanges()] has found.
+  ///
+  /// @param isShared whether the change of an earlier message's value is meant for another owner
+  void putChanges(Predicate<HeldValue> isShared) {
+    for (HeldValue each : changed) {
+      if (!isCurrent(each) && isShared.test(each)) {
+        each.snapshot = null;
+        texts.log.rowShared(texts.id, rows);
+        continue;
+      }
+      if (each.version != each.row.version) {
         var cause =
             new IllegalStateException(
-                "The actor has changed a %s that still has the changes of a failed message. Read the key again after a failure"
+                "The actor has changed a %s that differs from its row, after a crash or a change through another read. Read the key again"
                     .formatted(rows.values()));
         throw new StateNotStoredException(refusal(each.key) + cause.getMessage(), cause);
       }
-      each.isKept |= !isCurrent(each);
+      if (!isCurrent(each)) {
+        held.keep(each);
+      }
       try {
-        write(each, Objects.requireNonNull(each.value), each.writer);
+        write(each, Objects.requireNonNull(each.value), each.writer, false);
       } catch (IllegalArgumentException refused) {
         throw new StateNotStoredException(String.valueOf(refused.getMessage()), refused);
       }
@@ -202,7 +237,7 @@ final class RowValues<V> implements StoredMap<V> {
 
   /// Called before the first message. What an actor reads at its start, it reads to keep.
   void started() {
-    held.all().forEach(each -> each.isKept = true);
+    held.keepAll();
   }
 
   /// Called between two messages.
@@ -214,18 +249,26 @@ final class RowValues<V> implements StoredMap<V> {
 
   /// The changes of a discarded step stay in its values, so a further change of these is refused.
   void discardStep() {
-    for (HeldValue each : held.all()) {
-      if (each.step == texts.step() || each.hasChanged()) {
-        each.isSpoiled = true;
-        try {
-          each.snapshot =
-              each.snapshot == null
-                  ? null
-                  : translator.snapshot(each.snapshot.state(), false, each).orElse(null);
-        } catch (IllegalArgumentException unstorable) {
-          held.forget(each.key);
-        }
+    written.addAll(changed);
+    written.addAll(held.changed());
+    for (HeldValue each : written) {
+      each.version = -1;
+      try {
+        each.snapshot =
+            each.snapshot == null
+                ? null
+                : translator.snapshot(each.snapshot.state(), false, each).orElse(null);
+      } catch (IllegalArgumentException unstorable) {
+        each.snapshot = null;
       }
+    }
+    endStep();
+  }
+
+  void endStep() {
+    changed = List.of();
+    if (!written.isEmpty()) {
+      written = new HashSet<>();
     }
   }
 

@@ -5,6 +5,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.References;
 import dev.talma.durable.RowStore;
 import dev.talma.durable.Rows;
+import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoredMap;
 import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.RowChanges;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// The stored maps of a durable actor, as JSON. Only the changes of the present step are here.
 ///
@@ -33,7 +36,6 @@ public final class StoredRows implements StepPart {
   private RowChanges present = new RowChanges();
   private boolean hasPut;
   private long message;
-  private long step;
 
   /// For the maps from which the actor has removed a row.
   private final Map<String, EmptyRanges> emptied = new HashMap<>();
@@ -67,11 +69,6 @@ public final class StoredRows implements StepPart {
   /// {@return a number that grows with each message}
   long message() {
     return message;
-  }
-
-  /// {@return a number that grows with each step}
-  long step() {
-    return step;
   }
 
   boolean isUsed() {
@@ -151,10 +148,28 @@ public final class StoredRows implements StepPart {
   }
 
   /// Called before any part ends its step, because a changed value may be refused.
-  void putChangesInPlace() {
-    maps.values().forEach(RowValues::putChangesInPlace);
+  ///
+  /// @param nextState the state that the behaviour has now
+  void putChangesInPlace(@Nullable Object nextState) {
+    boolean hasOlder = false;
+    for (RowValues<?> map : maps.values()) {
+      hasOlder |= map.findChanges();
+    }
+    Predicate<HeldValue> isShared = hasOlder ? sharedParts(nextState)::isShared : _ -> false;
+    maps.values().forEach(map -> map.putChanges(isShared));
     if (!present.isEmpty()) {
       state.storeWithRows();
+    }
+  }
+
+  private SharedParts sharedParts(@Nullable Object nextState) {
+    try {
+      var parts = new SharedParts(state.changeableParts(nextState));
+      maps.values().stream().flatMap(RowValues::touched).forEach(parts::add);
+      return parts;
+    } catch (IllegalArgumentException refused) {
+      throw new StateNotStoredException(
+          id + " cannot store a change. " + refused.getMessage(), refused);
     }
   }
 
@@ -171,7 +186,7 @@ public final class StoredRows implements StepPart {
 
   @Override
   public void endStep(End end) {
-    step++;
+    maps.values().forEach(RowValues::endStep);
     if (!present.isEmpty()) {
       if (hasPut && type.stateExpiry().isPresent()) {
         state.storeBeforeOutput(); // the state may have expired, or may be a constant one
@@ -189,7 +204,7 @@ public final class StoredRows implements StepPart {
     hasPut = false;
     emptied.clear();
     maps.values().forEach(RowValues::discardStep);
-    step++;
+
     message++;
   }
 }

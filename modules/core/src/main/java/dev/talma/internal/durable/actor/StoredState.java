@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The state of a durable actor, and the decision when a step has to write it.
@@ -138,6 +139,14 @@ public final class StoredState implements StepPart {
   /// Lets the changes in place share the commit of changed rows, also in the middle of a message.
   void storeWithRows() {
     hasRows = true;
+  }
+
+  /// {@return the changeable parts of the former state, and of the next one}
+  Stream<Object> changeableParts(@Nullable Object present) {
+    return Stream.<@Nullable Object>of(state, saved, present == state ? null : present)
+        .filter(Objects::nonNull)
+        .flatMap(each -> translator.snapshot(each, false).stream())
+        .flatMap(each -> each.changeableParts().stream());
   }
 
   /// Whether there is a state, or the program has deleted it or asked for it.

@@ -110,6 +110,19 @@ public final class DurableLog {
     }
   }
 
+  /// Warns once for each map of a type.
+  public void rowShared(ActorId actor, Rows<?> rows) {
+    if (unwatched.add(List.of(actor.type(), rows.name(), "shared"))) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "A changed value of the {} of {} shares a part with the state or another row, so its row stays as it was. Put the {} again if its row has to change, and otherwise put a copy. This is logged once for each type",
+                  rows,
+                  plain(actor),
+                  rows.values()));
+    }
+  }
+
   public void notCleaned(@Nullable Throwable cause) {
     host.log(
         () ->

@@ -10,12 +10,15 @@ end $$;
 
 grant execute on function talma_shows to public;
 
+-- For a plain column, the planner gives samples of hidden rows to an operator of the caller. So the
+-- name and the time are expressions. The last condition lets an equal name reach the index.
 create or replace view talma_workflows as
-select open.type, s.name, s.label as phase, state -> 'status' ->> 'detail' as detail,
-  (state -> 'result' ->> 'json')::json as result, s.changed
+select open.type, s.name || '' as name, s.label as phase, state -> 'status' ->> 'detail' as detail,
+  (state -> 'result' ->> 'json')::json as result, greatest(s.changed) as changed
 from talma_state as s
 cross join lateral (select regexp_replace(s.body::text,
   E'(\\\\\\\\)|\\\\u0000|\\\\ud[89a-f]..', E'\\1', 'g')::json) as readable(state)
 join (select distinct type from talma_call where kind <> 'send' offset 0) as open on open.type = s.type
 where s.label is not null and s.body is not null
   and talma_shows(s.type, array(select type from talma_call where kind <> 'send'))
+  and s.name || '' = s.name
