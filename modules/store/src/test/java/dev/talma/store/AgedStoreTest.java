@@ -2,7 +2,11 @@ package dev.talma.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.ActorType;
+import dev.talma.durable.SqlCall;
 import dev.talma.durable.Store;
+import dev.talma.durable.ValueType;
+import dev.talma.jdbc.SqlCatalog;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.support.TestPostgres;
 import java.sql.SQLException;
@@ -81,6 +85,13 @@ class AgedStoreTest {
         calls.run(++round, 1);
       }
       assertEquals(WITHOUT_SQL, calls.uncalled(), "each method of a store needs a call");
+      var start = new SqlCall(SqlCall.Kind.START, ValueType.of(String.class), Object.class);
+      ((SqlCatalog) store.inbox())
+          .publish(
+              ActorType.of("flow", String.class, EachCall.TYPE.factory())
+                  .withState(Integer.class)
+                  .durable()
+                  .withSqlCalls(List.of(start)));
       AgedData.add(source, names);
       measure("with plans from empty tables", calls, source, costs);
     }

@@ -310,9 +310,9 @@ final class EachCall implements References {
         begin; select talma_send('flow', 'a', 'Go', '1', 'id'), talma_start('flow', 'a'), talma_deliver('flow', 'a', 'id', 'Go'); rollback
         select * from talma_examples
         select * from talma_workflows where type = 'flow' and name = 'n0000007'
-        select * from talma_workflows where type = 'flow' and name in (select unnest(array['n0000007', 'n0000008']))
+        select * from talma_workflows where type = 'flow' and name in ('n0000007', 'n0000008')
         select * from talma_workflows where type = 'flow' and phase in ('STUCK', 'FAILED')
-        select * from talma_workflows where type = 'flow' order by name limit 10
+        select * from talma_workflows where type = 'flow' and name > 'n0001000' order by name limit 10
         select * from (values ('n0000007'), ('n0000008')) as o(id) join talma_workflows on type = 'flow' and name = id
         select * from (values ('n0000007'), ('n0000008')) as o(id) left join talma_workflows on type = 'flow' and name = id""";
     try (Connection connection = source.getConnection();

@@ -11,7 +11,8 @@ end $$;
 grant execute on function talma_shows to public;
 
 -- For a plain column, the planner gives samples of hidden rows to an operator of the caller. So the
--- name and the time are expressions. The last condition lets an equal name reach the index.
+-- name and the time are expressions. The last condition lets an equal name reach the primary key
+-- while the ViewIndex is missing.
 create or replace view talma_workflows as
 select open.type, s.name || '' as name, s.label as phase, state -> 'status' ->> 'detail' as detail,
   (state -> 'result' ->> 'json')::json as result, greatest(s.changed) as changed
