@@ -307,7 +307,7 @@ final class EachCall implements References {
     String statements =
         """
         insert into talma_call select 'flow', k, 'Go', '', '', false, '{"root": {"is": "any"}}', '' from unnest('{send,start,deliver}'::text[]) as k on conflict do nothing
-        begin; select talma_send('flow', 'a', 'Go', '1', 'id'), talma_start('flow', 'a'), talma_deliver('flow', 'a', 'id', 'Go'); rollback
+        begin; select talma_send('flow', 'a', 'Go', '1', 'id'), talma_start('flow', 'a', '"go"'), talma_deliver('flow', 'a', 'id', 'Go'); rollback
         select * from talma_examples
         select * from talma_workflows where type = 'flow' and name = 'n0000007'
         select * from talma_workflows where type = 'flow' and name in ('n0000007', 'n0000008')

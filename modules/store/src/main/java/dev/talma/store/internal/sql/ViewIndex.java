@@ -10,12 +10,12 @@ import org.slf4j.LoggerFactory;
 final class ViewIndex {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
-  /// The planner takes no samples from a partial index, so it has none to give away.
+  /// The planner takes no samples from a partial index, so it has none to give away. Only the view has
+  /// the last condition, so no other statement can choose this index.
   private static final String INDEX =
-      "talma_state_shown on talma_state (type, (name || '')) where label is not null";
+      "talma_state_shown on talma_state (type, (name || '')) where label is not null and name <> ''";
 
-  private static final String EXISTS =
-      "select 1 from pg_index where indexrelid = to_regclass('talma_state_shown') and indrelid = to_regclass('talma_state')";
+  private static final String EXISTS = "select 1 where talma_has_view_index('talma_state')";
   private static final String IS_EASY =
       "select 1 from pg_class where oid = to_regclass('talma_state') and pg_has_role(relowner, 'usage') and pg_relation_size(oid) < 100000000";
 

@@ -8,7 +8,14 @@ begin
   return type operator(pg_catalog.=) any (types);
 end $$;
 
-grant execute on function talma_shows to public;
+-- It counts as immutable, so that the planner calls it. Its result changes no result of the view.
+create or replace function talma_has_view_index(states regclass)
+returns boolean language sql immutable parallel safe as $$
+  select exists (select from pg_catalog.pg_index join pg_catalog.pg_class on oid = indexrelid
+    where indrelid = states and indisvalid and relname = 'talma_state_shown')
+$$;
+
+grant execute on function talma_shows, talma_has_view_index to public;
 
 -- For a plain column, the planner gives samples of hidden rows to an operator of the caller. So the
 -- name and the time are expressions. The last condition lets an equal name reach the primary key
@@ -22,4 +29,4 @@ cross join lateral (select regexp_replace(s.body::text,
 join (select distinct type from talma_call where kind <> 'send' offset 0) as open on open.type = s.type
 where s.label is not null and s.body is not null
   and talma_shows(s.type, array(select type from talma_call where kind <> 'send'))
-  and s.name || '' = s.name
+  and s.name <> '' and (talma_has_view_index('talma_state') or s.name || '' = s.name)
