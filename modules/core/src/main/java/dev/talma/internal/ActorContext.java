@@ -25,6 +25,7 @@ import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.BehaviourContext;
+import dev.talma.spi.Cast;
 import dev.talma.spi.Held;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Schedule;
@@ -280,7 +281,17 @@ final class ActorContext<M> implements BehaviourContext<M> {
     Objects.requireNonNull(rows, "rows");
     DurableActor durable = durable("Context.rows");
     StoredMap<V> _ = durable.data().rows(rows);
-    return new ActorMap<>(cell, () -> durable.data().rows(rows));
+    return new ActorMap<>(
+        cell,
+        () -> {
+          Envelope latest = cell.latest();
+          if (latest != null) {
+            durable
+                .data()
+                .usesRowsFor(latest.message instanceof Cast cast ? cast.carried() : latest.message);
+          }
+          return durable.data().rows(rows);
+        });
   }
 
   @Override

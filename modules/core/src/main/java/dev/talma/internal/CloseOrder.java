@@ -80,11 +80,11 @@ final class CloseOrder {
     left.addAll(last);
   }
 
-  /// {@return at least half of the actors of a type} Beyond that, none overtakes a spawned actor.
+  /// {@return the actors of a type, up to the next spawned actor}
   private List<ActorCell<?>> take(String type) {
     List<ActorCell<?>> taken = new ArrayList<>();
     List<ActorCell<?>> passed = new ArrayList<>();
-    while (!left.isEmpty() && (left.getFirst().isNamed || 2 * taken.size() < pace.left(type))) {
+    while (!left.isEmpty() && left.getFirst().isNamed) {
       ActorCell<?> cell = left.removeFirst();
       (type.equals(typeOf(cell)) ? taken : passed).add(cell);
     }

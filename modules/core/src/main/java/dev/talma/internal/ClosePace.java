@@ -6,6 +6,9 @@ import java.util.Map;
 /// Decides whether the named actors of a closing system still fit into its timeout, if they stop one
 /// after the other. All times are nanoseconds.
 final class ClosePace {
+  /// With fewer stops, the decision waits for a third of the timeout.
+  private static final int ENOUGH = 20;
+
   private static final class OfType {
     int left;
     int stopped;
@@ -14,7 +17,7 @@ final class ClosePace {
 
     /// {@return the time of one stop} A single slow actor says little of the others.
     double usual() {
-      return Math.min(last, (double) sum / Math.max(1, stopped));
+      return Math.min((double) last, (double) sum / Math.max(1, stopped));
     }
   }
 
@@ -34,10 +37,6 @@ final class ClosePace {
     of(type).left += count;
   }
 
-  int left(String type) {
-    return of(type).left;
-  }
-
   /// Called when an actor has stopped alone.
   void stopped(String type, long took) {
     OfType known = of(type);
@@ -49,7 +48,7 @@ final class ClosePace {
   /// Whether the other actors of a type have to stop together.
   boolean isTooSlow(String type, long elapsed) {
     OfType own = of(type);
-    if (elapsed < timeout / (own.stopped > 1 ? 10 : 3)) {
+    if (elapsed < timeout / (own.stopped >= ENOUGH ? 10 : 3)) {
       return false;
     }
     // Late in the close, a type that has not begun counts as slow as this one.

@@ -7,6 +7,7 @@ import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.support.Threads;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -109,6 +110,9 @@ final class StopChildren {
     var open = new AtomicInteger(next.size() + 1);
     Runnable ended =
         () -> {
+          if (order != null) {
+            beginTimeouts(); // actors that stop together may queue for one resource
+          }
           if (open.decrementAndGet() == 0) {
             begin();
           }
@@ -119,6 +123,10 @@ final class StopChildren {
       }
     }
     return open.decrementAndGet() == 0;
+  }
+
+  private synchronized void beginTimeouts() {
+    toldAt = system.time().nanoTime();
   }
 
   /// Asks one child to stop.
@@ -137,6 +145,12 @@ final class StopChildren {
       setTimer(child);
       if (finishesItsMessages(child)) {
         child.deliver(new SystemSignal.StopCall(REASON)); // an order would forbid the restart
+        Cancellable limit =
+            system
+                .time()
+                .schedule(
+                    Duration.ofNanos(system.nanosForRestarts()), () -> child.stopAtOnce(REASON));
+        boolean _ = child.relations().onEnd(_ -> limit.cancel());
       } else {
         child.stopAtOnce(REASON);
       }
@@ -149,7 +163,7 @@ final class StopChildren {
   private boolean finishesItsMessages(ActorCell<?> child) {
     return !(child.supervision() instanceof Supervision.Plain)
         && child.waiting() > 0
-        && system.isClosing()
+        && system.nanosForRestarts() > 0
         && system.time() == RuntimeTimers.SHARED
         && DurableGate.of(child) == null
         && (child.life == Life.RUNNING || ((ActorRuntime<?>) child).hasServed());

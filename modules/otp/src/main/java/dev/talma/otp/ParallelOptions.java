@@ -15,10 +15,10 @@ public final class ParallelOptions {
   private final int limit;
   private final Optional<Duration> timeout;
   private final boolean ordered;
-  private final boolean isReadByCaller;
+  private final Optional<Boolean> isReadByCaller;
 
   private ParallelOptions(
-      int limit, Optional<Duration> timeout, boolean ordered, boolean isReadByCaller) {
+      int limit, Optional<Duration> timeout, boolean ordered, Optional<Boolean> isReadByCaller) {
     this.isReadByCaller = isReadByCaller;
     this.limit = limit;
     this.timeout = timeout;
@@ -33,8 +33,7 @@ public final class ParallelOptions {
     if (limit < 1) {
       throw new IllegalArgumentException("The limit must be at least 1, but is " + limit);
     }
-    return new ParallelOptions(
-        limit, Optional.empty(), /* ordered= */ true, /* isReadByCaller= */ false);
+    return new ParallelOptions(limit, Optional.empty(), /* ordered= */ true, Optional.empty());
   }
 
   /// {@return these options with a timeout for each item} An item that takes longer is cancelled,
@@ -56,13 +55,16 @@ public final class ParallelOptions {
     return new ParallelOptions(limit, timeout, /* ordered= */ false, isReadByCaller);
   }
 
-  /// {@return these options for items that only the caller's thread may read} Use them if the iterator
-  /// needs a thread-local value, such as a transaction. While it blocks, finished results wait.
-  public ParallelOptions withItemsReadByCaller() {
-    return new ParallelOptions(limit, timeout, ordered, /* isReadByCaller= */ true);
+  /// {@return these options with a choice of the thread that reads the items of a stream} By default,
+  /// it is the caller's, except for a stream [without order][#withoutOrder()] whose owner is no context.
+  ///
+  /// @param value true if the iterator needs the caller's thread-local values or locks. False if it may
+  ///   block, as a queue does: finished results then do not wait for it
+  public ParallelOptions withItemsReadByCaller(boolean value) {
+    return new ParallelOptions(limit, timeout, ordered, Optional.of(value));
   }
 
-  boolean isReadByCaller() {
+  Optional<Boolean> isReadByCaller() {
     return isReadByCaller;
   }
 

@@ -71,8 +71,7 @@ final class ParallelRun<T, R> {
     this.readsAside =
         !(items instanceof Collection
             || items instanceof Mailbox
-            || owner instanceof Context
-            || options.isReadByCaller());
+            || options.isReadByCaller().orElse(options.isOrdered() || owner instanceof Context));
   }
 
   /// {@return all results}

@@ -233,7 +233,10 @@ class AsyncStreamTest {
                       }
                     })
                 .iterator();
-    var options = isOrdered ? ParallelOptions.limit(8) : ParallelOptions.limit(8).withoutOrder();
+    var options =
+        isOrdered
+            ? ParallelOptions.limit(8).withItemsReadByCaller(false)
+            : ParallelOptions.limit(8).withoutOrder();
     try (var stream = Task.asyncStream(system, jobs, options, job -> job)) {
       var results = stream.iterator();
       assertEquals(
@@ -251,7 +254,10 @@ class AsyncStreamTest {
     assertEquals(
         List.of(success(Thread.currentThread())),
         Task.asyncStream(
-                system, readers, ParallelOptions.limit(4).withItemsReadByCaller(), it -> it)
+                system,
+                readers,
+                ParallelOptions.limit(4).withoutOrder().withItemsReadByCaller(true),
+                it -> it)
             .distinct()
             .toList());
   }

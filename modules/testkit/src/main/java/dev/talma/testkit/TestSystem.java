@@ -14,6 +14,8 @@ import dev.talma.observation.Problems;
 import dev.talma.observation.SystemEvent;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +49,9 @@ import java.util.function.UnaryOperator;
 /// *Threading*: any thread may call every method, with one exception: an actor must not call
 /// methods that wait.
 public final class TestSystem implements ActorSystem {
+  /// A timer of seconds must not make a wait of months take minutes.
+  private static final int EXACT_STOPS = 500;
+
   private final ActorSystem system;
   private final TestSettings settings;
   private final TestContext context;
@@ -212,7 +217,7 @@ public final class TestSystem implements ActorSystem {
   ///   system count as idle
   /// @throws IllegalStateException if the system runs on real time
   public void advance(Duration by, ActorRef<?>... busy) {
-    move(by, Optional.empty(), () -> false, busy);
+    move(by, Optional.empty(), Long.MAX_VALUE, () -> false, busy);
   }
 
   /// As [#advance], but the clock also stops at the due time of each stored reminder, and at the
@@ -227,6 +232,7 @@ public final class TestSystem implements ActorSystem {
     move(
         by,
         system.settings().store().map(store -> new StoredReminders(store, system, context, time())),
+        Long.MAX_VALUE,
         () -> false,
         busy);
   }
@@ -241,6 +247,7 @@ public final class TestSystem implements ActorSystem {
             .store()
             .filter(store -> store.admin().isPresent())
             .map(store -> new StoredReminders(store, system, context, time())),
+        EXACT_STOPS,
         () -> {
           if (counters().handled() == handled.get()) {
             return false;
@@ -252,8 +259,13 @@ public final class TestSystem implements ActorSystem {
         });
   }
 
+  /// @param exact after so many timers, each stop is at least this fraction of the way so far
   private void move(
-      Duration by, Optional<StoredReminders> stored, BooleanSupplier isOver, ActorRef<?>... busy) {
+      Duration by,
+      Optional<StoredReminders> stored,
+      long exact,
+      BooleanSupplier isOver,
+      ActorRef<?>... busy) {
     VirtualTime time = time();
     if (by.isNegative()) {
       throw new IllegalArgumentException(
@@ -263,6 +275,8 @@ public final class TestSystem implements ActorSystem {
     Duration target = time.elapsed().plus(by);
     settle(busy);
     long quietSince = time.timersSet();
+    Duration begin = time.elapsed();
+    long stops = 0;
     while (true) {
       Duration stop = stored.map(reminders -> reminders.nextStop(target, busy)).orElse(target);
       if (isOver.getAsBoolean()) {
@@ -283,7 +297,9 @@ public final class TestSystem implements ActorSystem {
       }
       boolean onlyPolls = time.arePollsNext();
       Counters before = counters();
-      time.advanceTo(next.get());
+      Duration stride =
+          ++stops > exact ? time.elapsed().minus(begin).dividedBy(exact) : Duration.ZERO;
+      time.advanceTo(Collections.min(List.of(stop, next.get().plus(stride))));
       settle(busy);
       if (!onlyPolls || !before.equals(counters())) {
         quietSince = time.timersSet();

@@ -104,7 +104,8 @@ public final class TestWorkflows {
   }
 
   /// Moves the virtual clock from one deadline of a workflow to the next, until the workflow ends.
-  /// The timers and reminders of all actors come on the way, each at its time.
+  /// The timers and reminders of all actors come on the way, each at its time. After 500 timers in one
+  /// wait, a timer may come late by 0.2 % of that wait.
   ///
   /// @param system a system on virtual time
   /// @param workflow the workflow

@@ -3,8 +3,11 @@ package dev.talma.data;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.RowStore;
 import dev.talma.durable.Rows;
@@ -176,6 +179,35 @@ class RowCostsTest {
           actor.stop();
         }
       }
+    }
+  }
+
+  record Order(String key, List<String> items) implements Request<Order, String> {}
+
+  @Test
+  @Tag("DA-25")
+  void senderMayUseItsListAgainAfterTheReply() {
+    var orders =
+        ActorType.of(
+                "orders",
+                Order.class,
+                () ->
+                    Actor.<Order>handler(
+                        () ->
+                            (order, ctx) -> {
+                              ctx.rows(Shelf.NOTES).put(order.key, order.items);
+                              ctx.reply(order, ctx.rows(Shelf.NOTES).after("", 9).toString());
+                            }))
+            .withState(Integer.class)
+            .durable()
+            .withRows(Shelf.NOTES);
+    try (var system =
+        ActorSystem.create(
+            "shop", s -> s.withStore(new MemoryStore()).withAskTimeout(Shop.PATIENCE))) {
+      List<String> cart = new ArrayList<>(List.of("tea"));
+      assertEquals("{1=[tea]}", system.actor(orders, "a").ask(new Order("1", cart)));
+      cart.clear();
+      assertEquals("{1=[tea], 2=[]}", system.actor(orders, "a").ask(new Order("2", List.of())));
     }
   }
 }

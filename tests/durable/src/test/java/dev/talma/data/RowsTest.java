@@ -197,7 +197,15 @@ class RowsTest extends Shop {
             ctx.rows(NOTES).put(version, text);
           });
     }
-    assertRows("s", "{} {1=[1], 2=[1, 2], 3=[1, 2, 3], order=[tea]}");
+    change(
+        "s",
+        ctx -> {
+          text.add("4");
+          assertEquals(text, ctx.rows(NOTES).get("3").orElseThrow());
+        });
+    change("s", ctx -> ctx.rows(NOTES).put("2", text));
+    assertFails("belongs to the keys", () -> change("s", _ -> text.clear()));
+    assertRows("s", "{} {1=[1], 2=[1, 2, 3, 4], 3=[1, 2, 3, 4], order=[tea]}");
   }
 
   @Test

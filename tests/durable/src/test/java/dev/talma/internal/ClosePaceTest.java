@@ -11,7 +11,7 @@ class ClosePaceTest {
   @CsvSource({
     "400, 20, 20, 400",
     "2000, 20, 20, 50",
-    "2000, 2000, 1, 2000",
+    "30, 600, 5, 30",
     "3, 4000, 4000, 1",
     "2, 4000, 4000, 2"
   })
@@ -20,7 +20,7 @@ class ClosePaceTest {
     pace.add("page", actors);
     int alone = 0;
     for (long now = 0; alone < actors && !pace.isTooSlow("page", now); alone++) {
-      long took = alone == 0 ? first : usual;
+      long took = alone < 2 ? first : usual;
       pace.add("page", -1);
       pace.stopped("page", took);
       now += took;

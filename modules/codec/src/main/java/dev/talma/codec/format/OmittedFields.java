@@ -36,7 +36,8 @@ record OmittedFields(
     List<Creator> callable =
         record.constructors().stream()
             .filter(it -> !it.isGuess() && given.keySet().containsAll(needs(record, it)))
-            .sorted(Comparator.comparingLong(this::unused).thenComparing(it -> it.places().size()))
+            .sorted(
+                Comparator.comparingLong(this::unused).thenComparingInt(it -> it.places().size()))
             .toList();
     Map<Creator, Object> models = new HashMap<>();
     return construct(

@@ -9,6 +9,8 @@ import java.util.RandomAccess;
 import java.util.function.Predicate;
 
 /// A list that [reports][Reporting] its changes.
+///
+/// @param <E> the type of the elements
 final class ReportingList<E> extends AbstractList<E>
     implements RandomAccess, Reporting.Part, Serializable {
   private static final long serialVersionUID = 1L;

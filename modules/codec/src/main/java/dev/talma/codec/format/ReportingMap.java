@@ -11,6 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A map that [reports][Reporting] its changes.
+///
+/// @param <K> the type of the keys
+/// @param <V> the type of the values
 final class ReportingMap<K, V> extends AbstractMap<K, V>
     implements SequencedMap<K, V>, Reporting.Part, Serializable {
   private static final long serialVersionUID = 1L;

@@ -8,6 +8,8 @@ import java.util.SequencedSet;
 import java.util.Spliterator;
 
 /// A set that [reports][Reporting] its changes.
+///
+/// @param <E> the type of the elements
 final class ReportingSet<E> extends AbstractSet<E>
     implements SequencedSet<E>, Reporting.Part, Serializable {
   private static final long serialVersionUID = 1L;

@@ -89,6 +89,13 @@ public final class ActorData {
     return rows.map(wanted);
   }
 
+  /// Called with the present message, before each use of a stored map.
+  public void usesRowsFor(Object message) {
+    if (rows != null && actor.type().protocol().isInstance(message)) {
+      rows.received(message);
+    }
+  }
+
   /// Whether the actor keeps data in the store, as a state or in rows.
   public boolean isUsed() {
     return state.isUsed() || (rows != null && rows.isUsed());

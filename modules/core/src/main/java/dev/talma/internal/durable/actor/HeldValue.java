@@ -14,6 +14,9 @@ final class HeldValue implements Runnable {
     /// The value that was last read or written.
     @Nullable HeldValue latest;
 
+    /// The value that was last written, or else first read.
+    @Nullable HeldValue origin;
+
     /// Counts the changes in place.
     long version;
   }
@@ -43,6 +46,9 @@ final class HeldValue implements Runnable {
 
   /// Whether the program seems to keep the value in a variable.
   boolean isKept;
+
+  /// Whether the value was put with a part of a message.
+  boolean isOfSender;
 
   HeldValue(String key, Row row, Queue<HeldValue> reports) {
     this.row = row;

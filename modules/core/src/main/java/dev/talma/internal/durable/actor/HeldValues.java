@@ -74,6 +74,9 @@ final class HeldValues {
   void hold(HeldValue held, String json) {
     release(held);
     held.row.latest = held;
+    if (held.row.origin == null) {
+      held.row.origin = held;
+    }
     held.version = held.row.version;
     if ((held.snapshot != null || held.writer != null) && !isLive(held)) {
       rows.put(held.key, new Weak(held, unused));

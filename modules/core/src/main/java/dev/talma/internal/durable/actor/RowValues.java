@@ -48,7 +48,7 @@ final class RowValues<V> implements StoredMap<V> {
   public Optional<V> get(String key) {
     RowKeys.check(key, 1, this);
     HeldValue known = held.latest(key);
-    return known != null && isCurrent(known)
+    return known != null && isCurrent(known) && !hasOlderChange(known.row.origin)
         ? Optional.of(cast(known.value))
         : texts.get(rows.name(), key).map(json -> read(key, json));
   }
@@ -113,7 +113,15 @@ final class RowValues<V> implements StoredMap<V> {
               .formatted(this, rows.values()));
     }
     HeldValue known = held.latest(key);
+    if (known != null && (hasOlderChange(known) || hasOlderChange(known.row.origin))) {
+      texts.putChangesInPlace(null); // a read sees each earlier change
+      known = held.latest(key);
+    }
     return known != null && isCurrent(known) ? cast(known.value) : read(held.create(key), json);
+  }
+
+  private boolean hasOlderChange(@Nullable HeldValue value) {
+    return value != null && !isCurrent(value) && value.hasChanged();
   }
 
   private V read(HeldValue into, String json) {
@@ -172,9 +180,13 @@ final class RowValues<V> implements StoredMap<V> {
       into.row = new HeldValue.Row();
     }
     into.row.version++;
+    into.row.origin = into;
     hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
     if (into.snapshot != null) {
       this.written.add(into);
+      if (replaces) {
+        into.isOfSender = into.needsComparing() && texts.isOfSender(into.snapshot);
+      }
     }
   }
 

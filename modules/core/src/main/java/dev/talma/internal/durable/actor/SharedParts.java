@@ -1,7 +1,9 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.durable.StateNotStoredException;
+import dev.talma.spi.PlainText;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
@@ -11,27 +13,49 @@ import java.util.stream.Stream;
 /// order that was put with the list of a cart must stay as it is when that cart is emptied.
 final class SharedParts {
   private final Set<Object> ofState = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final IdentityHashMap<Object, HeldValue> owners = new IdentityHashMap<>();
-  private final Set<HeldValue> shared = new HashSet<>();
+  private final IdentityHashMap<Object, List<HeldValue>> owners = new IdentityHashMap<>();
 
-  SharedParts(Stream<Object> ofState) {
+  private final long message;
+
+  /// @param message the number of the present message
+  SharedParts(Stream<Object> ofState, long message) {
+    this.message = message;
     ofState.forEach(this.ofState::add);
   }
 
   /// Adds a value that a step has changed or written.
   void add(HeldValue value) {
-    for (Object part : value.snapshot == null ? List.of() : value.snapshot.changeableParts()) {
-      HeldValue other = owners.put(part, value);
-      if (ofState.contains(part)) {
-        shared.add(value);
-      } else if (other != null && other != value) {
-        // The collections of a read value belong to its row.
-        Stream.of(value, other).filter(HeldValue::needsComparing).forEach(shared::add);
-      }
-    }
+    partsOf(value)
+        .forEach(part -> owners.computeIfAbsent(part, _ -> new ArrayList<>(1)).add(value));
   }
 
+  private static List<Object> partsOf(HeldValue value) {
+    return value.snapshot == null ? List.of() : value.snapshot.changeableParts();
+  }
+
+  /// Whether the change of an earlier message's value is meant for its sender, for the state, or for a
+  /// row of the present message.
+  ///
+  /// @throws StateNotStoredException if it may be meant for any of several rows
   boolean isShared(HeldValue value) {
-    return shared.contains(value);
+    List<Object> parts = partsOf(value);
+    List<HeldValue> others =
+        parts.stream()
+            .flatMap(part -> owners.getOrDefault(part, List.of()).stream())
+            .filter(it -> it != value)
+            .toList();
+    if (value.isOfSender
+        || parts.stream().anyMatch(ofState::contains)
+        || others.stream().anyMatch(it -> it.message == message)) {
+      return true;
+    }
+    if (others.isEmpty()) {
+      return false;
+    }
+    var cause =
+        new IllegalStateException(
+            "A changed value belongs to the keys \"%s\" and \"%s\". Put it under the key that has to change, or put copies"
+                .formatted(PlainText.of(value.key), PlainText.of(others.getFirst().key)));
+    throw new StateNotStoredException(String.valueOf(cause.getMessage()), cause);
   }
 }

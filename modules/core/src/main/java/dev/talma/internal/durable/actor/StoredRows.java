@@ -11,10 +11,14 @@ import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.RowChanges;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.RowReader;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +40,11 @@ public final class StoredRows implements StepPart {
   private RowChanges present = new RowChanges();
   private boolean hasPut;
   private long message;
+
+  private @Nullable Object received;
+
+  /// The changeable parts of `received`; null until they are needed.
+  private @Nullable Set<Object> ofSender;
 
   /// For the maps from which the actor has removed a row.
   private final Map<String, EmptyRanges> emptied = new HashMap<>();
@@ -69,6 +78,22 @@ public final class StoredRows implements StepPart {
   /// {@return a number that grows with each message}
   long message() {
     return message;
+  }
+
+  void received(@Nullable Object next) {
+    if (received != next) {
+      received = next;
+      ofSender = null;
+    }
+  }
+
+  /// Whether a value has a part of the present message, which its sender may use again.
+  boolean isOfSender(Translator.Snapshot value) {
+    if (ofSender == null) {
+      ofSender = Collections.newSetFromMap(new IdentityHashMap<>(4));
+      ofSender.addAll(received == null ? List.of() : state.changeablePartsOfMessage(received));
+    }
+    return !ofSender.isEmpty() && value.changeableParts().stream().anyMatch(ofSender::contains);
   }
 
   boolean isUsed() {
@@ -164,7 +189,7 @@ public final class StoredRows implements StepPart {
 
   private SharedParts sharedParts(@Nullable Object nextState) {
     try {
-      var parts = new SharedParts(state.changeableParts(nextState));
+      var parts = new SharedParts(state.changeableParts(nextState), message);
       maps.values().stream().flatMap(RowValues::touched).forEach(parts::add);
       return parts;
     } catch (IllegalArgumentException refused) {
@@ -179,6 +204,7 @@ public final class StoredRows implements StepPart {
 
   /// Called when the actor takes its next message.
   void endMessage() {
+    received(null);
     message++;
     maps.values().forEach(RowValues::endMessage);
     emptied.values().forEach(EmptyRanges::endMessage);

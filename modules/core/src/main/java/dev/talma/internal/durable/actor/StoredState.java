@@ -10,6 +10,7 @@ import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -139,6 +140,14 @@ public final class StoredState implements StepPart {
   /// Lets the changes in place share the commit of changed rows, also in the middle of a message.
   void storeWithRows() {
     hasRows = true;
+  }
+
+  List<Object> changeablePartsOfMessage(Object message) {
+    try {
+      return translator.changeableParts(message);
+    } catch (IllegalArgumentException unstorable) {
+      return List.of(); // a plain ask need not be storable
+    }
   }
 
   /// {@return the changeable parts of the former state, and of the next one}

@@ -116,7 +116,7 @@ public final class DurableLog {
       host.log(
           () ->
               LOG.warn(
-                  "A changed value of the {} of {} shares a part with the state or another row, so its row stays as it was. Put the {} again if its row has to change, and otherwise put a copy. This is logged once for each type",
+                  "A changed value of the {} of {} shares a part with a message, the state or another row, so its row stays as it was. Put the {} again if its row has to change, and otherwise put a copy. This is logged once for each type",
                   rows,
                   plain(actor),
                   rows.values()));
