@@ -1,10 +1,14 @@
 package dev.talma.workflow;
 
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.ServiceRules;
 import dev.talma.workflow.internal.model.StepRules;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// The options of a step or an ask: its attempts, the undo that is tied to it, and its limit.
 ///
@@ -23,7 +27,7 @@ public final class StepOptions<T> {
   /// Empty if the type of the workflow decides.
   private final Optional<Boolean> waitsForHelp;
 
-  private final Optional<Limit> limit;
+  private final ServiceRules service;
   private final boolean isInterruptible;
 
   /// Empty if the program has not said which undos take the step back.
@@ -33,20 +37,20 @@ public final class StepOptions<T> {
       Retry retry,
       Optional<Workflow.Undo<T>> undo,
       Optional<Boolean> waitsForHelp,
-      Optional<Limit> limit,
+      ServiceRules service,
       boolean isInterruptible,
       Optional<Set<String>> undoneBy) {
     this.retry = Objects.requireNonNull(retry, "retry");
     this.undo = undo;
     this.waitsForHelp = waitsForHelp;
-    this.limit = limit;
+    this.service = service;
     this.isInterruptible = isInterruptible;
     this.undoneBy = undoneBy;
   }
 
   static <T> StepOptions<T> of(Retry retry, Optional<Boolean> waitsForHelp) {
     return new StepOptions<>(
-        retry, Optional.empty(), waitsForHelp, Optional.empty(), false, Optional.empty());
+        retry, Optional.empty(), waitsForHelp, ServiceRules.NONE, false, Optional.empty());
   }
 
   /// {@return options with these attempts, and without an undo}
@@ -76,7 +80,7 @@ public final class StepOptions<T> {
         retry,
         Optional.of(Objects.requireNonNull(code, "code")),
         waitsForHelp,
-        limit,
+        service,
         isInterruptible,
         undoneBy);
   }
@@ -94,19 +98,41 @@ public final class StepOptions<T> {
   ///
   /// @param value the limit, perhaps with a [key][Limit#key] and a [priority][Limit#priority]
   public StepOptions<T> withLimit(Limit value) {
-    return new StepOptions<>(
-        retry,
-        undo,
-        waitsForHelp,
-        Optional.of(Objects.requireNonNull(value, "limit")),
-        isInterruptible,
-        undoneBy);
+    return with(service.withLimit(Optional.of(Objects.requireNonNull(value, "limit").use())));
+  }
+
+  /// {@return a copy for a service that forgets an idempotency key after a time} Shortly before the
+  /// key of the step or of its undo is that old, the workflow [waits for
+  /// help][Retry#thenWaitForHelp()] instead of trying again. This also holds after a pivot, a downtime
+  /// and a restart. [WorkflowHandle#retry()] then makes one attempt.
+  ///
+  /// @param value a positive duration, counted from the first attempt
+  public StepOptions<T> withKeyLife(Duration value) {
+    if (!value.isPositive()) {
+      throw new IllegalArgumentException("The life of a key must be positive, not " + value);
+    }
+    return with(
+        new ServiceRules(
+            service.limit(), Optional.of(Durations.bounded(value)), service.retryAfter()));
+  }
+
+  /// {@return a copy in which a failure can ask for a wait, as the header `Retry-After` does} The next
+  /// attempt of the step or of its undo begins no earlier. The failed attempt counts.
+  ///
+  /// @param wait returns the wait for the exception of an attempt; empty for the usual delay
+  public StepOptions<T> withRetryAfter(Function<? super Exception, Optional<Duration>> wait) {
+    return with(
+        new ServiceRules(service.limit(), service.keyLife(), Objects.requireNonNull(wait, "wait")));
+  }
+
+  private StepOptions<T> with(ServiceRules value) {
+    return new StepOptions<>(retry, undo, waitsForHelp, value, isInterruptible, undoneBy);
   }
 
   /// {@return a copy whose running attempt is interrupted if the workflow is cancelled or fails} By
   /// default, the attempt finishes first.
   public StepOptions<T> interruptible() {
-    return new StepOptions<>(retry, undo, waitsForHelp, limit, true, undoneBy);
+    return new StepOptions<>(retry, undo, waitsForHelp, service, true, undoneBy);
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], for a step that the undo of
@@ -136,11 +162,15 @@ public final class StepOptions<T> {
   ///   name of its step
   public StepOptions<T> withUndoneBy(String... undos) {
     return new StepOptions<>(
-        retry, undo, waitsForHelp, limit, isInterruptible, Optional.of(Set.copyOf(List.of(undos))));
+        retry,
+        undo,
+        waitsForHelp,
+        service,
+        isInterruptible,
+        Optional.of(Set.copyOf(List.of(undos))));
   }
 
   StepRules<T> rules() {
-    return new StepRules<>(
-        retry, undo, waitsForHelp, limit.map(Limit::use), isInterruptible, undoneBy);
+    return new StepRules<>(retry, undo, waitsForHelp, service, isInterruptible, undoneBy);
   }
 }

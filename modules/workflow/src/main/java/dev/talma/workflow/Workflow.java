@@ -335,9 +335,16 @@ public interface Workflow {
     return async(name, type, code, StepOptions.retry(Retry.standard()));
   }
 
-  /// As [#start], but the other workflow is cancelled if this one fails or is cancelled. The undos
-  /// of this workflow wait for its end. If it is open and has passed its [#pivot], a cancellation of
-  /// this workflow is too late, and after a failure this workflow is stuck before its first undo.
+  /// As [#start], but the other workflow behaves as a parallel step of this one:
+  ///
+  /// - It is cancelled if this workflow fails or is cancelled, unless a [#pivot] has followed its
+  ///   start. The undos wait for its end.
+  /// - If it ends with a result while the function waits for it, the function gets that result,
+  ///   and a cancellation comes at the next step or wait.
+  /// - Its pivot protects the earlier undos of this workflow.
+  ///
+  /// Its own undos never run after its end. If the function has not got its result, and it has no
+  /// tied undo, this workflow is stuck where that undo would run.
   ///
   /// @param type the type of the other workflow
   /// @param name its name
@@ -346,6 +353,21 @@ public interface Workflow {
   /// @param <R> the type of its result
   /// @return the promise of its result
   <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input);
+
+  /// As [#child(WorkflowType, String, Object)], with an undo that is tied to the child. The undo has
+  /// the name `type:name`, and runs after the child's end. As for a step, it also runs without a
+  /// result: then the child has failed or was cancelled, and has run its own undos.
+  ///
+  /// @param type the type of the other workflow
+  /// @param name its name
+  /// @param input its input
+  /// @param options the undo, or [StepOptions#neverUndone()]. Attempts and a limit count for the
+  ///   start, and not for the child's steps
+  /// @param <I> the type of the input
+  /// @param <R> the type of its result
+  /// @return the promise of its result
+  <I, R> Promise<R> child(
+      WorkflowType<I, R> type, String name, I input, StepOptions<? super R> options);
 
   /// {@return the promise of the next message of a class} It takes the message only if it wins an
   /// [#any], or at [Promise#get()].
@@ -459,6 +481,20 @@ public interface Workflow {
     /// @throws Exception a [WorkflowFailedException] or [WorkflowCancelledException] ends the
     ///   workflow after its undos. After any other exception, the workflow is stuck
     R run(I input, Workflow flow) throws Exception;
+  }
+
+  /// Code [around][WorkflowType#withWrapper] all code of a workflow.
+  ///
+  /// @param <I> the type of the input
+  @FunctionalInterface
+  interface Wrapper<I> {
+    /// Sets up the thread, runs the code once on it, and cleans up.
+    ///
+    /// @param input the input of the workflow
+    /// @param code the function with its steps, the undos, or an attempt of a parallel step. It
+    ///   throws nothing, so a transaction does not belong here
+    /// @throws Exception the workflow is stuck
+    void around(I input, Runnable code) throws Exception;
   }
 
   /// The code of a step with a result.

@@ -54,7 +54,8 @@ public final class WorkflowHandle<I, R> {
   /// @throws IllegalStateException if the workflow was started with another input. Its cause is a
   ///   [ReusedIdException]
   public WorkflowHandle<I, R> start(I input) {
-    Optional<String> refusal = workflow.tryStart(input, Optional.empty());
+    Optional<String> refusal =
+        workflow.tryStart(input, Optional.empty(), Optional.empty()).refusal();
     if (refusal.isPresent()) {
       throw new IllegalStateException(refusal.get(), new ReusedIdException(refusal.get()));
     }
@@ -96,14 +97,28 @@ public final class WorkflowHandle<I, R> {
   ///   with the same id
   /// @param message an object of one of the classes of [WorkflowType#withMessages]
   /// @throws IllegalArgumentException if the message has another class, or cannot be stored
-  /// @throws IllegalStateException if the workflow was not started, has ended, has [closed its
+  /// @throws NotDeliveredException if the workflow was not started, has ended, has [closed its
   ///   inbox][Workflow#tryCloseInbox()], or has a full journal
   public void deliver(String id, Object message) {
     String _ = Call.checked("The id of a message", Objects.requireNonNull(id, "id"));
     Class<?> declared = workflow.type().classOf(Objects.requireNonNull(message, "message"));
     var deliver =
-        new Command.Deliver(id, declared.getSimpleName(), workflow.encoded(declared, message));
-    require(workflow.ask(deliver, "the message \"" + id + "\"").refusal());
+        new Command.Deliver(
+            id, declared.getSimpleName(), workflow.encoded(declared, message), Optional.empty());
+    Command.Answer answer = workflow.ask(deliver, "the message \"" + id + "\"");
+    if (answer.refusal().isPresent()) {
+      String why = answer.refusal().get();
+      throw new NotDeliveredException(answer.reason().orElseGet(() -> reasonOfOlderNode(why)), why);
+    }
+  }
+
+  private static NotDeliveredException.Reason reasonOfOlderNode(String refusal) {
+    if (refusal.endsWith("deleted after its retention") && !refusal.contains(" has ended as ")) {
+      return NotDeliveredException.Reason.NOT_STARTED;
+    }
+    return refusal.endsWith("endless work")
+        ? NotDeliveredException.Reason.JOURNAL_FULL
+        : NotDeliveredException.Reason.TOO_LATE;
   }
 
   /// Cancels the workflow: its present wait or next step throws a [WorkflowCancelledException]. A
@@ -149,7 +164,9 @@ public final class WorkflowHandle<I, R> {
   /// @param undo the name of the undo
   /// @throws IllegalStateException if the workflow is not stuck at an undo with this name
   public void skipUndo(String undo) {
-    String _ = Call.checked("The name of an undo", Objects.requireNonNull(undo, "undo"));
+    if (!Objects.requireNonNull(undo, "undo").contains(":")) { // a child's name follows its type
+      String _ = Call.checked("The name of an undo", undo);
+    }
     require(
         workflow
             .ask(new Command.SkipUndo(undo, UUID.randomUUID().toString()), "the skip")
@@ -179,7 +196,9 @@ public final class WorkflowHandle<I, R> {
   }
 
   /// As [#restart()], with what you know of the steps. A name means all steps with this name, and
-  /// an idempotency key means one step.
+  /// an idempotency key means one step. The id or the simple class name of a message means that
+  /// message: as undone, it is dropped. A refused step before a standing one is tried again if it is
+  /// undone, and fails again without an attempt if it is standing.
   ///
   /// @param undone the steps whose effects were taken back; they get new keys
   /// @param standing the steps whose effects stand; they keep their keys

@@ -96,7 +96,8 @@ public final class WorkflowType<I, R> {
             options.deadline,
             options.retention,
             options.stopTimeout,
-            options.interceptor);
+            options.interceptor,
+            options.wrapper);
   }
 
   private List<SqlCall> sqlCalls() {
@@ -308,6 +309,16 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.interceptor = both);
   }
 
+  /// {@return a copy of this type with code around its function, its undos and its parallel steps}
+  /// Use it for a thread-local that follows from the input, such as a tenant. It also runs for each
+  /// replay, so it must have no other effect.
+  ///
+  /// @param value the code; it replaces that of an earlier call
+  public WorkflowType<I, R> withWrapper(Workflow.Wrapper<? super I> value) {
+    Objects.requireNonNull(value, "the wrapper");
+    return with(copy -> copy.wrapper = Optional.of(value));
+  }
+
   private void requirePositive(boolean isPositive, String what, Object value) {
     if (!isPositive) {
       throw new IllegalArgumentException(
@@ -351,7 +362,8 @@ public final class WorkflowType<I, R> {
   }
 
   /// As [#start(Context, String, Object)], and the actor gets the outcome as a stored message,
-  /// once. If a workflow with this name has another input, the outcome is a failure that says so.
+  /// once for each end: a repeated start brings no second outcome, and a restart brings its own. If a
+  /// workflow with this name has another input, the outcome is a failure that says so.
   ///
   /// @param ctx the context of the actor
   /// @param workflow the name of the workflow
@@ -419,6 +431,7 @@ public final class WorkflowType<I, R> {
     private Duration retention = Duration.ofDays(30);
     private Duration stopTimeout = Duration.ofSeconds(10);
     private Optional<String> role = Optional.empty();
+    private Optional<Workflow.Wrapper<? super I>> wrapper = Optional.empty();
     private StepInterceptor interceptor =
         new StepInterceptor() {
           @Override
@@ -444,6 +457,7 @@ public final class WorkflowType<I, R> {
       stopTimeout = from.stopTimeout;
       role = from.role;
       interceptor = from.interceptor;
+      wrapper = from.wrapper;
     }
   }
 }

@@ -29,7 +29,16 @@ public record Step(
   private static final Pattern TIMES =
       Pattern.compile("\\x1f(-?\\d{1,18}) (\\d{1,18}) (\\d{1,9})(?:\\x1e[^\\x1f]*)?\\z");
   private static final Set<String> NOTES =
-      Set.of("!pivot", "!closed", "!overdue", "!returned", "!late");
+      Set.of(
+          "!pivot",
+          "!closed",
+          "!overdue",
+          "!returned",
+          "!late",
+          "!dropped",
+          "!child-pivot",
+          "!child-undos",
+          "!child-doubt");
 
   /// The tag of an entry has the kind, the type of the value or a mark, the name, the times, and
   /// perhaps the next step.

@@ -13,8 +13,8 @@ import java.util.Optional;
 record SqlValues<I>(WorkflowRef<I, ?> self) {
   static boolean isFromSql(Command message) {
     return switch (message) {
-      case Command.Launch(Encoded input, _) -> input.json().startsWith(" ");
-      case Command.Deliver(_, _, Encoded value) -> value.json().startsWith(" ");
+      case Command.Launch(Encoded input, _) -> input.isFromSql();
+      case Command.Deliver(_, _, Encoded value, _) -> value.isFromSql();
       default -> false;
     };
   }

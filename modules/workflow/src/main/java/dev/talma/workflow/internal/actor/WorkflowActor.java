@@ -29,7 +29,9 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -187,6 +189,8 @@ public final class WorkflowActor {
       case Action.SearchDeadlock() -> companion.deadlocks.check(self);
       case Action.ReserveFork(String fork, Command request) ->
           events.add(new Event.ForkReserved(request, reserve(fork)));
+      case Action.AskWorkflows(List<String> others, Optional<Event.MayBegin> rerun) ->
+          events.add(new Event.Answered(ask(others), rerun));
       case Action.AwaitFork(String fork) -> awaitStart(fork);
       case Action.Count(String event, String cause) ->
           BehaviourContext.of(ctx)
@@ -209,6 +213,18 @@ public final class WorkflowActor {
           refused);
       events.add(new Event.NotTold(recipient));
     }
+  }
+
+  private Map<String, Command.Standing> ask(List<String> workflows) {
+    Map<String, Command.Standing> answers = new HashMap<>();
+    for (String each : workflows) {
+      try {
+        answers.put(each, self.actorOf(each).ask(new Command.ShowPivot(Optional.empty())));
+      } catch (AskException | IllegalStateException | IllegalArgumentException failure) {
+        LOG.debug("The workflow {} has not answered {}", PlainText.of(each), self, failure);
+      }
+    }
+    return answers;
   }
 
   // --- forks
@@ -245,6 +261,12 @@ public final class WorkflowActor {
           LOG.error("The workflow {} is stuck in {}", self, advice);
       case Action.Notice.NotLaunched(String refusal) ->
           LOG.error("A durable actor or a transaction could not start a workflow. {}", refusal);
+      case Action.Notice.Shared(String parent, String other) ->
+          LOG.warn(
+              "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child",
+              self,
+              PlainText.of(parent),
+              PlainText.of(other));
       case Action.Notice.UndoSkipped(Call undo) ->
           LOG.warn("The {} of the workflow {} is skipped", undo, self);
       case Action.Notice.Restarted(WorkflowStatus before) ->

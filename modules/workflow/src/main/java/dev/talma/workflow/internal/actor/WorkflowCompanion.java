@@ -6,6 +6,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.ValueType;
 import dev.talma.spi.TimeSource;
@@ -18,6 +19,7 @@ import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.run.DryRun;
 import dev.talma.workflow.internal.run.LocalRuns;
+import dev.talma.workflow.internal.type.ChildTypes;
 import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.StoredTypes;
 import java.time.Duration;
@@ -61,6 +63,8 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
 
   /// Whether a workflow may still wait for one of the [RetiredLimits].
   private volatile boolean hasMissedLimits;
+
+  private volatile boolean hasSearchedChildren;
 
   @GuardedBy("this")
   private long nextSearch;
@@ -108,6 +112,22 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
     if (hasNewActors || hasMissedLimits) {
       hasMissedLimits = true; // until the search has succeeded
       wakeForRetiredLimits();
+    }
+    if (!hasSearchedChildren) {
+      searchChildren();
+    }
+  }
+
+  private void searchChildren() {
+    try {
+      system
+          .settings()
+          .store()
+          .flatMap(Store::admin)
+          .ifPresent(it -> ChildTypes.search(system, it, type.name()));
+      hasSearchedChildren = true;
+    } catch (StoreException outage) { // the system reports it
+      LOG.debug("The search for undeclared children has failed", outage);
     }
   }
 

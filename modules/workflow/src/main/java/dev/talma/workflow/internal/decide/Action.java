@@ -138,6 +138,11 @@ public sealed interface Action {
   /// Reserves the name of a fork. The answer is an [Event.ForkReserved].
   record ReserveFork(String fork, Command request) implements Action {}
 
+  /// Asks other workflows how they stand. The answer is an [Event.Answered].
+  ///
+  /// @param rerun the request that waits for the answer; empty if the deletion does
+  record AskWorkflows(List<String> workflows, Optional<Event.MayBegin> rerun) implements Action {}
+
   /// Waits until a fork has got the messages that were sent to it.
   record AwaitFork(String fork) implements Action {}
 
@@ -153,6 +158,8 @@ public sealed interface Action {
     record Deadlocked(String advice) implements Notice {}
 
     record NotLaunched(String refusal) implements Notice {}
+
+    record Shared(String parent, String other) implements Notice {}
 
     record UndoSkipped(Call undo) implements Notice {}
 

@@ -1,15 +1,16 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.spi.PlainText;
+import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
-import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
-import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Recipient;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,22 +18,51 @@ import java.util.Optional;
 /// Decides on what comes for the function: messages, the ends of other workflows, and the values
 /// of its running steps.
 record Arrivals(WorkflowState state, FunctionScheduler function) {
-  /// {@return the refusal}
-  Optional<String> deliver(Command.Deliver deliver) {
+  Command.Answer deliver(Command.Deliver deliver) {
     if (state.history.hasMessage(deliver.id())) {
-      return Optional.empty();
+      return new Command.Answer(Optional.empty());
     }
     Optional<String> why = whyNoMessage();
     if (why.isPresent()) {
-      return Optional.of(
-          PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why.get()));
+      return new Command.Answer(
+          Optional.of(reason()),
+          Optional.of(
+              PlainText.of(
+                  "The message \"" + deliver.id() + "\" was not delivered. " + why.get())));
     }
-    function.arrive(Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message()));
+    function.arrive(
+        Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message())
+            .at(timeOf(deliver)));
     if (state.phase() == Phase.WAITING
         && state.isAt(new Call(Kind.RECEIVE, deliver.messageClass()))) {
       function.resume();
     }
-    return Optional.empty();
+    return new Command.Answer(Optional.empty());
+  }
+
+  /// A message from SQL may have waited through a downtime. If it does not say since when, it counts
+  /// as in time for a wait that is overdue.
+  private Instant timeOf(Command.Deliver deliver) {
+    return deliver
+        .sent()
+        .or(
+            () ->
+                state
+                    .progress()
+                    .pending()
+                    .flatMap(Pending::until)
+                    .filter(_ -> deliver.message().isFromSql()))
+        .filter(state.now()::isAfter)
+        .orElse(state.now());
+  }
+
+  private NotDeliveredException.Reason reason() {
+    if (state.phase() == Phase.NOT_STARTED) {
+      return NotDeliveredException.Reason.NOT_STARTED;
+    }
+    return state.isOpen() && !state.history.has(Encoded.CLOSED)
+        ? NotDeliveredException.Reason.JOURNAL_FULL
+        : NotDeliveredException.Reason.TOO_LATE;
   }
 
   private Optional<String> whyNoMessage() {
@@ -67,11 +97,10 @@ record Arrivals(WorkflowState state, FunctionScheduler function) {
             .map(it -> it.toCall().name());
     Optional<String> other = awaited.or(() -> started);
     if (other.isPresent()) {
-      End end = ended.end();
-      Encoded value =
-          end.result()
-              .orElseGet(() -> state.rules.values().write(Failure.of(end.explain(other.get()))));
-      function.arrive(new Entry(new Call(Kind.ENDED, ended.key()), value));
+      ended
+          .end()
+          .entries(ended.key(), other.get(), state.rules.values()::write)
+          .forEach(function::arrive);
       awaited.ifPresent(_ -> function.resume());
     }
   }

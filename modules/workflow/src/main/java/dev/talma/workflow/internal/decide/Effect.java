@@ -22,8 +22,15 @@ import java.util.function.Predicate;
 /// @param place its place in the journal; [#UNREACHED] if only an earlier run has made it
 /// @param words its kind and name
 /// @param firstKey its key in a first run
+/// @param end the entry with its result or failure in this run
 record Effect(
-    int place, Optional<Call> call, String words, String firstKey, String key, Outcome outcome) {
+    int place,
+    Optional<Call> call,
+    String words,
+    String firstKey,
+    String key,
+    Outcome outcome,
+    Optional<Entry> end) {
   static final int UNREACHED = Integer.MAX_VALUE;
   private static final Set<Kind> STEPS = Set.of(Kind.STEP, Kind.ASK, Kind.ASYNC, Kind.START);
 
@@ -55,19 +62,32 @@ record Effect(
       Call call = entry.call();
       if (STEPS.contains(call.kind())) {
         Outcome outcome;
+        Entry end = entry;
         if (entry.isAsync()) {
-          Entry end = ends.get(Branch.label(++branches, call.name()));
+          end = ends.get(Branch.label(++branches, call.name()));
           outcome = end == null ? Outcome.UNKNOWN : outcomeOf(end.value(), true, isRefusal);
         } else if (entry.isStart()) {
           int number = starts.merge(call, 1, Integer::sum);
-          Entry end = ends.get(Recipient.Parent.keyOfStart(progress.id(), call, number));
+          end = ends.get(Recipient.Parent.keyOfStart(progress.id(), call, number));
           outcome = end != null && end.value().isMark() ? Outcome.UNKNOWN : Outcome.SUCCEEDED;
+        } else if (call.kind() == Kind.START && entry.value().equals(Encoded.CANCELLED_AFTER)) {
+          end =
+              ends.get(
+                  Recipient.Parent.keyOfStart(progress.id(), call, starts.getOrDefault(call, 1)));
+          outcome = end == null || end.value().isMark() ? Outcome.UNKNOWN : Outcome.SUCCEEDED;
         } else {
           boolean hasAttempts = entry.timing().filter(it -> it.attempts() == 0).isEmpty();
           outcome = outcomeOf(entry.value(), hasAttempts, isRefusal);
         }
         int occurrence = occurrences.merge(call, 1, Integer::sum);
-        effects.add(of(i, call, Call.key(progress.id(), call, occurrence), outcome, lineage));
+        effects.add(
+            of(
+                i,
+                call,
+                Call.key(progress.id(), call, occurrence),
+                outcome,
+                Optional.ofNullable(end),
+                lineage));
       }
     }
     Optional<Call> pending =
@@ -75,7 +95,8 @@ record Effect(
     if (pending.isPresent()) {
       int occurrence = occurrences.getOrDefault(pending.get(), 0) + 1;
       String key = Call.key(progress.id(), pending.get(), occurrence);
-      effects.add(of(journal.size(), pending.get(), key, Outcome.UNKNOWN, lineage));
+      effects.add(
+          of(journal.size(), pending.get(), key, Outcome.UNKNOWN, Optional.empty(), lineage));
     }
     effects.addAll(unreached(effects, lineage));
     return effects;
@@ -95,7 +116,8 @@ record Effect(
   }
 
   /// A run has the key of the earlier runs, so it cannot take away what they have done.
-  private static Effect of(int place, Call call, String first, Outcome now, Lineage lineage) {
+  private static Effect of(
+      int place, Call call, String first, Outcome now, Optional<Entry> end, Lineage lineage) {
     String key = lineage.keys().getOrDefault(first, first);
     Outcome outcome = now;
     if (lineage.hasSucceeded(key)) {
@@ -103,7 +125,7 @@ record Effect(
     } else if (now == Outcome.NONE && lineage.effects().containsKey(key)) {
       outcome = Outcome.UNKNOWN;
     }
-    return new Effect(place, Optional.of(call), "the " + call, first, key, outcome);
+    return new Effect(place, Optional.of(call), "the " + call, first, key, outcome, end);
   }
 
   private static List<Effect> unreached(List<Effect> reached, Lineage lineage) {
@@ -122,7 +144,8 @@ record Effect(
                     it.getValue(),
                     firstKeys.getOrDefault(it.getKey(), it.getKey()),
                     it.getKey(),
-                    lineage.hasSucceeded(it.getKey()) ? Outcome.SUCCEEDED : Outcome.UNKNOWN))
+                    lineage.hasSucceeded(it.getKey()) ? Outcome.SUCCEEDED : Outcome.UNKNOWN,
+                    Optional.empty()))
         .toList();
   }
 

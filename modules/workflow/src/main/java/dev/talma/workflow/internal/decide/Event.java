@@ -64,6 +64,12 @@ public sealed interface Event {
   /// The system closes, and has refused the runner of a slot.
   record NotStarted(int slot) implements Event {}
 
+  /// See [Action.AskWorkflows].
+  ///
+  /// @param answers lacks the workflows that have not answered
+  record Answered(Map<String, Command.Standing> answers, Optional<MayBegin> rerun)
+      implements Event {}
+
   /// See [Action.Tell].
   record NotTold(Recipient recipient) implements Event {}
 }

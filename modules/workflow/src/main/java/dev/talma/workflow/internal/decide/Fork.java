@@ -6,6 +6,7 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Recipient;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Decides what a fork or a restart keeps of a journal. [Keys] decides how the other steps run
@@ -78,33 +80,67 @@ record Fork(List<Entry> journal) {
                     .formatted(PlainText.of(journal.get(pivot).call().name())));
   }
 
-  /// {@return the new journal} It has all messages, and the ends that its calls need.
-  List<Entry> kept(int place, String id) {
+  /// {@return the messages that the calls before a place have not received}
+  List<Entry> unreadAt(int place) {
+    return Inbox.unread(
+        IntStream.range(0, journal.size())
+            .filter(i -> i < place || journal.get(i).call().kind() == Kind.MESSAGE)
+            .mapToObj(journal::get)
+            .toList());
+  }
+
+  /// {@return the place of the function's last call before a place; -1 if there is none}
+  int callBefore(int place) {
+    return last(Math.min(place, journal.size()), it -> it.call().kind().isOfFunction());
+  }
+
+  /// {@return the new journal} It has the messages, and the ends that its calls need. The other ends
+  /// of started workflows stay under [another name][Entry#nameOfEarlier].
+  List<Entry> kept(int place, String id, Set<Entry> dropped) {
+    Map<String, Boolean> ends = keptEnds(place, id);
+    Set<String> outdated =
+        ends.keySet().stream().map(Entry::nameOfEarlier).collect(Collectors.toSet());
+    List<Entry> kept = new ArrayList<>();
+    for (int i = 0; i < journal.size(); i++) {
+      Entry entry = journal.get(i);
+      String name = entry.call().name();
+      boolean isKept =
+          entry.isEnd()
+              ? ends.getOrDefault(name, !outdated.contains(name))
+              : (entry.call().kind() == Kind.MESSAGE
+                  || entry.value().is(Encoded.DROPPED)
+                  || (i < place && !entry.isNoteOfRun()));
+      if (isKept) {
+        kept.add(dropped.contains(entry) ? Entry.note(Encoded.DROPPED, name) : entry);
+      } else if (entry.isEnd() && Recipient.Parent.startedBy(id, name).isPresent()) {
+        kept.add(entry.named(Entry.nameOfEarlier(name)));
+      }
+    }
+    return kept;
+  }
+
+  /// {@return whether each end of this run is kept, by its name}
+  private Map<String, Boolean> keptEnds(int place, String id) {
     int lastWait =
         last(place, entry -> entry.call().kind() == Kind.AWAIT || entry.call().kind() == Kind.JOIN);
     Set<String> branches = new HashSet<>();
     Set<String> children = new HashSet<>();
     Map<Call, Integer> starts = new HashMap<>();
-    List<Entry> kept = new ArrayList<>();
+    Map<String, Boolean> ends = new HashMap<>();
     for (int i = 0; i < journal.size(); i++) {
       Entry entry = journal.get(i);
+      String name = entry.call().name();
       if (entry.isAsync() && i < place) {
-        branches.add(Branch.label(branches.size() + 1, entry.call().name()));
+        branches.add(Branch.label(branches.size() + 1, name));
       } else if (entry.isStart() && i < place) {
         children.add(
             Recipient.Parent.keyOfStart(
                 id, entry.call(), starts.merge(entry.call(), 1, Integer::sum)));
-      }
-      boolean hasKeptStart =
-          branches.contains(entry.call().name()) || children.contains(entry.call().name());
-      boolean isKept =
-          (entry.call().kind() == Kind.ENDED && !entry.isNote())
-              ? (i < lastWait || (hasKeptStart && !entry.value().isMark()))
-              : (entry.call().kind() == Kind.MESSAGE || (i < place && !entry.isNoteOfRun()));
-      if (isKept) {
-        kept.add(entry);
+      } else if (entry.isEnd() && !entry.isEarlierEnd()) {
+        boolean hasKeptStart = branches.contains(name) || children.contains(name);
+        ends.putIfAbsent(name, i < lastWait || (hasKeptStart && !entry.value().isMark()));
       }
     }
-    return kept;
+    return ends;
   }
 }

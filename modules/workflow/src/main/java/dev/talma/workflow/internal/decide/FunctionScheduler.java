@@ -175,7 +175,8 @@ final class FunctionScheduler {
 
   /// Called when a cancelled child has ended, or has passed a pivot.
   void childHasNews() {
-    if (state.isOpen() && state.history.hasEnding() && state.progress().pending().isEmpty()) {
+    boolean isBeforeUndos = state.history.hasEnding() && state.progress().pending().isEmpty();
+    if (state.isOpen() && (isBeforeUndos || state.isCancelDue())) {
       run().ifPresent(it -> it.hasOffer = true);
       resume();
     }

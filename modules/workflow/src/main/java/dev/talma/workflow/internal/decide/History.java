@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /// The journal of a workflow in memory. The stored entries are read at their first use, so a
 /// question for the status reads none.
@@ -35,6 +36,7 @@ public final class History {
   private long calls;
   private int cancellations;
   private boolean hasEnding;
+  private boolean hasChildPivot;
 
   /// Makes the journal of a workflow that has just been loaded.
   ///
@@ -71,7 +73,8 @@ public final class History {
 
   private void count(Entry entry) {
     next = entry.next(next);
-    if (entry.call().kind() == Kind.MESSAGE) {
+    hasChildPivot |= entry.value().is(Encoded.CHILD_PIVOT) && !entry.isEarlierEnd();
+    if (entry.call().kind() == Kind.MESSAGE || entry.value().is(Encoded.DROPPED)) {
       messageIds.add(entry.messageId());
     } else if (entry.isNote()) {
       notes.putIfAbsent(entry.value(), entry.call().name());
@@ -135,6 +138,20 @@ public final class History {
     return has(Encoded.PIVOT) || has(Encoded.TOO_LATE);
   }
 
+  /// As [#isPastPivot()], but the pivot of an ended child counts, too.
+  boolean hasPivot() {
+    return isPastPivot() || hasChildPivot;
+  }
+
+  /// {@return the names of the undos that have run, or were skipped}
+  Set<String> undos() {
+    return entries().stream()
+        .map(Entry::call)
+        .filter(it -> it.kind() == Kind.UNDO)
+        .map(Call::name)
+        .collect(Collectors.toSet());
+  }
+
   /// {@return the children whose ends have not arrived}
   ///
   /// @param id see `Workflow.id()`
@@ -171,6 +188,7 @@ public final class History {
     calls = 0;
     cancellations = 0;
     hasEnding = false;
+    hasChildPivot = false;
   }
 
   /// {@return what has become of the cancellation of this workflow}

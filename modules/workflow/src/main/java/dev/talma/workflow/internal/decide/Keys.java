@@ -3,13 +3,18 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.Effect.Outcome;
+import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Timing;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +48,14 @@ final class Keys {
 
   private final List<Choice> choices = new ArrayList<>();
 
+  /// The failures that the new run gets again, by the keys of their steps.
+  private final Map<String, Encoded> refusals = new HashMap<>();
+
+  /// How many entries stand before the first step that runs again.
+  private final int place;
+
+  private final OldMessages messages;
+
   private enum Key {
     SAME,
     NEW,
@@ -66,7 +79,14 @@ final class Keys {
   }
 
   /// @param hasUndone whether the workflow has run its undos
-  Keys(Fork fork, List<Effect> effects, Lineage lineage, Command.Rerun request, boolean hasUndone) {
+  Keys(
+      Fork fork,
+      int place,
+      List<Effect> effects,
+      Lineage lineage,
+      Command.Rerun request,
+      boolean hasUndone) {
+    this.place = place;
     this.fork = fork;
     this.lineage = lineage;
     this.request = request;
@@ -91,6 +111,38 @@ final class Keys {
         }
       }
     }
+    choices.stream()
+        .filter(it -> it.key == Key.SAME && it.effect.mayStand())
+        .map(Choice::effect)
+        .reduce((_, later) -> later)
+        .ifPresent(last -> choices.replaceAll(it -> before(last, it)));
+    this.messages = new OldMessages(fork, place, firstUndone, lineage.past().isEmpty(), request);
+  }
+
+  /// A refused step may succeed with a new key. The function then takes another way, and a standing
+  /// step of its fallback would be the second payment.
+  private Choice before(Effect standing, Choice choice) {
+    Effect effect = choice.effect;
+    if (effect.outcome() != Outcome.REFUSED
+        || effect.place() < place
+        || effect.isAmong(request.undone())
+        || fork.journal().indexOf(effect.end().orElseThrow()) > standing.place()) {
+      return choice;
+    }
+    if (effect.isAmong(request.standing()) || lineage.refusal(effect.key()).isPresent()) {
+      refusals.put(effect.key(), effect.end().orElseThrow().value());
+      return new Choice(effect, Key.SAME, false, "stays refused, as you say");
+    }
+    return new Choice(
+        effect,
+        Key.OPEN,
+        false,
+        "was refused before %s, which may stand. As undone, it is tried again, and the run may take another way. As standing, it stays refused"
+            .formatted(standing.words()));
+  }
+
+  Set<Entry> droppedMessages() {
+    return messages.dropped();
   }
 
   private Set<String> names(Kind kind) {
@@ -103,7 +155,7 @@ final class Keys {
 
   private Undone undone(Effect effect) {
     return Optional.ofNullable(lineage.undone().get(effect.key()))
-        .or(() -> effect.call().filter(_ -> !effect.isStart()).map(it -> undos.get(it.name())))
+        .or(() -> effect.call().map(it -> undos.get(it.name())))
         .orElse(Undone.UNDECLARED);
   }
 
@@ -116,6 +168,14 @@ final class Keys {
       return new Choice(effect, Key.NEW, undone == Undone.YES, "was refused");
     } else if (effect.isAmong(request.standing())) {
       return new Choice(effect, Key.SAME, false, "stands, as you say");
+    } else if (undone == Undone.YES && effect.isStart()) {
+      return effect.outcome() == Outcome.SUCCEEDED
+          ? new Choice(
+              effect,
+              Key.OPEN,
+              true,
+              "was undone, but that workflow keeps its result. Start a new workflow, unless its effects stand")
+          : new Choice(effect, Key.SAME, true, "has no result. Restart that workflow first");
     } else if (undone == Undone.YES) {
       return new Choice(effect, Key.NEW, true, "was undone");
     } else if (!effect.mayStand()) {
@@ -130,7 +190,11 @@ final class Keys {
 
   private Choice undeclared(Effect effect, Optional<Effect> base) {
     boolean hasSucceeded = effect.outcome() == Outcome.SUCCEEDED;
-    if (hasUndone && effect.place() == Effect.UNREACHED && !effect.isStart()) {
+    boolean hasUndo = lineage.basis(effect.key()).isPresent();
+    boolean isLeft =
+        (hasUndone && !effect.isStart())
+            || (hasUndo && undos.containsKey(Call.UNDO_OF_EARLIER_RUN.name()));
+    if (isLeft && effect.place() == Effect.UNREACHED) {
       return new Choice(effect, Key.OPEN, false, "of an earlier run was left to an operator");
     } else if (!freeUndos.isEmpty() && !effect.isStart()) {
       return hasSucceeded && !freeUndos.contains(Undone.SKIPPED)
@@ -152,14 +216,15 @@ final class Keys {
         effect, Key.SAME, false, hasSucceeded ? "has succeeded" : "may have had an effect");
   }
 
-  /// {@return why the entries before a place cannot be kept, or the other steps cannot run again}
-  Optional<String> refusal(int place) {
-    return wrongAnswer().or(() -> keptButUndone(place)).or(() -> questions(place));
+  /// {@return why the entries before the place cannot be kept, or the other steps cannot run again}
+  Optional<String> refusal() {
+    return wrongAnswer().or(() -> keptButUndone()).or(() -> questions());
   }
 
   private Optional<String> wrongAnswer() {
     Optional<String> unknown =
         Stream.concat(request.undone().stream(), request.standing().stream())
+            .filter(name -> !messages.has(name))
             .filter(name -> choices.stream().noneMatch(it -> it.effect.isAmong(Set.of(name))))
             .findFirst()
             .map(name -> "no step \"%s\" of it can run again".formatted(PlainText.of(name)));
@@ -168,7 +233,10 @@ final class Keys {
             choices.stream()
                 .map(Choice::effect)
                 .filter(it -> it.isAmong(request.undone()))
-                .filter(it -> it.isStart() || it.isAmong(request.standing()))
+                .filter(
+                    it ->
+                        (it.isStart() && it.outcome() == Outcome.SUCCEEDED)
+                            || it.isAmong(request.standing()))
                 .findFirst()
                 .map(
                     it ->
@@ -178,7 +246,7 @@ final class Keys {
                             : it.words() + " cannot be both undone and standing"));
   }
 
-  private Optional<String> keptButUndone(int place) {
+  private Optional<String> keptButUndone() {
     return choices.stream()
         .filter(it -> it.effect.place() < place && it.key == Key.NEW && it.isTakenBack)
         .findFirst()
@@ -189,7 +257,7 @@ final class Keys {
   }
 
   /// A kept step needs an answer only if the function will use its result.
-  private Stream<Choice> concerned(int place) {
+  private Stream<Choice> concerned() {
     return choices.stream()
         .filter(
             it ->
@@ -197,28 +265,29 @@ final class Keys {
                     || (it.key == Key.OPEN && it.effect.outcome() == Outcome.SUCCEEDED));
   }
 
-  private Optional<String> questions(int place) {
-    List<Choice> open = concerned(place).filter(it -> it.key == Key.OPEN).toList();
+  private Optional<String> questions() {
+    List<String> open =
+        Stream.concat(
+                concerned()
+                    .filter(it -> it.key == Key.OPEN)
+                    .map(it -> it.effect.words() + " " + it.why),
+                messages.questions().stream())
+            .toList();
     return Optional.of(
             "Talma cannot know whether the effects of these steps stand: %s. Check that, and name each step as undone or as standing. StepOptions.undoneBy and neverUndone answer this in the code"
-                .formatted(
-                    open.stream()
-                        .map(it -> it.effect.words() + " " + it.why)
-                        .distinct()
-                        .limit(20)
-                        .collect(Collectors.joining("; "))))
+                .formatted(open.stream().distinct().limit(20).collect(Collectors.joining("; "))))
         .filter(_ -> !open.isEmpty());
   }
 
   /// {@return a line for each step that runs again, with its key}
-  List<String> preview(int place) {
-    List<Choice> shown =
-        concerned(place).filter(it -> it.effect.outcome() != Outcome.NONE).toList();
+  List<String> preview() {
+    List<Choice> shown = concerned().filter(it -> it.effect.outcome() != Outcome.NONE).toList();
     List<String> lines =
         new ArrayList<>(shown.stream().limit(MOST_SHOWN).map(Choice::toString).toList());
     if (shown.size() > MOST_SHOWN) {
       lines.add("and " + (shown.size() - MOST_SHOWN) + " more steps");
     }
+    messages.questions().stream().limit(MOST_SHOWN).forEach(it -> lines.add("open question " + it));
     return lines;
   }
 
@@ -241,17 +310,23 @@ final class Keys {
   /// @param name the name of the workflow
   /// @param hasBegunNext whether the call after the journal may have begun
   Lineage lineage(String name, Progress progress, boolean hasBegunNext) {
-    Lineage.Past earlier =
-        lineage.past().orElse(new Lineage.Past(name, 0, Set.of(), Map.of(), Set.of()));
+    Lineage.Past earlier = lineage.past().orElse(Lineage.Past.none(name));
     Map<String, String> keys = new HashMap<>(lineage.keys());
     Map<String, String> effects = new HashMap<>(hasUndone ? Map.of() : earlier.effects());
     Set<String> succeeded = new HashSet<>();
+    var standing =
+        new StandingUndos(fork.journal(), progress, choices.stream().map(Choice::effect).toList());
+    Map<String, Basis> bases = new HashMap<>(earlier.undos());
     for (Choice each : choices) {
       Effect effect = each.effect;
+      standing.of(effect).ifPresent(it -> bases.merge(effect.key(), it, Basis::completedBy));
+      boolean needsUndo =
+          undone(effect) == Undone.SKIPPED
+              || (bases.containsKey(effect.key()) && effect.isAmong(request.standing()));
       if (each.key == Key.NEW) {
         keys.put(effect.firstKey(), each.nextKey());
         effects.remove(effect.key());
-      } else if (effect.mayStand() && (!hasUndone || undone(effect) == Undone.SKIPPED)) {
+      } else if (effect.mayStand() && (!hasUndone || needsUndo)) {
         effects.put(effect.key(), effect.words());
       }
       if (effects.containsKey(effect.key()) && effect.outcome() == Outcome.SUCCEEDED) {
@@ -268,6 +343,7 @@ final class Keys {
           keys.put(Call.key(progress.id(), call, occurrence), Call.key(key, call, 0));
         } else if (!hasUndone && i > pivot) {
           effects.put(key, "the " + call);
+          bases.putIfAbsent(key, standing.at(i));
         }
       }
     }
@@ -282,10 +358,43 @@ final class Keys {
     }
     Set<String> changes = new HashSet<>(names(Kind.CHANGED));
     changes.addAll(earlier.changes());
+    bases.keySet().retainAll(effects.keySet());
     var past =
         new Lineage.Past(
-            earlier.name(), Math.max(calls, earlier.calls()), changes, effects, succeeded);
+            earlier.name(),
+            Math.max(calls, earlier.calls()),
+            changes,
+            effects,
+            succeeded,
+            bases,
+            firstUses(earlier, progress),
+            refusals);
     return new Lineage(
         keys, Optional.of(past), lineage.origin(), Optional.empty(), Optional.empty(), Map.of());
+  }
+
+  /// A start counts only if the other workflow is known to have begun.
+  private Map<String, Instant> firstUses(Lineage.Past earlier, Progress progress) {
+    Map<String, Instant> uses = new HashMap<>(earlier.firstUses());
+    List<Entry> journal = fork.journal();
+    for (Choice each : choices) {
+      Effect effect = each.effect;
+      if (each.key == Key.NEW) {
+        uses.remove(effect.key());
+      } else if (effect.mayStand() && effect.place() < journal.size()) {
+        Entry entry = journal.get(effect.place());
+        if (!effect.isStart() || entry.isStart() || effect.outcome() == Outcome.SUCCEEDED) {
+          uses.putIfAbsent(
+              effect.key(), Instant.ofEpochMilli(entry.timing().map(Timing::begin).orElse(0L)));
+        }
+      } else if (effect.place() == journal.size() && !effect.isStart()) {
+        progress
+            .pending()
+            .flatMap(Pending::since)
+            .or(() -> Entry.endOfLastCall(journal))
+            .ifPresent(it -> uses.putIfAbsent(effect.key(), it));
+      }
+    }
+    return uses;
   }
 }

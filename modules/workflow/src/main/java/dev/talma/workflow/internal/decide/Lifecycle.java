@@ -1,13 +1,13 @@
 package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
@@ -16,13 +16,14 @@ import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
-import java.time.Duration;
+import dev.talma.workflow.internal.model.Remains;
+import dev.talma.workflow.internal.model.Ties;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/// Decides on the start of a workflow, its end, and its deletion.
+/// Decides on the start of a workflow, and on its end.
 final class Lifecycle {
   private final WorkflowState state;
   private final Rules rules;
@@ -44,17 +45,28 @@ final class Lifecycle {
 
   // --- the start
 
+  Command.Answer start(Command.Start start, Event.MayBegin event) {
+    if (state.phase() == Phase.NOT_STARTED
+        && start.caller().filter(Command.Caller::isRepeat).isPresent()) {
+      return new Command.Answer(
+          Optional.of(NotDeliveredException.Reason.NOT_STARTED), Optional.of(state.explainEnd()));
+    }
+    Optional<String> refusal = start(start.input(), start.id(), event);
+    start.caller().filter(_ -> refusal.isEmpty()).ifPresent(this::startedBy);
+    return new Command.Answer(refusal);
+  }
+
   /// {@return the refusal} A repeated start changes nothing.
   ///
   /// @param id see [Command.Start#id()]
-  Optional<String> start(Encoded input, Optional<String> id, Event.MayBegin event) {
+  private Optional<String> start(Encoded input, Optional<String> id, Event.MayBegin event) {
     if (state.phase() == Phase.NOT_STARTED && state.extras().lineage().origin().isPresent()) {
       return Optional.of(
           "The name of the workflow " + rules.name() + " is reserved for a fork. Use another name");
     }
     if (state.phase() == Phase.NOT_STARTED) {
       Entry _ = state.append(new Entry(new Call(Kind.INPUT, "input"), input));
-      begin(id.orElse(event.id()), event.trace(), List.of(), Lineage.NONE);
+      begin(id.orElse(event.id()), event.trace(), List.of(), Ties.NONE, Lineage.NONE);
       return Optional.empty();
     }
     if (!rules.values().isSameInput(state.history.entries().getFirst().value(), input)) {
@@ -67,6 +79,17 @@ final class Lifecycle {
             _ ->
                 "The workflow %s has run for an earlier start, and its retention keeps its name. Use another name for each start"
                     .formatted(rules.name()));
+  }
+
+  private void startedBy(Command.Caller caller) {
+    Ties ties = state.progress().ties();
+    if (caller.isParent()
+        && ties.parents().size() == 1
+        && !ties.parents().containsKey(caller.id())) {
+      state.emit(
+          new Action.Notice.Shared(ties.parents().values().iterator().next(), caller.workflow()));
+    }
+    new Retention(state).hold(ties.startedBy(caller));
   }
 
   void launch(Command.Launch launch, Event.MayBegin event) {
@@ -83,9 +106,11 @@ final class Lifecycle {
 
   /// Begins the function with the present journal: at the start, a restart or a fork. While a
   /// parent waits for the end of its cancelled child, each run of that child is cancelled (law 2).
-  void begin(String id, Map<String, String> trace, List<Recipient> waiting, Lineage lineage) {
+  void begin(
+      String id, Map<String, String> trace, List<Recipient> waiting, Ties ties, Lineage lineage) {
     Extras extras = Extras.NONE.withLineage(lineage).withPermit(state.extras().permit());
-    state.change(_ -> Progress.of(id, trace, new Activity.Running()).with(waiting).with(extras));
+    state.change(
+        _ -> Progress.of(id, trace, new Activity.Running()).with(waiting).with(ties).with(extras));
     state.become(new Activity.Running());
     if (waiting.stream().anyMatch(Recipients::hasCancelled)) {
       state.change(Progress::cancelled);
@@ -108,7 +133,12 @@ final class Lifecycle {
   }
 
   void finish(End reached) {
-    End end = explained(reached);
+    End end =
+        explained(reached)
+            .leaving(reached.remains().orElse(Remains.NONE).withPivot(state.history.hasPivot()));
+    if (end.result().isEmpty() && state.extras().lineage().fork().isEmpty()) {
+      state.change(Recipients::tellingAgain); // the fork of a done workflow has lost its result
+    }
     parallel.reset();
     state.markWork(false);
     state.cancel(Reminder.WAKE);
@@ -116,11 +146,7 @@ final class Lifecycle {
     state.extras().permit().ifPresent(permit -> state.emit(new Action.ReleasePermit(permit)));
     state.become(new Activity.Ended(end.status()));
     state.change(it -> it.endedAs(end, Optional.of(state.now()).filter(_ -> rules.isNewStore())));
-    if (rules.isNewStore()) {
-      state.emit(new Action.MarkEnded(state.now()));
-    } else {
-      state.remind(Reminder.EXPIRE, state.now().plus(Durations.bounded(rules.retention())));
-    }
+    new Retention(state).begin();
     if (state.extras().lineage().fork().isEmpty()) {
       Inbox.unread(state.history.entries()).forEach(it -> state.emit(new Action.Discard(it)));
     }
@@ -142,32 +168,5 @@ final class Lifecycle {
             ? "the function has caught its cancellation"
             : "the cancellation came too late";
     return new End(new WorkflowStatus(Phase.DONE, why, Optional.empty()), end.result());
-  }
-
-  // --- the deletion
-
-  /// Deletes a workflow that the sweep of the store would delete, so that no answer depends on when
-  /// that sweep runs. An older node that ends a workflow again leaves the earlier time in the
-  /// state, and sets the reminder.
-  void expireIfDue() {
-    Progress progress = state.progress();
-    if (progress.phase().isEnded()
-        && progress.recipients().isEmpty()
-        && state.reminder(Reminder.EXPIRE).isEmpty()
-        && progress
-            .ended()
-            .filter(it -> Duration.between(it, state.now()).compareTo(rules.retention()) >= 0)
-            .isPresent()) {
-      state.delete();
-    }
-  }
-
-  /// Called for the reminder.
-  void expire() {
-    if (state.progress().recipients().isEmpty()) {
-      state.delete();
-    } else {
-      state.remind(Reminder.EXPIRE, state.now().plus(Duration.ofDays(1)));
-    }
   }
 }

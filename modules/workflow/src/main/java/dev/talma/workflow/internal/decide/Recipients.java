@@ -6,6 +6,7 @@ import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,8 @@ final class Recipients {
   void add(Recipient recipient) {
     if (state.phase() == Phase.NOT_STARTED) {
       state.emit(new Action.Refuse(recipient, state.progress().end()));
-    } else if (!state.progress().recipients().contains(recipient)) {
+    } else if (!state.progress().recipients().contains(recipient)
+        && !state.progress().ties().told().contains(recipient)) {
       keep(recipient);
       tell();
     }
@@ -34,7 +36,9 @@ final class Recipients {
 
   private void keep(Recipient recipient) {
     state.change(
-        it -> it.with(Stream.concat(it.recipients().stream(), Stream.of(recipient)).toList()));
+        it ->
+            it.with(
+                Stream.concat(it.recipients().stream(), Stream.of(recipient)).distinct().toList()));
   }
 
   /// Tells all recipients of the end. A parent that has cancelled this workflow also hears of a
@@ -50,8 +54,27 @@ final class Recipients {
       }
     }
     if (left.size() < all.size()) {
-      state.change(it -> it.with(List.copyOf(left)));
+      state.change(
+          it ->
+              it.with(List.copyOf(left)).with(it.ties().havingTold(it.isOpen() ? List.of() : all)));
     }
+  }
+
+  /// Tells the parents that have cancelled this workflow that it will have no result.
+  void tellOfEnding() {
+    state.progress().recipients().stream()
+        .filter(Recipients::hasCancelled)
+        .forEach(it -> state.emit(new Action.Tell(it, state.progress().end())));
+  }
+
+  /// {@return a state whose starters hear of its next end, too}
+  static Progress tellingAgain(Progress state) {
+    return state
+        .with(
+            Stream.<Recipient>concat(state.recipients().stream(), state.ties().told().stream())
+                .distinct()
+                .toList())
+        .with(state.ties().withoutTold());
   }
 
   void notTold(Recipient recipient) {
@@ -67,14 +90,18 @@ final class Recipients {
   /// Answers a parent that asks whether this workflow could refuse a cancellation.
   Command.Standing standing(Optional<Recipient.Parent> parent) {
     boolean isPastPivot = state.phase() != Phase.ABANDONED && state.history.isPastPivot();
-    if (!state.isOpen() || isPastPivot) {
-      return new Command.Standing(state.isOpen(), isPastPivot, List.of());
-    }
-    parent.ifPresent(this::add);
+    boolean canBeCancelled = state.isOpen() && !isPastPivot;
+    parent.filter(_ -> canBeCancelled).ifPresent(this::add);
     return new Command.Standing(
-        true,
-        false,
-        parent.isPresent() ? List.of() : state.history.openChildren(state.progress().id()));
+        state.isOpen(),
+        isPastPivot,
+        canBeCancelled && parent.isEmpty()
+            ? state.history.openChildren(state.progress().id())
+            : List.of(),
+        state.history.hasPivot(),
+        state.history.hasEnding(),
+        Optional.of(state.progress().end()).filter(_ -> !state.isOpen()),
+        state.history.undos());
   }
 
   /// Asks a workflow that this one has started for its end. It may be deleted before it is awaited.

@@ -78,7 +78,9 @@ final class Reports {
         state.changeExtras(it -> it.withTicket(Optional.of(queue)));
         rest(run, pause);
       }
-      case Report.AwaitsChild(Activity.AwaitingChild pause) -> {
+      case Report.AwaitsChild(Activity.AwaitingChild pause, Optional<Pending> call) -> {
+        state.change(it -> it.withPending(call));
+        run.hasOffer |= run.hasArrivals();
         state.changeExtras(it -> it.withChild(Optional.of(pause.child())));
         rest(run, pause);
       }
@@ -200,6 +202,8 @@ final class Reports {
       recipients.tellChild(state.append(entry));
       if (entry.isNote()) {
         recipients.tell();
+      } else if (entry.call().kind() == Kind.THROW) {
+        recipients.tellOfEnding();
       }
     }
     if (state.history.calls() == before) {

@@ -7,7 +7,6 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
@@ -16,9 +15,13 @@ import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.Ties;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +56,15 @@ record Reruns(
 
   /// Restarts or forks the workflow, or says what that would do.
   void rerun(Event.MayBegin event) {
+    if (state.isOpen() || parents().isEmpty()) {
+      rerun(event, Map.of());
+    } else {
+      state.emit(new Action.AskWorkflows(parents(), Optional.of(event)));
+    }
+  }
+
+  /// @param parents how the parents of an ended workflow stand
+  void rerun(Event.MayBegin event, Map<String, Command.Standing> parents) {
     Command message = event.message();
     Command.Rerun request = requestOf(message);
     Optional<String> name = request.fork().map(Command.ForkAs::name);
@@ -70,9 +82,30 @@ record Reruns(
       return;
     }
     Plan plan = plan(request);
-    Optional<String> refusal = plan.keys.refusal(plan.place).map(why -> refused(request, why));
+    List<String> questions =
+        parents().stream()
+            .filter(it -> !state.isOpen() && !request.standing().contains(it))
+            .flatMap(it -> question(it, Optional.ofNullable(parents.get(it))).stream())
+            .toList();
+    Optional<String> refusal =
+        plan.keys
+            .refusal()
+            .or(
+                () ->
+                    questions.stream()
+                        .findFirst()
+                        .map(it -> "Talma cannot know whether it is still needed by " + it))
+            .map(why -> refused(request, why));
     if (request.isPreview()) {
-      answer(message, Optional.of(preview(refusal, plan.keys.preview(plan.place))));
+      answer(
+          message,
+          Optional.of(
+              preview(
+                  refusal,
+                  Stream.concat(
+                          plan.keys.preview().stream(),
+                          questions.stream().map(it -> "open question " + it))
+                      .toList())));
     } else if (refusal.isPresent()) {
       answer(message, refusal);
     } else if (name.isEmpty()) {
@@ -91,6 +124,29 @@ record Reruns(
       handOver(request.fork().orElseThrow().name(), plan(request));
     }
     answer(answer.request(), answer.refusal().map(why -> refused(request, why)));
+  }
+
+  private List<String> parents() {
+    return state.progress().ties().parents().values().stream().distinct().sorted().toList();
+  }
+
+  /// {@return why a new run of this ended child may not fit its parent} A failed parent is restarted
+  /// after its child, and then gets the new end.
+  private Optional<String> question(String parent, Optional<Command.Standing> answer) {
+    String why;
+    if (answer.isEmpty()) {
+      why = "does not answer";
+    } else if (answer.get().undos().contains(state.rules.workflow().toString())) {
+      why = "has undone it, which may have taken back its steps";
+    } else if (answer.get().is(Phase.FAILED)
+        || (!answer.get().isOpen() && answer.get().end().isEmpty())) {
+      return Optional.empty();
+    } else {
+      why = "has gone on after its end, or was cancelled, and would not hear of the new run";
+    }
+    return Optional.of(
+        "%s: this parent %s. To run it nevertheless, name the parent as standing"
+            .formatted(PlainText.of(parent), why));
   }
 
   // --- the plan
@@ -114,8 +170,16 @@ record Reruns(
             state.withFrontier(),
             lineage(),
             it -> state.rules.values().failure(it).isFinal());
-    var keys = new Keys(fork, effects, lineage(), request, fork.hasEnding() && hasFinishedUndos());
-    return new Plan(fork, place(fork, request).orElseThrow(), keys);
+    Set<String> steps = new HashSet<>(request.standing());
+    parents().forEach(steps::remove);
+    var answers =
+        new Command.Rerun(
+            request.id(), request.fork(), request.undone(), steps, request.isPreview());
+    int place = place(fork, request).orElseThrow();
+    return new Plan(
+        fork,
+        place,
+        new Keys(fork, place, effects, lineage(), answers, fork.hasEnding() && hasFinishedUndos()));
   }
 
   /// {@return the first steps since the last pivot whose effects may stand, in words}
@@ -138,8 +202,7 @@ record Reruns(
     Fork fork = fork();
     boolean isBeforeUndos =
         state.isAt(Call.UNDO_OF_CHILDREN)
-            && fork.journal().stream().noneMatch(it -> it.call().kind() == Kind.UNDO)
-            && state.history.has(Encoded.TOO_LATE);
+            && fork.journal().stream().noneMatch(it -> it.call().kind() == Kind.UNDO);
     if (fork.hasEnding() && !hasFinishedUndos() && !isBeforeUndos) {
       return Optional.of("its undos have not finished");
     }
@@ -180,27 +243,43 @@ record Reruns(
     return plan.keys.lineage(state.rules.workflow().name(), state.withFrontier(), hasBegunNext);
   }
 
+  /// {@return the state, with the recipients of the new run} A starter that has got a result gets no
+  /// second one, because the steps that stand have no second effect.
+  private Progress forNewRun() {
+    return state.isOpen() || state.phase() == Phase.DONE
+        ? state.progress()
+        : Recipients.tellingAgain(state.progress());
+  }
+
   private void restart(Plan plan, String request, Map<String, String> trace) {
-    Progress before = state.progress();
+    Progress before = forNewRun();
     Lineage next = nextLineage(plan).withRestart(request);
     state.emit(new Action.Notice.Restarted(state.status()));
     function.freeThread();
     state.clearJournal();
-    plan.fork.kept(plan.place, before.id()).forEach(state::append);
-    lifecycle.begin(before.id(), trace, before.recipients(), next);
+    plan.fork.kept(plan.place, before.id(), plan.keys.droppedMessages()).forEach(state::append);
+    lifecycle.begin(before.id(), trace, before.recipients(), before.ties(), next);
   }
 
   /// One commit ends this workflow and stores the messages that begin the fork. So never both run.
   private void handOver(String name, Plan plan) {
-    Progress before = state.progress();
+    Progress before = forNewRun();
     ActorId self = state.rules.workflow();
     String fork = self.type() + ":" + name;
-    for (Entry entry : plan.fork.kept(plan.place, before.id())) {
+    for (Entry entry : plan.fork.kept(plan.place, before.id(), plan.keys.droppedMessages())) {
       state.emit(new Action.Send(fork, new Command.Inherit(entry)));
     }
     Lineage next = nextLineage(plan).withOrigin(self.name());
-    List<Recipient> waiting = before.isOpen() ? before.recipients() : List.of();
-    state.emit(new Action.Send(fork, new Command.Forked(before.id(), next, waiting)));
+    List<Recipient> waiting = state.phase() == Phase.DONE ? List.of() : before.recipients();
+    state.emit(
+        new Action.Send(
+            fork,
+            new Command.Forked(
+                before.id(), next, waiting, Optional.of(before.ties().withHolders(Map.of())))));
+    Ties ties = state.progress().ties();
+    Map<String, String> holders = new HashMap<>(ties.holders());
+    holders.putAll(ties.parents());
+    new Retention(state).hold(ties.havingTold(waiting).withHolders(holders));
     state.changeExtras(it -> it.withLineage(it.lineage().withFork(name)));
     if (before.isOpen()) {
       function.freeThread();
@@ -238,7 +317,8 @@ record Reruns(
   }
 
   void forked(Command.Forked forked, Map<String, String> trace) {
-    lifecycle.begin(forked.id(), trace, forked.recipients(), forked.lineage());
+    lifecycle.begin(
+        forked.id(), trace, forked.recipients(), forked.ties().orElse(Ties.NONE), forked.lineage());
     state.history.entries().stream().filter(Entry::isStart).forEach(recipients::tellChild);
   }
 }

@@ -53,7 +53,7 @@ public record RetryRule(Kind kind, Retry retry, Last last) {
   }
 
   public boolean isStuck(Pending call) {
-    return isExhausted(call) && !isOver(call);
+    return (isExhausted(call) || KeyLife.hasStopped(call)) && !isOver(call);
   }
 
   /// {@return the call after a further failed attempt}

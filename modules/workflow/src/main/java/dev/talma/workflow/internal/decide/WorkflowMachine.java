@@ -25,6 +25,7 @@ public final class WorkflowMachine {
   private final ParallelScheduler parallel;
   private final Recipients recipients;
   private final Lifecycle lifecycle;
+  private final Retention retention;
   private final Reports reports;
   private final Arrivals arrivals;
   private final Cancellations cancellations;
@@ -43,6 +44,7 @@ public final class WorkflowMachine {
     parallel = new ParallelScheduler(state, function);
     recipients = new Recipients(state);
     lifecycle = new Lifecycle(state, function, parallel, recipients);
+    retention = new Retention(state);
     reports = new Reports(state, function, parallel, recipients, lifecycle);
     arrivals = new Arrivals(state, function);
     cancellations = new Cancellations(state, function, parallel, lifecycle);
@@ -77,6 +79,9 @@ public final class WorkflowMachine {
       case Event.Room(boolean isGranted) -> function.room(isGranted);
       case Event.CutOff ended -> repairs.cutOff(ended);
       case Event.ForkReserved answer -> reruns.reserved(answer);
+      case Event.Answered(Map<String, Command.Standing> answers, Optional<Event.MayBegin> rerun) ->
+          rerun.ifPresentOrElse(
+              it -> reruns.rerun(it, answers), () -> retention.holdersAnswered(answers));
       case Event.NotStarted(int slot) -> notStarted(slot);
       case Event.NotTold(Recipient recipient) -> recipients.notTold(recipient);
     }
@@ -106,9 +111,9 @@ public final class WorkflowMachine {
   }
 
   private void begin(Event.MayBegin event) {
-    lifecycle.expireIfDue();
+    retention.expireIfDue();
     switch (event.message()) {
-      case Command.Start start -> answer(start, lifecycle.start(start.input(), start.id(), event));
+      case Command.Start start -> state.reply(start, lifecycle.start(start, event));
       case Command.Launch launch -> lifecycle.launch(launch, event);
       case Command.Forked forked -> reruns.forked(forked, event.trace());
       default -> reruns.rerun(event);
@@ -116,13 +121,13 @@ public final class WorkflowMachine {
   }
 
   private void received(Command message) {
-    lifecycle.expireIfDue();
+    retention.expireIfDue();
     if (reruns.forwards(message)) {
       return;
     }
     switch (message) {
       // callers and operators
-      case Command.Deliver deliver -> answer(deliver, arrivals.deliver(deliver));
+      case Command.Deliver deliver -> state.reply(deliver, arrivals.deliver(deliver));
       case Command.Cancel cancel -> answer(cancel, cancellations.byCaller());
       case Command.AwaitEnd await -> lifecycle.await(await);
       case Command.RetryNow retry -> state.reply(retry, repairs.retry());
@@ -133,7 +138,10 @@ public final class WorkflowMachine {
       case Command.ShowValue show -> state.reply(show, arrivals.show(show));
       case Command.ShowCancellation show -> state.reply(show, cancellations.outcome());
       // other workflows
-      case Command.Watch(Recipient parent) -> recipients.add(parent);
+      case Command.Watch(Recipient parent) -> {
+        recipients.add(parent);
+        retention.watchedBy(parent);
+      }
       case Command.Ended ended -> arrivals.ended(ended);
       case Command.ShowPivot show -> {
         show.parent().ifPresent(_ -> cancellations.byWaitingParent());
@@ -148,9 +156,10 @@ public final class WorkflowMachine {
       case Command.WakeBranches() -> state.reminded(Reminder.PARALLEL);
       case Command.Overdue() -> reminded(Reminder.DEADLINE, cancellations::byDeadline);
       case Command.TellAgain() -> reminded(Reminder.TELL, recipients::tell);
-      case Command.Expire() -> reminded(Reminder.EXPIRE, lifecycle::expire);
+      case Command.Expire() -> reminded(Reminder.EXPIRE, retention::expire);
       // runs
       case Command.Admit admit -> admit(admit);
+      case Command.Fetched fetched -> state.reply(fetched, arrivals.deliver(fetched.message()));
       case Command.FreeThread() -> function.freeThread();
       case Command.StoreValue value -> {
         arrivals.store(value);

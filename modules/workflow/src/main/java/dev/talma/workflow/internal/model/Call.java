@@ -16,6 +16,9 @@ public record Call(Kind kind, String name) {
   /// The undo at which a workflow is stuck if a child has refused its cancellation.
   public static final Call UNDO_OF_CHILDREN = new Call(Kind.UNDO, "children");
 
+  /// The undo at which a workflow is stuck if it has missed a step of an earlier run.
+  public static final Call UNDO_OF_EARLIER_RUN = new Call(Kind.UNDO, "earlier run");
+
   private static final Pattern MANY = Pattern.compile("\\d+ promises \\(\\p{XDigit}{8}\\)");
 
   /// The names of the constants are stored.

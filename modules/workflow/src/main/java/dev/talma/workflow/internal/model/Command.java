@@ -5,7 +5,9 @@ import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.spi.Poll;
 import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,20 +18,33 @@ public sealed interface Command {
 
   /// The reply to a request for a change.
   ///
+  /// @param reason present if a message or the repeat of a start is refused
   /// @param refusal why nothing has changed; empty if the request has succeeded
-  record Answer(Optional<String> refusal) {}
+  record Answer(Optional<NotDeliveredException.Reason> reason, Optional<String> refusal) {
+    public Answer(Optional<String> refusal) {
+      this(Optional.empty(), refusal);
+    }
+  }
 
   // --- from a handle
 
   /// Starts the workflow.
   ///
   /// @param id the id of a workflow that has to be new. An existing one with another id refuses
-  record Start(Encoded input, Optional<String> id) implements Command, Request<Command, Answer> {}
+  record Start(Encoded input, Optional<String> id, Optional<Caller> caller)
+      implements Command, Request<Command, Answer> {}
+
+  /// The workflow that starts another one.
+  ///
+  /// @param id see `Workflow.id()`
+  /// @param isRepeat whether an earlier run has made this start, so that it must not start anything
+  record Caller(String workflow, String id, boolean isParent, boolean isRepeat) {}
 
   /// Brings a message.
   ///
   /// @param messageClass the simple name of the declared class
-  record Deliver(String id, String messageClass, Encoded message)
+  /// @param sent when a transaction has sent the message, which may have waited since
+  record Deliver(String id, String messageClass, Encoded message, Optional<Instant> sent)
       implements Command, Request<Command, Answer> {}
 
   record Cancel() implements Command, Request<Command, Answer> {}
@@ -100,7 +115,22 @@ public sealed interface Command {
   /// The reply to [ShowPivot].
   ///
   /// @param children its open children
-  record Standing(boolean isOpen, boolean isPastPivot, List<String> children) {}
+  /// @param hasPivot see [Remains#hasPivot()]
+  /// @param isEnding whether its function has failed or was cancelled
+  /// @param end empty while it is open, and from an older node
+  /// @param undos the names of the undos that it has run or skipped
+  record Standing(
+      boolean isOpen,
+      boolean isPastPivot,
+      List<String> children,
+      boolean hasPivot,
+      boolean isEnding,
+      Optional<End> end,
+      Set<String> undos) {
+    public boolean is(WorkflowStatus.Phase phase) {
+      return end.filter(it -> it.status().phase() == phase).isPresent();
+    }
+  }
 
   record ShowBlockers() implements Command, Request<Command, Blockers> {}
 
@@ -135,7 +165,8 @@ public sealed interface Command {
 
   record Inherit(Entry entry) implements Command {}
 
-  record Forked(String id, Lineage lineage, List<Recipient> recipients) implements Command {}
+  record Forked(String id, Lineage lineage, List<Recipient> recipients, Optional<Ties> ties)
+      implements Command {}
 
   // --- reminders
 
@@ -180,6 +211,9 @@ public sealed interface Command {
   /// @param step as for [ShowValue]
   record StoreValue(Optional<String> step, Encoded value)
       implements Command, Request<Command, Done> {}
+
+  /// The run has found a message from SQL that is still on its way.
+  record Fetched(Deliver message) implements Command, Request<Command, Answer> {}
 
   /// The present run may have a report.
   @KnownAs("Look")

@@ -31,6 +31,14 @@ public record Encoded(String type, String json) {
   /// A child has passed its pivot, and so has refused a cancellation. The name is that child.
   public static final Encoded TOO_LATE = new Encoded("!late", "null");
 
+  // The [Remains] of a child. Each follows the entry of its end, under the same name.
+  public static final Encoded CHILD_PIVOT = new Encoded("!child-pivot", "null");
+  public static final Encoded CHILD_UNDOS = new Encoded("!child-undos", "null");
+  public static final Encoded CHILD_DOUBT = new Encoded("!child-doubt", "null");
+
+  /// An operator has dropped a message, whose id stays known. The name is that of its entry.
+  public static final Encoded DROPPED = new Encoded("!dropped", "null");
+
   /// The mark of a [Failure].
   public static final String FAILED = "!failed";
 
@@ -61,5 +69,10 @@ public record Encoded(String type, String json) {
 
   public boolean is(Encoded mark) {
     return type.equals(mark.type);
+  }
+
+  /// Whether a function of SQL has written this value.
+  public boolean isFromSql() {
+    return json.startsWith(" ");
   }
 }

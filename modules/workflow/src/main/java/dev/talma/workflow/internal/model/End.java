@@ -3,14 +3,21 @@ package dev.talma.workflow.internal.model;
 import dev.talma.codec.KnownAs;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// How a workflow has ended, or that it was not started.
 @KnownAs("dev.talma.workflow.End")
-public record End(WorkflowStatus status, Optional<Encoded> result) {
+public record End(WorkflowStatus status, Optional<Encoded> result, Optional<Remains> remains) {
 
   public static final End CANCELLED_IN_QUEUE =
       without(Phase.CANCELLED, "Cancelled while it was queued");
+
+  public End(WorkflowStatus status, Optional<Encoded> result) {
+    this(status, result, Optional.empty());
+  }
 
   public static End without(Phase phase, String detail) {
     return new End(new WorkflowStatus(phase, detail, Optional.empty()), Optional.empty());
@@ -23,5 +30,20 @@ public record End(WorkflowStatus status, Optional<Encoded> result) {
             + workflow
             + " was not started, or its start is still on its way, or it was deleted after its retention"
         : "The workflow " + workflow + " has ended as " + status;
+  }
+
+  public End leaving(Remains value) {
+    return new End(status, result, Optional.of(value).filter(it -> !it.equals(Remains.NONE)));
+  }
+
+  /// {@return the entries of this end in the journal of another workflow}
+  ///
+  /// @param key the name of the entries
+  /// @param workflow the workflow that has ended
+  public List<Entry> entries(String key, String workflow, Function<Failure, Encoded> encode) {
+    Encoded value = result.orElseGet(() -> encode.apply(Failure.of(explain(workflow))));
+    return Stream.concat(Stream.of(value), remains.orElse(Remains.NONE).marks().stream())
+        .map(it -> new Entry(new Call(Call.Kind.ENDED, key), it))
+        .toList();
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 @KnownAs("dev.talma.workflow.Entry")
 public record Entry(Call call, Encoded value, Optional<Timing> timing, Optional<Call> next) {
   private static final char BEFORE_NEXT = 0x1e;
+  private static final String EARLIER = "earlier ";
 
   public Entry(Call call, Encoded value, Optional<Timing> timing) {
     this(call, value, timing, Optional.empty());
@@ -81,6 +82,15 @@ public record Entry(Call call, Encoded value, Optional<Timing> timing, Optional<
     return journal.stream().filter(entry -> entry.call.kind().isOfFunction()).count();
   }
 
+  /// {@return the earliest time at which the call after a journal can have begun}
+  public static Optional<Instant> endOfLastCall(List<Entry> journal) {
+    return journal.reversed().stream()
+        .filter(it -> it.call.kind().isOfFunction() || it.call.kind() == Call.Kind.INPUT)
+        .findFirst()
+        .flatMap(Entry::timing)
+        .map(it -> Instant.ofEpochMilli(it.begin() + it.millis()));
+  }
+
   /// {@return the note of a pivot} New code can add it later, so its place in the journal says
   /// little. Its [Timing] has the number of the next call, because older nodes compare its value.
   ///
@@ -98,12 +108,34 @@ public record Entry(Call call, Encoded value, Optional<Timing> timing, Optional<
   }
 
   public boolean isNote() {
-    return value.is(Encoded.PIVOT) || value.is(Encoded.CLOSED) || isNoteOfRun();
+    return value.is(Encoded.PIVOT)
+        || value.is(Encoded.CLOSED)
+        || value.is(Encoded.DROPPED)
+        || isNoteOfRun();
   }
 
   /// Whether this is a note that no fork keeps.
   public boolean isNoteOfRun() {
     return value.is(Encoded.OVERDUE) || value.is(Encoded.RETURNED) || value.is(Encoded.TOO_LATE);
+  }
+
+  /// Whether this is the end of a parallel step or a workflow, or one of its [Remains].
+  public boolean isEnd() {
+    return call.kind() == Call.Kind.ENDED && !isNote();
+  }
+
+  /// {@return the name under which a restart keeps the end of a started workflow} The new run reads
+  /// it only if the retention has deleted that workflow.
+  public static String nameOfEarlier(String end) {
+    return EARLIER + end;
+  }
+
+  public boolean isEarlierEnd() {
+    return isEnd() && call.name().startsWith(EARLIER);
+  }
+
+  public Entry named(String name) {
+    return new Entry(new Call(call.kind(), name), value, timing);
   }
 
   /// Whether the function has started another workflow here.

@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.model;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -16,8 +17,9 @@ import java.util.Set;
 /// message: it has taken the oldest one of its class.
 public final class Inbox {
   private final Map<String, Deque<Entry>> messages = new LinkedHashMap<>();
-  private final Map<String, Entry> ends = new HashMap<>();
+  private final Map<String, List<Entry>> ends = new HashMap<>();
   private final Set<Encoded> notes = new HashSet<>();
+  private int remarks;
   private int beforeEnding = Integer.MAX_VALUE;
 
   /// The order in which the messages and ends have arrived.
@@ -53,7 +55,8 @@ public final class Inbox {
     } else if (entry.isNote()) {
       notes.add(entry.value());
     } else if (entry.call().kind() == Call.Kind.ENDED) {
-      ends.putIfAbsent(entry.call().name(), entry);
+      remarks += ends.containsKey(entry.call().name()) || entry.isEarlierEnd() ? 1 : 0;
+      ends.computeIfAbsent(entry.call().name(), _ -> new ArrayList<>(1)).add(entry);
     } else if (entry.call().kind() == Call.Kind.THROW) {
       beforeEnding = places.size();
     }
@@ -82,12 +85,26 @@ public final class Inbox {
   }
 
   public Optional<Encoded> end(String key) {
-    return Optional.ofNullable(ends.get(key)).map(Entry::value);
+    return entriesOfEnd(key).stream().findFirst().map(Entry::value);
+  }
+
+  /// {@return the entry of an end, and those that have followed under its name}
+  public List<Entry> entriesOfEnd(String key) {
+    return ends.getOrDefault(key, List.of());
+  }
+
+  public Remains remains(String key) {
+    return Remains.of(entriesOfEnd(key).stream().map(Entry::value).toList());
+  }
+
+  /// {@return how many entries only say more about an end}
+  public int remarks() {
+    return remarks;
   }
 
   /// {@return the place of an end in the order of arrival; empty if it has not arrived}
   public Optional<Place> placeOfEnd(String key) {
-    return Optional.ofNullable(ends.get(key)).map(places::get);
+    return entriesOfEnd(key).stream().findFirst().map(places::get);
   }
 
   /// Whether an end has arrived before the function has thrown its last exception.

@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -64,13 +65,26 @@ public record Lineage(
   /// @param changes the changes that were true among these calls
   /// @param effects the steps whose undos no run has considered, in words, by their keys
   /// @param succeeded the keys of those steps among them that have had a result
+  /// @param undos the basis of those steps among them that have an undo, by their keys
+  /// @param firstUses when each key that stays was first used
+  /// @param refusals the failures that an operator has let stand, by the keys of their steps
   public record Past(
       String name,
       long calls,
       Set<String> changes,
       Map<String, String> effects,
-      Set<String> succeeded) {
+      Set<String> succeeded,
+      Map<String, Basis> undos,
+      Map<String, Instant> firstUses,
+      Map<String, Encoded> refusals) {
+    public static Past none(String name) {
+      return new Past(name, 0, Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of());
+    }
+
     public Past {
+      undos = Map.copyOf(undos);
+      firstUses = Map.copyOf(firstUses);
+      refusals = Map.copyOf(refusals);
       succeeded = Set.copyOf(succeeded);
       effects = Map.copyOf(effects);
       changes = Set.copyOf(changes);
@@ -80,6 +94,19 @@ public record Lineage(
   /// See [Past#effects()].
   public Map<String, String> effects() {
     return past.map(Past::effects).orElse(Map.of());
+  }
+
+  /// {@return what the undo of a standing step of an earlier run rests on; empty if it has no undo}
+  public Optional<Basis> basis(String key) {
+    return past.filter(it -> it.effects.containsKey(key)).map(it -> it.undos.get(key));
+  }
+
+  public Optional<Instant> firstUse(String key) {
+    return past.map(it -> it.firstUses.get(key));
+  }
+
+  public Optional<Encoded> refusal(String key) {
+    return past.map(it -> it.refusals.get(key));
   }
 
   public Lineage withOrigin(String value) {

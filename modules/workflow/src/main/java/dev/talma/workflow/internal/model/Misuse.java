@@ -3,8 +3,8 @@ package dev.talma.workflow.internal.model;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// A call of `Workflow` from a thread that may not make it. If it reaches the code of a step, the
-/// workflow is stuck, and the step has not failed.
+/// A mistake of the program, such as a call of `Workflow` from a thread that may not make it. If it
+/// reaches the code of a step, the workflow is stuck, and the step has not failed.
 public final class Misuse extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -75,6 +75,10 @@ public record Pending(
     return new Pending(call, key, time, attempts, failure, refusals, since);
   }
 
+  public Pending begunAt(Instant time) {
+    return new Pending(call, key, until, attempts, failure, refusals, Optional.of(time));
+  }
+
   /// Whether only an operator can cause the next attempt.
   public boolean waitsForHelp() {
     return failure.isPresent() && until.isEmpty();

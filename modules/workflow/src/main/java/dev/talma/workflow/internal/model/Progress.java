@@ -22,6 +22,8 @@ import java.util.Optional;
 /// @param extras read them with [#parts()]
 /// @param ended when the workflow has ended, if its retention counts from this time
 /// @param tied read it with [#tiedUndos()]
+/// @param starters read them with [#ties()]
+/// @param remains a part of the [#end()]
 @KnownAs("dev.talma.workflow.Progress")
 public record Progress(
     String id,
@@ -35,7 +37,9 @@ public record Progress(
     Optional<Frontier> frontier,
     Optional<Extras> extras,
     Optional<Instant> ended,
-    Optional<String> tied) {
+    Optional<String> tied,
+    Optional<Ties> starters,
+    Optional<Remains> remains) {
 
   public static final Progress NONE = of("", Map.of(), new Activity.NotStarted());
 
@@ -68,6 +72,8 @@ public record Progress(
         false,
         Restarts.NONE,
         List.of(),
+        Optional.empty(),
+        Optional.empty(),
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -135,7 +141,7 @@ public record Progress(
   }
 
   public End end() {
-    return new End(status, result);
+    return new End(status, result, remains);
   }
 
   public Progress with(WorkflowStatus value) {
@@ -151,7 +157,9 @@ public record Progress(
         frontier,
         extras,
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
   }
 
   public Progress with(Restarts value) {
@@ -167,7 +175,9 @@ public record Progress(
         frontier,
         extras,
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
   }
 
   public Progress with(List<Recipient> value) {
@@ -183,7 +193,9 @@ public record Progress(
         frontier,
         extras,
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
   }
 
   public Progress with(Frontier value) {
@@ -199,7 +211,9 @@ public record Progress(
         Optional.of(value),
         extras,
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
   }
 
   public Progress withPending(Optional<Pending> value) {
@@ -215,7 +229,9 @@ public record Progress(
         frontier,
         extras,
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
   }
 
   public Progress with(Extras value) {
@@ -231,7 +247,31 @@ public record Progress(
         frontier,
         Optional.of(value).filter(it -> !it.equals(Extras.NONE)),
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
+  }
+
+  public Ties ties() {
+    return starters.orElse(Ties.NONE);
+  }
+
+  public Progress with(Ties value) {
+    return new Progress(
+        id,
+        trace,
+        status,
+        pending,
+        isCancelled,
+        restarts,
+        recipients,
+        result,
+        frontier,
+        extras,
+        ended,
+        tied,
+        Optional.of(value).filter(it -> !it.equals(Ties.NONE)),
+        remains);
   }
 
   public Progress cancelled() {
@@ -247,7 +287,9 @@ public record Progress(
         frontier,
         extras,
         ended,
-        tied);
+        tied,
+        starters,
+        remains);
   }
 
   /// {@return the state of the ended workflow} It keeps only what a caller or a rerun needs.
@@ -266,7 +308,9 @@ public record Progress(
             Optional.empty(),
             Optional.empty(),
             time,
-            Optional.empty())
+            tied,
+            starters,
+            end.remains())
         .with(Extras.NONE.withPublished(parts().published()).withLineage(parts().lineage()));
   }
 
@@ -292,6 +336,8 @@ public record Progress(
         frontier,
         extras,
         ended,
-        text);
+        text,
+        starters,
+        remains);
   }
 }

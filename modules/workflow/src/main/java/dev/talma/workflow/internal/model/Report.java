@@ -30,7 +30,9 @@ public sealed interface Report {
   record Queued(Permit.Queue queue, Activity.AwaitingPermit pause) implements Report {}
 
   /// The run has ended, and goes on when one of its cancelled `Children` has news.
-  record AwaitsChild(Activity.AwaitingChild pause) implements Report {}
+  ///
+  /// @param call the wait of the function; empty before the undos
+  record AwaitsChild(Activity.AwaitingChild pause, Optional<Pending> call) implements Report {}
 
   /// The whole workflow has got its permit, and goes on when that is stored.
   record Admitted(Permit permit) implements Report {}

@@ -14,13 +14,17 @@ public record StepRules<T>(
     Retry retry,
     Optional<Workflow.Undo<T>> undo,
     Optional<Boolean> waitsForHelp,
-    Optional<LimitUse> limit,
+    ServiceRules service,
     boolean isInterruptible,
     Optional<Set<String>> undoneBy) {
 
   /// {@return the rules of a call of Talma's own: a start or an undo}
-  public static <T> StepRules<T> standard(Optional<LimitUse> limit) {
+  public static <T> StepRules<T> standard(ServiceRules service) {
     return new StepRules<>(
-        Retry.standard(), Optional.empty(), Optional.empty(), limit, false, Optional.empty());
+        Retry.standard(), Optional.empty(), Optional.empty(), service, false, Optional.empty());
+  }
+
+  public Optional<LimitUse> limit() {
+    return service.limit();
   }
 }

@@ -8,12 +8,14 @@ import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepInterceptor;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
 import dev.talma.workflow.internal.decide.Verdict;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.LimitUse;
@@ -21,6 +23,8 @@ import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.tx.OuterTransaction;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
@@ -74,11 +78,20 @@ final class Attempts<T> {
     this.rule =
         RetryRule.of(call.kind(), options, calls.isPastPivot, calls.self.type().waitsForHelp());
     this.pending = calls.pending(call, Optional.empty());
+    if (pending.failure().isEmpty() && context.run.next() == Frontier.Next.BEGUN) {
+      // A crash has hidden when the first attempt began.
+      pending = Entry.endOfLastCall(context.journal()).map(pending::begunAt).orElse(pending);
+      calls.since = pending.since();
+    }
     calls.attempts = pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts();
   }
 
   /// {@return the result, or the mark of a failure or a cancellation}
   Encoded make() {
+    Optional<Encoded> refusal = context.lineage.refusal(pending.key());
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     while (!isOver()) { // a step whose last attempt has failed is not cancelled any more
       context.announce(call);
       boolean mayHaveBegun =
@@ -96,7 +109,7 @@ final class Attempts<T> {
       }
       context.announce(
           call); // the workflow's actor has to know that a cancellation has come too late
-      if (rule.isDue(pending, calls.time.now())) {
+      if (rule.isDue(pending, calls.time.now()) && !stopsForOldKey()) {
         options.limit().ifPresent(this::acquire);
         OuterTransaction.Way way =
             call.kind() == Kind.STEP
@@ -126,6 +139,42 @@ final class Attempts<T> {
         : failure;
   }
 
+  /// Lets the call wait for help if the other side may have forgotten its key.
+  private boolean stopsForOldKey() {
+    Optional<Duration> life =
+        call.kind() == Kind.ASK
+            ? Optional.of(Durations.bounded(flow.system().settings().requestRetention()))
+            : options.service().keyLife();
+    Optional<Instant> firstUse =
+        context
+            .lineage
+            .firstUse(pending.key())
+            .or(
+                () ->
+                    pending
+                        .since()
+                        .filter(
+                            _ ->
+                                pending.failure().isPresent()
+                                    || context.run.next() != Frontier.Next.NOT_BEGUN));
+    if (life.isEmpty() || firstUse.isEmpty()) {
+      return false;
+    }
+    Optional<Pending> stopped =
+        new KeyLife(life.get(), retry.timeout()).stop(pending, firstUse.get(), calls.time.now());
+    if (stopped.isPresent()) {
+      context.release();
+      if (!stopped.get().equals(pending)) {
+        log(
+            pending,
+            stopped.get(),
+            new IllegalStateException(stopped.get().failure().orElseThrow().message()));
+      }
+      pending = stopped.get();
+    }
+    return stopped.isPresent();
+  }
+
   /// A wrong bound keeps no undo from running.
   private void acquire(LimitUse limit) {
     if (call.kind() != Kind.UNDO) {
@@ -149,6 +198,9 @@ final class Attempts<T> {
     context.requireRunning();
     Object attempt =
         context.run.beginAttempt(call, options.isInterruptible()).orElseThrow(context::stop);
+    if (hasUndo && calls.replay.made() > 0) {
+      context.tie(calls.replay.made());
+    }
     if (calls.replay.made() == 1) {
       context.runs.beginsWith(call);
     }
@@ -250,6 +302,13 @@ final class Attempts<T> {
     }
     Pending before = pending;
     pending = failed(before, thrown);
+    if (!isOver() && thrown instanceof Exception failure) {
+      Instant asked =
+          context.converted(
+              () ->
+                  calls.after(options.service().retryAfter().apply(failure).orElse(Duration.ZERO)));
+      pending = pending.with(pending.until().map(it -> it.isBefore(asked) ? asked : it));
+    }
     log(before, pending, thrown);
   }
 

@@ -15,7 +15,6 @@ import dev.talma.workflow.internal.type.Codecs;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -42,7 +41,7 @@ final class Calls {
   int attempts;
 
   /// When the present call has begun; empty if it has no attempts, and does not wait.
-  private Optional<Instant> since = Optional.empty();
+  Optional<Instant> since = Optional.empty();
 
   boolean isPastPivot;
 
@@ -51,8 +50,12 @@ final class Calls {
 
   boolean hasReturned;
 
-  /// The children that could refuse a cancellation.
-  Supplier<List<String>> openChildren = List::of;
+  final Children children;
+
+  /// The cancellation of a wait for children, which the function gets on trial. If the function
+  /// catches it, it is stored, and the children go on. Otherwise the function is executed again, and
+  /// the wait cancels the children first, so that it can still return their results.
+  Optional<Entry> trial = Optional.empty();
 
   private int cancellations;
 
@@ -65,6 +68,7 @@ final class Calls {
     this.isPastPivot = replay.hasPivot(); // also if new code has lost it
     this.codecs = self.codecs();
     this.time = self.system().settings().timeSource();
+    this.children = new Children(this);
   }
 
   /// {@return the end of a wait that begins now} A negative time is no wait.
@@ -80,12 +84,14 @@ final class Calls {
         || !context.cancel().isDue(cancellations, hasReturned)) {
       return false;
     }
-    List<String> open = openChildren.get();
-    if (!open.isEmpty() && !context.isDry() && context.askedChildrenAt != cancellations) {
-      context.askedChildrenAt = cancellations;
-      context.outsideTransaction(() -> new Children(this).lookForPivot(open));
-    }
+    children.lookForPivot(cancellations);
     return !context.has(Encoded.TOO_LATE);
+  }
+
+  /// Stores the cancellation of a [#trial].
+  void endTrial() {
+    trial.ifPresent(context::add);
+    trial = Optional.empty();
   }
 
   // --- checks
@@ -128,6 +134,7 @@ final class Calls {
     Call call = new Call(kind, name);
     requireOwnThread(call);
     context.requireLive();
+    endTrial();
     if (inside.isPresent()) {
       Call outer = inside.get().toCall();
       String advice =

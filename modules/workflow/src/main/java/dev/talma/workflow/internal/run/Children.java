@@ -2,80 +2,231 @@ package dev.talma.workflow.internal.run;
 
 import dev.talma.AskException;
 import dev.talma.TalmaException;
+import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Command.Standing;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.Remains;
 import dev.talma.workflow.internal.model.Report;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
-/// Lets the pivot of an open child hold for its parent. The parent asks its children twice:
+/// The children of one execution of the function. The parent asks them at three moments:
 ///
 /// - before its function gets a cancellation. If a child has passed its pivot, the cancellation is
 ///   too late. The question changes nothing, because the function may catch the cancellation.
-/// - before its first undo, when it has cancelled them. It then waits until each has ended or has
-///   passed its pivot, because a running step may be the last one before a pivot.
+/// - when a cancellation ends a wait for children. They may still have a result, as a running step
+///   does.
+/// - before its first undo. It then waits until each has ended or has passed its pivot.
 ///
 /// *Threading*: the runner.
 final class Children {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
-  private static final Standing ENDED = new Standing(false, false, List.of());
+  private static final Standing ENDED =
+      new Standing(false, false, List.of(), false, false, Optional.empty(), Set.of());
 
   private final Calls calls;
   private final RunContext context;
+  private final List<Child> all = new ArrayList<>();
+
+  /// Says whether the function has registered an undo up to a place.
+  IntPredicate hasUndoUpTo = _ -> false;
+
+  /// A *place* is the number of calls that the function has made.
+  final class Child {
+    final String workflow;
+
+    /// The name of the entry with its end.
+    final String key;
+
+    final int place = calls.replay.made();
+
+    /// Its pivot protects the undos up to this place: its start, or the wait that has got its end.
+    private int reach = place;
+
+    /// Whether a wait has shown its end to the function.
+    boolean isSeen;
+
+    /// Whether it belongs to the wait that has begun last, and has no outcome.
+    boolean isAwaited;
+
+    private Child(String workflow, String key) {
+      this.workflow = workflow;
+      this.key = key;
+    }
+
+    void seen() {
+      reach = isSeen ? reach : calls.replay.made();
+      isSeen = true;
+    }
+
+    Optional<Encoded> end() {
+      return context.inbox().end(key);
+    }
+
+    Remains remains() {
+      return context.inbox().remains(key);
+    }
+
+    /// A child whose result the function was waiting for counts as open.
+    private boolean isOpen() {
+      return !isSeen && (isAwaited || !context.inbox().hasEndedBeforeEnding(key));
+    }
+  }
 
   Children(Calls calls) {
     this.calls = calls;
     this.context = calls.context;
   }
 
-  /// Stores a note if a child, or an open child of it, has passed its pivot. A child that does not
-  /// answer is asked again before the undos.
-  void lookForPivot(List<String> open) {
-    Deque<String> left = new ArrayDeque<>(open);
-    Set<String> seen = new HashSet<>(open);
+  /// Called after the start of a child.
+  Child add(String workflow, String key) {
+    all.add(new Child(workflow, key));
+    return all.getLast();
+  }
+
+  List<Child> after(int place) {
+    return all.stream().filter(it -> it.place > place).toList();
+  }
+
+  /// {@return an ended child whose pivot protects the undo at a place}
+  Optional<Child> protecting(int place) {
+    return all.stream().filter(it -> place <= it.reach && it.remains().hasPivot()).findFirst();
+  }
+
+  /// Stores a note if a pivot of a child refuses a cancellation. A child that does not answer is
+  /// asked again before the undos.
+  ///
+  /// @param cancellations how many the function has got
+  void lookForPivot(int cancellations) {
+    Optional<Child> ended =
+        all.stream()
+            .filter(it -> it.remains().hasPivot() && hasUndoUpTo.test(it.reach))
+            .findFirst();
+    List<Child> open = all.stream().filter(Child::isOpen).toList();
+    if (ended.isPresent()) {
+      refuses(ended.get().workflow);
+    } else if (!open.isEmpty() && !context.isDry() && context.askedChildrenAt != cancellations) {
+      context.askedChildrenAt = cancellations;
+      context.outsideTransaction(
+          () ->
+              open.stream()
+                  .flatMap(it -> pivotBelow(it).stream())
+                  .findFirst()
+                  .ifPresent(this::refuses));
+    }
+  }
+
+  /// {@return the workflow that refuses: a child, or an open child of it}
+  private Optional<String> pivotBelow(Child child) {
+    Deque<String> left = new ArrayDeque<>(List.of(child.workflow));
+    Set<String> seen = new HashSet<>(left);
     while (!left.isEmpty()) {
-      String child = left.remove();
-      Standing standing = ask(child, Optional.empty()).orElse(ENDED);
-      if (standing.isPastPivot()) {
-        context.add(Entry.note(Encoded.TOO_LATE, child));
-        return;
+      String next = left.remove();
+      Standing standing = ask(next, false).orElse(ENDED);
+      if (standing.isPastPivot() || (standing.hasPivot() && hasUndoUpTo.test(child.reach))) {
+        return Optional.of(next);
       }
       standing.children().stream().filter(seen::add).forEach(left::add);
+    }
+    return Optional.empty();
+  }
+
+  private void refuses(String workflow) {
+    context.add(Entry.note(Encoded.TOO_LATE, workflow));
+  }
+
+  /// Cancels the children of a wait. Returns when one refuses, or none can get a result any more.
+  /// If it has to wait, the run ends.
+  void awaitResults(List<Child> awaited, Pending wait) {
+    Optional<Activity.AwaitingChild> pause = Optional.empty();
+    for (Child child : awaited) {
+      Optional<Standing> standing = cancel(child);
+      if (context.has(Encoded.TOO_LATE)) {
+        return;
+      }
+      if (standing.map(it -> it.isOpen() && !it.isEnding()).orElse(true)
+          && (pause.isEmpty() || standing.isEmpty())) {
+        pause = Optional.of(pauseFor(child, standing));
+      }
+    }
+    if (pause.isPresent()) {
+      throw context.stopWith(new Report.AwaitsChild(pause.get(), Optional.of(wait)));
     }
   }
 
   /// Returns when no cancelled child can still pass a pivot, and stores a note for each that has.
   /// If it has to wait, the run ends.
-  void await(List<String> open) {
-    context.flush();
-    var parent = Optional.of(Recipient.Parent.ofPivot(calls.self.id()));
-    for (String child : open) {
-      if (!context.refusingChildren().contains(child)) {
-        Optional<Standing> standing = ask(child, parent);
-        if (standing.filter(Standing::isPastPivot).isPresent()) {
-          context.add(Entry.note(Encoded.TOO_LATE, child));
-        } else if (standing.map(Standing::isOpen).orElse(true)) {
-          Optional<Instant> again =
-              Optional.of(calls.after(ASK_AGAIN)).filter(_ -> standing.isEmpty());
-          throw context.stopWith(new Report.AwaitsChild(new Activity.AwaitingChild(child, again)));
+  ///
+  /// @param pivot the children up to this place go on
+  void awaitEnds(int pivot) {
+    for (Child child :
+        after(pivot).stream()
+            .filter(Child::isOpen)
+            .sorted(Comparator.comparing(it -> it.end().isPresent()))
+            .toList()) {
+      context.flush();
+      if (!context.refusingChildren().contains(child.workflow)) {
+        Optional<Standing> standing = cancel(child);
+        if (standing.map(it -> it.isOpen() && !it.isPastPivot()).orElse(true)) {
+          throw context.stopWith(
+              new Report.AwaitsChild(pauseFor(child, standing), Optional.empty()));
         }
       }
     }
   }
 
+  private Activity.AwaitingChild pauseFor(Child child, Optional<Standing> standing) {
+    return new Activity.AwaitingChild(
+        child.workflow, Optional.of(calls.after(ASK_AGAIN)).filter(_ -> standing.isEmpty()));
+  }
+
+  /// Cancels a child, and stores what it answers. The message with its end may come much later.
+  private Optional<Standing> cancel(Child child) {
+    Optional<Standing> standing = ask(child.workflow, true);
+    if (standing.filter(Standing::isPastPivot).isPresent()) {
+      refuses(child.workflow);
+    }
+    if (standing.filter(it -> it.is(Phase.NOT_STARTED)).isPresent()) {
+      boolean _ = takeEarlierEnd(child.key);
+    } else if (child.end().isEmpty()) {
+      standing
+          .flatMap(Standing::end)
+          .ifPresent(
+              end ->
+                  end.entries(child.key, child.workflow, calls::failed)
+                      .forEach(it -> context.add(it.at(calls.time.now()))));
+    }
+    return standing;
+  }
+
+  /// Gives this run the end of a deleted workflow. {@return false if no run has got that end}
+  boolean takeEarlierEnd(String key) {
+    if (context.inbox().end(key).isEmpty()) {
+      context
+          .inbox()
+          .entriesOfEnd(Entry.nameOfEarlier(key))
+          .forEach(it -> context.add(it.named(key)));
+    }
+    return context.inbox().end(key).isPresent();
+  }
+
   /// {@return empty if the child does not answer now}
-  private Optional<Standing> ask(String child, Optional<Recipient.Parent> parent) {
+  private Optional<Standing> ask(String child, boolean cancels) {
     context.requireRunning();
+    var parent = Optional.of(Recipient.Parent.ofPivot(calls.self.id())).filter(_ -> cancels);
     try {
       return Optional.of(calls.self.actorOf(child).ask(new Command.ShowPivot(parent)));
     } catch (AskException failure) {

@@ -10,20 +10,18 @@ import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.workflow.Attempt;
 import dev.talma.workflow.Promise;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
-import dev.talma.workflow.WorkflowCancelledException;
-import dev.talma.workflow.WorkflowFailedException;
-import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.decide.Action;
+import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.Encoded;
-import dev.talma.workflow.internal.model.End;
-import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Lineage;
+import dev.talma.workflow.internal.model.ServiceRules;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.tx.OuterTransaction;
 import dev.talma.workflow.internal.tx.SqlSteps;
@@ -55,7 +53,8 @@ final class Flow implements Workflow {
   private final RunContext context;
   private final Codecs codecs;
   private final Waits waits;
-  private final Undos undos;
+  final Undos undos;
+  private final Wrapping<?> wrapper;
   private int published;
 
   /// The answer of each change.
@@ -68,7 +67,8 @@ final class Flow implements Workflow {
   private record Plan<T>(
       Step<T> code, Function<T, Encoded> encode, Function<Encoded, T> decode, Undo<T> undo) {}
 
-  Flow(Calls calls, @Nullable Instruments instruments) {
+  Flow(Calls calls, @Nullable Instruments instruments, Wrapping<?> wrapper) {
+    this.wrapper = wrapper;
     this.calls = calls;
     this.instruments = instruments;
     this.context = calls.context;
@@ -76,7 +76,7 @@ final class Flow implements Workflow {
     this.waits = new Waits(calls);
     this.parallel = new Parallel(calls, waits);
     this.undos = new Undos(this, calls);
-    calls.openChildren = parallel::openChildren;
+    calls.children.hasUndoUpTo = undos::hasUndoUpTo;
   }
 
   Instruments instruments() {
@@ -166,18 +166,16 @@ final class Flow implements Workflow {
   }
 
   @Override
-  public void run(String name, Action code, StepOptions<? super Done> options) {
+  public void run(String name, Action code, StepOptions<? super Done> given) {
     var _ = calls.given(code, "code");
-    run(calls.named(Kind.STEP, name), code, rules(options), Encoded.NOTHING);
-  }
-
-  private void run(Call call, Action code, StepRules<? super Done> options, Encoded result) {
+    Call call = calls.named(Kind.STEP, name);
+    StepRules<? super Done> options = rules(given);
     Step<Done> step =
         key -> {
           code.run(key);
           return Done.DONE;
         };
-    Plan<Done> plan = new Plan<>(step, _ -> result, _ -> Done.DONE, undoOf(options));
+    Plan<Done> plan = new Plan<>(step, _ -> Encoded.NOTHING, _ -> Done.DONE, undoOf(options));
     Done _ = perform(call, options, plan);
   }
 
@@ -230,7 +228,7 @@ final class Flow implements Workflow {
     Encoded result =
         calls.stored(
             call, () -> new Attempts<>(this, call, options, plan.code, plan.encode).make());
-    register(call, options, plan, () -> result);
+    register(call, options, plan.undo, plan.decode, () -> result);
     return plan.decode.apply(calls.successful(call, result));
   }
 
@@ -243,18 +241,27 @@ final class Flow implements Workflow {
 
   /// Tells the undos of a step that the function has just made.
   private <T> void register(
-      Call call, StepRules<?> options, Plan<T> plan, Supplier<Encoded> outcome) {
+      Call call,
+      StepRules<?> options,
+      Undo<T> undo,
+      Function<Encoded, T> decode,
+      Supplier<Encoded> outcome) {
     undos.made(call, options, () -> outcome.get().mayHaveHadEffect());
     if (options.undo().isEmpty()) {
       return;
     }
+    Optional<Encoded> earlier = undos.basisOf(call).flatMap(Basis::result);
     undos.add(
-        call.name(),
-        options.limit(),
+        call,
+        options.service(),
         () -> outcome.get().mayHaveHadEffect(),
         key ->
-            plan.undo.run(
-                key, Optional.of(outcome.get()).filter(it -> !it.isMark()).map(plan.decode)));
+            undo.run(
+                key,
+                Optional.of(outcome.get())
+                    .filter(it -> !it.isMark())
+                    .or(() -> earlier)
+                    .map(decode)));
   }
 
   private <T> StepRules<T> rules(StepOptions<T> options) {
@@ -322,26 +329,51 @@ final class Flow implements Workflow {
         new ParallelCode(
             Objects.requireNonNullElse(MDC.getCopyOfContextMap(), Map.of()),
             own ->
-                new Attempts<>(own, new Call(Kind.STEP, name), options, code, plan.encode).make());
+                wrapper.around(
+                    own.context,
+                    () ->
+                        new Attempts<>(own, new Call(Kind.STEP, name), options, code, plan.encode)
+                            .make()));
     Parallel.Started<T> started =
         parallel.step(call, options.isInterruptible(), attempts, plan.decode);
-    register(call, options, plan, started.outcome());
+    register(call, options, plan.undo, plan.decode, started.outcome());
     return started.promise();
   }
 
   @Override
   public <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input) {
+    return child(type, name, input, StepOptions.retry(Retry.standard()));
+  }
+
+  @Override
+  public <I, R> Promise<R> child(
+      WorkflowType<I, R> type, String name, I input, StepOptions<? super R> given) {
     WorkflowRef<I, R> other = other(type, name);
+    StepRules<? super R> options = rules(given);
     Call await = awaitCall(other);
-    try {
-      start(other, input, Encoded.CHILD);
-    } catch (
-        WorkflowCancelledException cancelled) { // a crash may have cut off a start that has worked
-      parallel.child(await, end -> end).cancel();
-      throw cancelled;
+    Call call = new Call(Kind.START, await.name());
+    Encoded start = new Starts(this, calls, waits).start(other, input, true, options);
+    if (start.isFailure()) {
+      Encoded _ = calls.successful(call, start);
     }
-    return parallel.child(
-        await, end -> context.converted(() -> other.codecs().read(other.type().result(), end)));
+    Children.Child child = calls.children.add(call.name(), waits.keyOfLastStart(call));
+    Function<Encoded, R> decode =
+        end -> context.converted(() -> other.codecs().read(other.type().result(), end));
+    if (!start.isMark() || start.equals(Encoded.CANCELLED_AFTER)) {
+      register(
+          call,
+          options,
+          undoOf(options),
+          decode,
+          () -> child.end().orElse(Encoded.CANCELLED_AFTER));
+      undos.addChild(child, options);
+    }
+    Promise<R> promise = parallel.child(await, child, decode);
+    if (start.isMark()) {
+      promise.cancel(); // a crash may have cut off a start that has worked
+    }
+    Encoded _ = calls.successful(call, start);
+    return promise;
   }
 
   @Override
@@ -368,21 +400,11 @@ final class Flow implements Workflow {
 
   @Override
   public <I> void start(WorkflowType<I, ?> type, String name, I input) {
-    start(other(type, name), input, Encoded.NOTHING);
-  }
-
-  private <I> void start(WorkflowRef<I, ?> other, I input, Encoded result) {
-    Call call = calls.call(Kind.START, other.id().toString());
-    boolean mustBeNew = waits.hasFinished(call);
-    Action start =
-        key -> {
-          Optional<String> refusal = other.tryStart(input, Optional.of(key).filter(_ -> mustBeNew));
-          if (refusal.isPresent()) {
-            throw new WorkflowFailedException(refusal.get());
-          }
-        };
-    run(call, start, StepRules.standard(Optional.empty()), result);
-    waits.started(call);
+    WorkflowRef<I, ?> other = other(type, name);
+    Encoded outcome =
+        new Starts(this, calls, waits)
+            .start(other, input, false, StepRules.standard(ServiceRules.NONE));
+    Encoded _ = calls.successful(new Call(Kind.START, other.id().toString()), outcome);
   }
 
   @Override
@@ -449,18 +471,14 @@ final class Flow implements Workflow {
   @Override
   public void undo(String name, Action code) {
     var _ = calls.given(code, "code");
-    Encoded _ = calls.resultOf(calls.named(Kind.ADD_UNDO, name), () -> Encoded.NOTHING);
-    undos.add(name, Optional.empty(), () -> true, code);
+    Call call = calls.named(Kind.ADD_UNDO, name);
+    Encoded _ = calls.resultOf(call, () -> Encoded.NOTHING);
+    undos.add(call, ServiceRules.NONE, () -> true, code);
   }
 
   @Override
   public void pivot(String name) {
     undos.pivot(calls.named(Kind.STEP, name).name());
-  }
-
-  /// Called when the function has thrown an exception that ends the workflow. Runs the undos.
-  End fail(Phase phase, Failure why) {
-    return undos.run(phase, why);
   }
 
   // --- changes

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -40,8 +39,8 @@ final class Parallel {
   private final List<Task<?>> steps = new ArrayList<>();
   private final List<Task<?>> children = new ArrayList<>();
 
-  /// The promises of the wait that has begun last, until it has an outcome.
-  private Set<Base<?>> awaited = Set.of();
+  /// The children of the wait that has begun last, until it has an outcome.
+  private List<Children.Child> awaited = List.of();
 
   Parallel(Calls calls, Waits waits) {
     this.calls = calls;
@@ -59,6 +58,8 @@ final class Parallel {
     /// Whether the function has waited for this promise, or has cancelled it.
     boolean isHeeded;
 
+    Optional<Children.Child> child = Optional.empty();
+
     Base(String name) {
       this.name = name;
     }
@@ -74,6 +75,10 @@ final class Parallel {
 
     Optional<Instant> deadline() {
       return Optional.empty();
+    }
+
+    boolean isMessage() {
+      return false;
     }
 
     void resolve() {
@@ -136,6 +141,7 @@ final class Parallel {
                   () -> calls.mismatch("a wait for other promises", "one for the " + call));
       if (call.kind() == Kind.AWAIT) {
         waits.finished(call);
+        child.ifPresent(Children.Child::seen);
       }
     }
 
@@ -186,8 +192,9 @@ final class Parallel {
   }
 
   /// @param call the wait for a workflow that the function has just started
-  <R> Promise<R> child(Call call, Function<Encoded, R> decode) {
-    var task = new Task<>(call, call.name(), waits.keyOfLastStart(call), decode);
+  <R> Promise<R> child(Call call, Children.Child child, Function<Encoded, R> decode) {
+    var task = new Task<>(call, call.name(), child.key, decode);
+    task.child = Optional.of(child);
     children.add(task);
     return task;
   }
@@ -208,6 +215,11 @@ final class Parallel {
         message = waits.receive(type, Optional.empty());
         taken = next.or(() -> Optional.of(new Inbox.Place(0, 0)));
         super.resolve();
+      }
+
+      @Override
+      boolean isMessage() {
+        return true;
       }
 
       @Override
@@ -307,44 +319,69 @@ final class Parallel {
       List<? extends Base<?>> promises, String word, Supplier<Optional<Integer>> outcome) {
     List<String> names = promises.stream().map(it -> it.name).toList();
     Call call = calls.call(Kind.JOIN, Call.nameOfJoin(names, word));
-    if (!calls.isEnding) {
-      awaited = Set.copyOf(promises);
-    }
-    Encoded stored =
-        calls.resultOf(
-            call,
-            () -> {
-              Pending pending = calls.pending(call, Optional.empty());
-              context.flush();
-              while (!calls.isCancelDue()) {
-                Optional<Instant> until =
-                    promises.stream()
-                        .flatMap(it -> it.deadline().stream())
-                        .min(Comparator.naturalOrder());
-                Optional<Integer> known = outcome.get();
-                if (known.isPresent()) {
-                  return Encoded.plain(known.get());
-                }
-                context.report(new Report.Waiting(pending.with(until), false));
-              }
-              return Encoded.CANCELLED;
-            });
-    if (!calls.isEnding) {
-      awaited = Set.of();
-    }
+    markAwaited(promises);
+    Encoded stored = calls.resultOf(call, () -> await(call, promises, outcome));
+    markAwaited(List.of());
     return Integer.parseInt(stored.json());
   }
 
-  /// {@return the children that had not ended when the function was cancelled or has failed} A
-  /// child whose result the function was waiting for counts as open. Those that still are come
-  /// first.
-  List<String> openChildren() {
-    return children.stream()
-        .filter(it -> !it.isResolved)
-        .filter(it -> awaited.contains(it) || !context.inbox().hasEndedBeforeEnding(it.end))
-        .sorted(Comparator.comparing(it -> it.place().isPresent()))
-        .map(it -> it.target)
-        .toList();
+  private void markAwaited(List<? extends Base<?>> promises) {
+    if (!calls.isEnding) {
+      awaited.forEach(it -> it.isAwaited = false);
+      awaited =
+          promises.stream().flatMap(it -> it.child.stream()).filter(it -> !it.isSeen).toList();
+      awaited.forEach(it -> it.isAwaited = true);
+    }
+  }
+
+  private Encoded await(
+      Call call, List<? extends Base<?>> promises, Supplier<Optional<Integer>> outcome) {
+    Pending pending = calls.pending(call, Optional.empty());
+    context.flush();
+    while (true) {
+      if (calls.isCancelDue() && outcome.get().isEmpty()) {
+        cancelAwaited(pending);
+      }
+      Optional<Instant> until =
+          promises.stream().flatMap(it -> it.deadline().stream()).min(Comparator.naturalOrder());
+      if (calls.isCancelDue()) {
+        return outcome
+            .get()
+            .filter(it -> hasResultOfChild(promises, it))
+            .map(Encoded::plain)
+            .orElse(Encoded.CANCELLED);
+      }
+      Optional<Integer> known = outcome.get();
+      if (known.isEmpty()) {
+        context.report(new Report.Waiting(pending.with(until), false));
+      } else if (promises.stream().noneMatch(it -> it.isMessage() && it.place().isEmpty())
+          || !SqlMessages.fetch(calls, pending)) {
+        return Encoded.plain(known.get());
+      }
+    }
+  }
+
+  /// Lets the awaited children finish their running steps, unless the function catches its
+  /// cancellation.
+  private void cancelAwaited(Pending wait) {
+    List<Children.Child> open = awaited.stream().filter(it -> it.end().isEmpty()).toList();
+    int place = calls.replay.made();
+    if (open.isEmpty() || context.cancelledChildrenAt == place) {
+      return;
+    }
+    if (context.uncaughtAt != place) {
+      calls.trial = Optional.of(calls.entry(wait.toCall(), Encoded.CANCELLED));
+      Encoded _ = calls.successful(wait.toCall(), Encoded.CANCELLED); // throws the cancellation
+    }
+    context.cancelledChildrenAt = place;
+    context.outsideTransaction(() -> calls.children.awaitResults(open, wait));
+  }
+
+  private boolean hasResultOfChild(List<? extends Base<?>> promises, int outcome) {
+    return outcome < 0
+        ? !awaited.isEmpty()
+        : (!promises.get(outcome).hasFailed()
+            && promises.get(outcome).child.filter(awaited::contains).isPresent());
   }
 
   // --- the end of the function
@@ -363,12 +400,18 @@ final class Parallel {
   }
 
   /// Called before the undos.
-  void cancelAll() {
-    children.forEach(it -> it.cancel(false));
+  ///
+  /// @param pivot the place of the last pivot, which protects the children before it
+  void cancelAll(int pivot) {
+    for (Task<?> each : children) {
+      if (calls.replay.takes(
+          new Call(Kind.CANCEL, each.target), () -> each.child.orElseThrow().place > pivot)) {
+        each.cancel(false);
+      }
+    }
     cancelSteps();
-    List<String> open = openChildren();
-    if (!open.isEmpty() && calls.replay.isAtEnd() && !context.isDry()) {
-      new Children(calls).await(open);
+    if (calls.replay.isAtEnd() && !context.isDry()) {
+      calls.children.awaitEnds(pivot);
     }
   }
 

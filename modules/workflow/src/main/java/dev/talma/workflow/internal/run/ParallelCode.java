@@ -6,17 +6,20 @@ import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.RunNews;
 import java.util.Map;
-import java.util.function.Function;
 import org.slf4j.MDC;
 
 /// The code of a parallel step, from an execution of the function.
 public final class ParallelCode implements RunNews.StepCode {
   private final Map<String, String> logContext;
-  private final Function<Flow, Encoded> attempts;
+  private final Attempting attempts;
+
+  interface Attempting {
+    Encoded apply(Flow flow) throws Throwable;
+  }
 
   /// @param logContext the MDC of the function
   /// @param attempts makes an attempt, and returns the outcome of the step or ends the run
-  ParallelCode(Map<String, String> logContext, Function<Flow, Encoded> attempts) {
+  ParallelCode(Map<String, String> logContext, Attempting attempts) {
     this.logContext = logContext;
     this.attempts = attempts;
   }
@@ -32,7 +35,7 @@ public final class ParallelCode implements RunNews.StepCode {
               logContext.forEach(MDC::put);
               var calls = new Calls(start.self(), start.progress().id(), context);
               calls.isPastPivot = isPastPivot;
-              Encoded outcome = attempts.apply(new Flow(calls, instruments));
+              Encoded outcome = attempts.apply(new Flow(calls, instruments, Wrapping.NONE));
               context.add(calls.entry(new Call(Kind.ENDED, label), outcome));
             });
   }

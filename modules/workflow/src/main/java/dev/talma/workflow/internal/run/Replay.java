@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// Compares the calls of one run of the function with the journal. It has no effects.
 final class Replay {
@@ -117,6 +118,12 @@ final class Replay {
     return expected().isEmpty();
   }
 
+  /// Whether the run makes a call that depends on facts which can change. An earlier run that has
+  /// come to this place has decided that.
+  boolean takes(Call call, BooleanSupplier isNeeded) {
+    return expected().or(() -> begun).map(call::equals).orElseGet(isNeeded::getAsBoolean);
+  }
+
   int made() {
     return made;
   }
@@ -175,8 +182,8 @@ final class Replay {
     return lineage.key(id, call, occurrences.getOrDefault(call, 0));
   }
 
-  /// {@return the steps of an earlier run that this run has not reached, in words}
-  List<String> unreached() {
+  /// {@return the steps of an earlier run that this run has not reached, in words, by their keys}
+  Map<String, String> unreached() {
     Map<String, String> left = new HashMap<>(lineage.effects());
     occurrences.forEach(
         (call, count) -> {
@@ -187,7 +194,7 @@ final class Replay {
     for (int i = 1; i <= made && !left.isEmpty(); i++) {
       left.remove(Lineage.keyOfUnnamed(i));
     }
-    return left.values().stream().distinct().sorted().toList();
+    return left;
   }
 
   /// {@return the key that a call will have}

@@ -27,6 +27,7 @@ import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -92,6 +93,15 @@ final class RunContext {
   /// How many cancellations the function had got when the run has last asked its [Children].
   int askedChildrenAt = -1;
 
+  /// The number of the wait whose cancellation the function does not catch: see [Calls#trial].
+  int uncaughtAt = -1;
+
+  /// The number of the wait whose children the run has cancelled.
+  int cancelledChildrenAt = -1;
+
+  /// The key of the last wait for which the run has fetched the [SqlMessages].
+  String fetchedFor = "";
+
   /// See [Lineage#undone()].
   Map<String, Lineage.Undone> undone = Map.of();
 
@@ -143,9 +153,21 @@ final class RunContext {
     return inbox;
   }
 
-  /// {@return the number of entries in the journal}
+  /// {@return the number of entries that count for the limit of the journal}
   int size() {
-    return journal.size();
+    return journal.size() - inbox.remarks();
+  }
+
+  List<Entry> journal() {
+    return Collections.unmodifiableList(journal);
+  }
+
+  /// Says that the call with a number has a tied undo.
+  void tie(int call) {
+    if (!tied.get(call)) {
+      tied.set(call);
+      run.tie(call);
+    }
   }
 
   Cancels cancel() {
@@ -169,7 +191,7 @@ final class RunContext {
   void add(Entry entry) {
     run.add(entry);
     journal.add(entry);
-    if (entry.isNote() || entry.call().kind() == Call.Kind.THROW) {
+    if (entry.call().kind() == Call.Kind.ENDED || entry.call().kind() == Call.Kind.THROW) {
       inbox.add(entry);
     }
     if (entry.call().kind().isOfFunction()) {
@@ -354,6 +376,12 @@ final class RunContext {
   Error commitThen(Consumer<Throwable> then) {
     outside = then;
     throw OuterTransaction.<RuntimeException>commit();
+  }
+
+  /// Lets the function be executed again. {@return the error to throw}
+  Unwind again() {
+    outside = _ -> {};
+    return new Unwind();
   }
 
   /// Does the work for which the function has left its transaction.

@@ -89,27 +89,42 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
     Definition<I, R> type = self.type();
     Codecs codecs = self.codecs();
     var calls = new Calls(self, start.progress().id(), context);
-    var flow = new Flow(calls, instruments);
+
     requireKnown(context.inbox());
     I input = input(context);
+    var wrapper = new Wrapping<I>(type.wrapper(), input);
+    var flow = new Flow(calls, instruments, wrapper);
     try {
-      R result = type.body().run(input, flow);
+      R result = wrapper.around(context, () -> type.body().run(input, flow));
       context.requireLive();
+      calls.endTrial();
       flow.parallel.finish();
+      flow.undos.requireNoneMissed();
       calls.replay.requireEnd();
       return new End(
-          new WorkflowStatus(Phase.DONE, "", Optional.empty()),
-          Optional.of(context.converted(() -> codecs.write(type.result(), present(result)))));
+              new WorkflowStatus(Phase.DONE, "", Optional.empty()),
+              Optional.of(context.converted(() -> codecs.write(type.result(), present(result)))))
+          .leaving(flow.undos.remains());
     } catch (Throwable thrown) {
       if (context.isUnwinding()) {
         throw thrown;
       }
       Throwable cause = context.fault().orElse(thrown);
+      if (calls.trial.isPresent()
+          && (cause instanceof WorkflowCancelledException
+              || cause instanceof WorkflowFailedException)) {
+        context.uncaughtAt = calls.replay.made();
+        throw context.again();
+      }
+      calls.endTrial();
       Phase phase = phaseAfter(cause, calls).orElseThrow(() -> thrown);
       context.forgetFault();
       boolean isOwn = cause instanceof WorkflowCancelledException || phase == Phase.FAILED;
       Failure why = Failure.of(cause);
-      End end = flow.fail(phase, isOwn ? why : Failure.of("Cancelled after " + why));
+      End end =
+          wrapper.around(
+              context,
+              () -> flow.undos.run(phase, isOwn ? why : Failure.of("Cancelled after " + why)));
       calls.replay.requireEnd();
       return end;
     }

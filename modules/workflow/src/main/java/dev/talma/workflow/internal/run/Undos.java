@@ -5,15 +5,18 @@ import dev.talma.spi.PlainText;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
-import dev.talma.workflow.internal.model.LimitUse;
+import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Remains;
+import dev.talma.workflow.internal.model.ServiceRules;
 import dev.talma.workflow.internal.model.StepRules;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,17 +41,30 @@ final class Undos {
   private final List<Step> steps = new ArrayList<>();
   private final Set<String> pivots = new HashSet<>();
 
+  /// The place of the last pivot that this execution has passed.
+  private int passed;
+
+private boolean hasAskedOfDoubt;
+
+  /// The bases that earlier runs have left for the registered undos, by their places.
+  private final Map<Integer, Basis> earlier = new HashMap<>();
+
+  /// The keys of the missed steps that an operator has dealt with.
+  private final Set<String> settled = new HashSet<>();
+
   /// The names of the calls that the present attempt of an undo has made.
   private final Set<String> nested = new HashSet<>();
 
   /// @param place how many calls the function had made at the registration; 0 for Talma's own
   /// @param isNeeded asked when all parallel steps have ended
+  /// @param isQuestion whether it only asks an operator about a child
   private record Registered(
       String name,
       int place,
-      Optional<LimitUse> limit,
+      ServiceRules service,
       BooleanSupplier isNeeded,
-      Workflow.Action code) {}
+      Workflow.Action code,
+      boolean isQuestion) {}
 
   /// @param undoneBy see [StepOptions#withUndoneBy]
   private record Step(Call call, int occurrence, int place, Optional<Set<String>> undoneBy) {}
@@ -59,8 +75,84 @@ final class Undos {
   }
 
   /// Registers the undo of the last call.
-  void add(String name, Optional<LimitUse> limit, BooleanSupplier isNeeded, Workflow.Action code) {
-    undos.push(new Registered(name, calls.replay.made(), limit, isNeeded, code));
+  void add(Call call, ServiceRules service, BooleanSupplier isNeeded, Workflow.Action code) {
+    basisOf(call).ifPresent(it -> earlier.put(calls.replay.made(), it));
+    undos.push(new Registered(call.name(), calls.replay.made(), service, isNeeded, code, false));
+  }
+
+  /// {@return the basis of the last call in an earlier run, if its effect stands}
+  Optional<Basis> basisOf(Call call) {
+    Lineage lineage = calls.context.lineage;
+    return lineage.past().flatMap(_ -> lineage.basis(calls.replay.keyOf(call)));
+  }
+
+  /// Called after the start of a child. An operator stands in for an undo that nothing can run.
+  void addChild(Children.Child child, StepRules<?> options) {
+    boolean isDeclared = options.undoneBy().isPresent();
+    if (options.undo().isEmpty() && !isDeclared && !calls.context.tied.get(child.place)) {
+      undos.push(
+          new Registered(
+              child.workflow,
+              child.place,
+              ServiceRules.NONE,
+              () -> !child.isSeen && child.remains().hasUndos(),
+              advise(
+                  "This child is done, and its effects stand, but the function has not got its result. Tie an undo to flow.child, or take them back by hand, and skip this undo"),
+              true));
+    }
+  }
+
+  boolean hasUndoUpTo(int place) {
+    return undos.stream()
+        .anyMatch(it -> it.place <= place && !it.isQuestion && it.isNeeded.getAsBoolean());
+  }
+
+  /// New code may have lost or moved a stored pivot.
+  private int lastPivot() {
+    return Math.max(passed, calls.replay.lastPivot(pivots));
+  }
+
+  /// {@return the places of the undos that may miss the effect of an earlier run}
+  private Set<Integer> doubtful() {
+    List<Basis> present =
+        earlier.isEmpty() ? List.of() : Basis.of(calls.context.journal(), calls.id);
+    return earlier.entrySet().stream()
+        .filter(it -> !it.getValue().agreesWith(present.get(it.getKey() - 1)))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  /// {@return what a function that has returned leaves to its parent}
+  Remains remains() {
+    int pivot = lastPivot();
+    List<Children.Child> children = calls.children.after(pivot);
+    boolean hasUndos =
+        undos.stream().anyMatch(it -> it.place > pivot && it.isNeeded.getAsBoolean())
+            || children.stream().anyMatch(it -> it.end().isEmpty() || it.remains().hasUndos());
+    return new Remains(
+        false,
+        hasUndos,
+        !doubtful().isEmpty() || children.stream().anyMatch(it -> it.remains().isDoubtful()));
+  }
+
+  /// Called before a pivot and at the return. After either, no undo would ever take back a step of
+  /// an earlier run that this run has missed.
+  void requireNoneMissed() {
+    if (calls.context.lineage.past().isEmpty()) {
+      return;
+    }
+    Map<String, String> missed = unreached();
+    missed.keySet().removeIf(key -> calls.context.lineage.basis(key).isEmpty());
+    if (calls.replay.takes(Call.UNDO_OF_EARLIER_RUN, () -> !missed.isEmpty())) {
+      Undone _ = perform(earlierRun(missed));
+      settled.addAll(missed.keySet());
+    }
+  }
+
+  private Map<String, String> unreached() {
+    Map<String, String> left = calls.replay.unreached();
+    left.keySet().removeAll(settled);
+    return left;
   }
 
   /// Called for each step, when it is the last call. If new code has lost the undo that the step
@@ -71,18 +163,14 @@ final class Undos {
     RunContext context = calls.context;
     int place = calls.replay.made();
     steps.add(new Step(call, calls.replay.occurrences(call), place, options.undoneBy()));
-    if (options.undo().isPresent() && !context.tied.get(place)) {
-      context.tied.set(place);
-      context.run.tie(place);
-    } else if (options.undo().isEmpty()
-        && options.undoneBy().isEmpty()
-        && context.tied.get(place)) {
+    if (options.undo().isPresent()) {
+      context.tie(place);
+    } else if (options.undoneBy().isEmpty() && context.tied.get(place)) {
       add(
-          call.name(),
-          Optional.empty(),
+          call,
+          ServiceRules.NONE,
           isNeeded,
-          forOperator(call.name(), lost(call) + ", or undo the step by hand, and skip this undo")
-              .code);
+          advise(lost(call) + ", or undo the step by hand, and skip this undo"));
       if (place > calls.replay.lastPivot(pivots) && isNeeded.getAsBoolean()) {
         context.lostUndos.put(place, call);
       }
@@ -98,6 +186,11 @@ final class Undos {
   /// Passes a point of no return. It is a note in the journal, and no call. So a program can add it
   /// to code that open workflows have passed.
   void pivot(String name) {
+    if (calls.replay.lastPivot(pivots) < calls.replay.made()
+        || !calls.replay.hasPivot(name)
+        || calls.replay.isNext(Call.UNDO_OF_EARLIER_RUN)) {
+      requireNoneMissed();
+    }
     boolean isFirst = pivots.add(name) && !calls.replay.hasPivot(name);
     if (isFirst && calls.replay.hasEnding()) {
       pivots.remove(name);
@@ -111,6 +204,8 @@ final class Undos {
       calls.context.add(Entry.pivot(name, calls.replay.made(), calls.time.now()));
     }
     undos.clear();
+    earlier.clear();
+    passed = calls.replay.made();
     steps.clear();
     calls.context.lostUndos.clear();
     calls.isPastPivot = true;
@@ -119,21 +214,35 @@ final class Undos {
   /// Stores why the workflow ends, and runs the undos.
   End run(Phase phase, Failure why) {
     calls.isEnding = true;
-    List<String> unreached = calls.replay.unreached();
+    Map<String, String> unreached = unreached();
     Encoded stored = calls.stored(calls.call(Kind.THROW, phase.name()), () -> calls.failed(why));
     var detail =
         new StringBuilder(calls.context.converted(() -> calls.codecs.failure(stored)).message());
-    flow.parallel.cancelAll();
+    int pivot = lastPivot();
+    flow.parallel.cancelAll(pivot);
     Set<String> declared = undos.stream().map(Registered::name).collect(Collectors.toSet());
-    int pivot = calls.replay.lastPivot(pivots); // new code may have lost or moved it
-    undos.removeIf(undo -> undo.place <= pivot || !undo.isNeeded.getAsBoolean());
+    undos.removeIf(
+        undo -> undo.place <= pivot || !(undo.isQuestion || undo.isNeeded.getAsBoolean()));
     reportUnreached(unreached);
-    reportRefusals(phase, detail);
+    boolean hasAsked = reportRefusals(phase, detail);
+    Set<Integer> doubtful = doubtful();
     Map<String, Undone> byName = new HashMap<>();
     Map<Integer, Undone> byPlace = new HashMap<>();
     for (Registered undo : undos) {
-      Call call = calls.call(Kind.UNDO, undo.name);
-      Undone undone = Undone.of(calls.resultOf(call, () -> attempts(call, undo).make()));
+      Call call = new Call(Kind.UNDO, undo.name);
+      if (undo.isQuestion && !calls.replay.takes(call, undo.isNeeded)) {
+        continue;
+      }
+      if (!hasAsked && undo.place > 0 && !undo.isQuestion && !call.equals(Call.UNDO_OF_CHILDREN)) {
+        hasAsked = askAboutChildren(undo, pivot, detail);
+      }
+      Undone undone =
+          perform(
+              doubtful.contains(undo.place)
+                  ? forOperator(
+                      undo.name,
+                      "Its step stands from an earlier run, whose results differ from those of this run. So the undo could miss it, for example by another id. Take it back by hand, and skip this undo")
+                  : undo);
       byName.merge(undo.name, undone, Undone::and);
       byPlace.put(undo.place, undone);
       calls.context.lostUndos.remove(undo.place);
@@ -145,6 +254,42 @@ final class Undos {
     return End.without(phase, detail.toString());
   }
 
+  private Undone perform(Registered undo) {
+    Call call = calls.call(Kind.UNDO, undo.name);
+    return Undone.of(calls.resultOf(call, () -> attempts(call, undo).make()));
+  }
+
+  /// Stops before an undo that an ended child makes unsafe. {@return whether an operator has answered}
+  private boolean askAboutChildren(Registered undo, int pivot, StringBuilder detail) {
+    Optional<String> advice =
+        calls
+            .children
+            .protecting(undo.place)
+            .map(
+                it ->
+                    "Its child \"%s\" has passed a point of no return, so the earlier undos do not run. To keep their steps, abandon the workflow. To run them nevertheless, skip this undo"
+                        .formatted(PlainText.of(it.workflow)))
+            .or(
+                () ->
+                    calls.children.after(pivot).stream()
+                        .filter(it -> !hasAskedOfDoubt && it.place <= undo.place && it.remains().isDoubtful())
+                        .findFirst()
+                        .map(
+                            it ->
+                                "Its child \"%s\" had other results after a restart, so an undo could miss its effects. Take them back by hand, and skip this undo"
+                                    .formatted(PlainText.of(it.workflow))));
+    if (!calls.replay.takes(Call.UNDO_OF_CHILDREN, advice::isPresent)) {
+      return false;
+    }
+    Undone _ =
+        perform(
+            forOperator(
+                Call.UNDO_OF_CHILDREN.name(),
+                advice.orElse("Check its children, and skip this undo")));
+    detail.append("; the ").append(Call.UNDO_OF_CHILDREN).append(" was skipped");
+    hasAskedOfDoubt = true; return calls.children.protecting(undo.place).isPresent();
+  }
+
   private Attempts<Encoded> attempts(Call call, Registered undo) {
     Workflow.Step<Encoded> attempt =
         key -> {
@@ -153,7 +298,8 @@ final class Undos {
           return Encoded.NOTHING;
         };
     StepRules<Encoded> options =
-        StepRules.standard(undo.limit.filter(it -> !calls.context.holds(it)));
+        StepRules.standard(
+            undo.service.withLimit(undo.service.limit().filter(it -> !calls.context.holds(it))));
     return new Attempts<>(flow, call, options, attempt, it -> it);
   }
 
@@ -187,15 +333,11 @@ final class Undos {
 
   /// Only a run that reaches a step has its undo. So the steps of a replaced run need an operator.
   /// A workflow that it has started may have passed a pivot, so no undo runs before that is known.
-  private void reportUnreached(List<String> steps) {
+  private void reportUnreached(Map<String, String> steps) {
     if (!steps.isEmpty()) {
-      Registered report =
-          forOperator(
-              "earlier run",
-              "Before its restart or fork, it has made %s, which this run has not reached. Take back by hand what needs it, and skip this undo"
-                  .formatted(String.join(", ", steps)));
+      Registered report = earlierRun(steps);
       boolean comesFirst =
-          steps.stream().anyMatch(Kind.START::begins)
+          steps.values().stream().anyMatch(Kind.START::begins)
               && (calls.replay.isAtEnd()
                   || calls.replay.isNext(new Call(Kind.UNDO, report.name))
                   || calls.replay.isNext(Call.UNDO_OF_CHILDREN));
@@ -207,11 +349,20 @@ final class Undos {
     }
   }
 
-  /// A failed workflow without undos leaves nothing to decide.
-  private void reportRefusals(Phase phase, StringBuilder detail) {
+  private static Registered earlierRun(Map<String, String> steps) {
+    return forOperator(
+        Call.UNDO_OF_EARLIER_RUN.name(),
+        "Before its restart or fork, it has made %s, which this run has not reached. Take back by hand what needs it, and skip this undo"
+            .formatted(
+                steps.values().stream().distinct().sorted().collect(Collectors.joining(", "))));
+  }
+
+  /// {@return whether an open child has refused} A failed workflow without undos leaves nothing to
+  /// decide.
+  private boolean reportRefusals(Phase phase, StringBuilder detail) {
     List<String> children = calls.context.refusingChildren();
     if (children.isEmpty()) {
-      return;
+      return false;
     }
     String fact =
         "its child %s has passed a point of no return, and was not cancelled"
@@ -221,24 +372,24 @@ final class Undos {
                     .map(it -> "\"" + PlainText.of(it) + "\"")
                     .collect(Collectors.joining(", ")));
     detail.append("; ").append(fact);
-    if (phase == Phase.CANCELLED || !undos.isEmpty()) {
+    if (phase == Phase.CANCELLED || undos.stream().anyMatch(it -> !it.isQuestion)) {
       undos.addFirst(
           forOperator(
               Call.UNDO_OF_CHILDREN.name(),
               "Nothing is undone, because %s. To let the workflow go on, restart or fork it. To run its undos nevertheless, skip this undo"
                   .formatted(fact)));
     }
+    return true;
   }
 
   private static Registered forOperator(String name, String advice) {
-    return new Registered(
-        name,
-        0,
-        Optional.empty(),
-        () -> true,
-        _ -> {
-          throw new WorkflowFailedException(advice);
-        });
+    return new Registered(name, 0, ServiceRules.NONE, () -> true, advise(advice), false);
+  }
+
+  private static Workflow.Action advise(String advice) {
+    return _ -> {
+      throw new WorkflowFailedException(advice);
+    };
   }
 
   // --- calls inside an undo

@@ -61,12 +61,26 @@ final class Waits {
           new IllegalStateException(
               "It receives " + type.getName() + " after tryCloseInbox, and would wait for ever"));
     }
-    Encoded result = waitFor(call, until, _ -> context.inbox().peek(call.name()).isPresent());
+    Encoded result = waitFor(call, until, this::hasMessage);
     if (result.is(Encoded.TIMED_OUT)) {
       return Optional.empty();
     }
     Encoded message = context.inbox().take(call.name());
     return Optional.of(context.converted(() -> calls.codecs.read(ValueType.of(type), message)));
+  }
+
+  /// A message that SQL has sent after the timeout does not win because of a downtime.
+  private boolean hasMessage(Pending wait) {
+    String type = wait.toCall().name();
+    long end = wait.until().map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+    return context
+        .inbox()
+        .peek(type)
+        .filter(
+            it ->
+                !it.isFromSql()
+                    || context.inbox().placeOfMessage(type).orElseThrow().millis() <= end)
+        .isPresent();
   }
 
   /// The workflow's actor closes the inbox, because only it knows whether a message is on its way.
@@ -101,6 +115,10 @@ final class Waits {
     return Recipient.Parent.keyOfStart(calls.id, await, starts.getOrDefault(await.name(), 1));
   }
 
+  String keyOfNextStart(Call start) {
+    return Recipient.Parent.keyOfStart(calls.id, start, starts.getOrDefault(start.name(), 0) + 1);
+  }
+
   /// Whether the function has got the end of its last start of a workflow.
   boolean hasFinished(Call start) {
     return finished.contains(start.name());
@@ -113,9 +131,12 @@ final class Waits {
         number -> context.inbox().end(Recipient.Parent.keyOfStart(calls.id, call, number));
     Function<String, Optional<Encoded>> end =
         key -> context.inbox().end(key).or(() -> endOfStart.apply(Math.max(count, 1)));
-    Encoded _ = waitFor(call, Optional.empty(), key -> end.apply(key).isPresent());
+    Encoded _ = waitFor(call, Optional.empty(), it -> end.apply(it.key()).isPresent());
     if (count > 0) {
       finished(call);
+      calls.children.after(0).stream()
+          .filter(it -> it.workflow.equals(call.name()))
+          .forEach(Children.Child::seen);
     }
     // In a journal of format 2, a stored wait can have ended with the end of the first start.
     return calls.successful(
@@ -124,8 +145,7 @@ final class Waits {
 
   // --- all waits
 
-  /// @param hasArrived takes the key of the call
-  private Encoded waitFor(Call call, Optional<Instant> until, Predicate<String> hasArrived) {
+  private Encoded waitFor(Call call, Optional<Instant> until, Predicate<Pending> hasArrived) {
 
     return calls.resultOf(
         call,
@@ -138,15 +158,18 @@ final class Waits {
           }
           context
               .flush(); // brings the messages and the cancellation that came during the last step
+          if (call.kind() == Kind.RECEIVE && known.get().is(Encoded.TIMED_OUT)) {
+            boolean _ = SqlMessages.fetch(calls, pending);
+          }
           return outcome(pending, hasArrived).orElse(known.get());
         });
   }
 
-  private Optional<Encoded> outcome(Pending pending, Predicate<String> hasArrived) {
+  private Optional<Encoded> outcome(Pending pending, Predicate<Pending> hasArrived) {
     if (calls.isCancelDue()) {
       return Optional.of(Encoded.CANCELLED);
     }
-    if (hasArrived.test(pending.key())) {
+    if (hasArrived.test(pending)) {
       return Optional.of(Encoded.NOTHING);
     }
     return Optional.of(Encoded.TIMED_OUT).filter(_ -> pending.isDue(calls.time.now()));

@@ -4,6 +4,7 @@ import dev.talma.durable.OwnTransaction;
 import dev.talma.durable.ValueCodec;
 import dev.talma.jdbc.RecordTable;
 import dev.talma.jdbc.Standby;
+import dev.talma.workflow.internal.model.Misuse;
 import dev.talma.workflow.internal.type.Codecs;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -43,16 +44,12 @@ public final class SqlSteps {
             source,
             connection -> {
               // First, so that an attempt that runs at the same time waits here, and then fails.
-              write(
-                  connection,
-                  "insert into talma_step (id, done) values (?, current_timestamp)",
-                  key);
+              claim(connection, key);
               T result = code.run(connection);
               if (result == null) {
-                throw new IllegalArgumentException(
-                    "The code has returned null. Return a value, such as Done.DONE");
+                throw new Misuse("The code has returned null. Return a value, such as Done.DONE");
               }
-              String json = Codecs.checked(result.getClass().getName(), codec.write(result)).json();
+              String json = jsonOf(result, codec);
               write(connection, "update talma_step set result = ? where id = ?", json, key);
               return result;
             });
@@ -62,11 +59,47 @@ public final class SqlSteps {
     return committed;
   }
 
-  /// {@return the result of a committed attempt; empty if there is none}
+  private static <T> String jsonOf(T result, ValueCodec<T> codec) {
+    try {
+      return Codecs.checked(result.getClass().getName(), codec.write(result)).json();
+    } catch (IllegalArgumentException unstorable) {
+      throw new Misuse("The result of the code cannot be stored. " + unstorable.getMessage());
+    }
+  }
+
+  private static void claim(Connection connection, String key) throws SQLException {
+    write(connection, "insert into talma_step (id, done) values (?, current_timestamp)", key);
+  }
+
+  /// {@return the result of a committed attempt; empty if there is none} A select does not see an
+  /// attempt whose commit is on its way. An insert of the same key waits for it.
+  ///
+  /// @throws Exception also if the outcome of an attempt is still unknown
   public static <T> Optional<T> find(
       OwnTransaction.Manager manager, DataSource source, String key, ValueCodec<T> codec)
       throws Exception {
-    return read(manager, source, key).result.map(codec::read);
+    Optional<String> result = read(manager, source, key).result;
+    if (result.isPresent()) {
+      return result.map(codec::read);
+    }
+    try {
+      return OwnTransaction.run(
+          manager,
+          source,
+          connection -> {
+            claim(connection, key);
+            throw new KeyIsFreeException();
+          });
+    } catch (KeyIsFreeException _) {
+      return Optional.empty();
+    } catch (SQLException taken) {
+      return Optional.of(codec.read(read(manager, source, key).result.orElseThrow(() -> taken)));
+    }
+  }
+
+  /// Rolls back the insert of [#find].
+  private static final class KeyIsFreeException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
   }
 
   /// The commit of a visible result may have missed the standby, so this waits for it.

@@ -37,7 +37,8 @@ public record Definition<I, R>(
     Optional<Duration> deadline,
     Duration retention,
     Duration stopTimeout,
-    StepInterceptor interceptor) {
+    StepInterceptor interceptor,
+    Optional<Workflow.Wrapper<? super I>> wrapper) {
 
   public String name() {
     return actors.name();

@@ -95,11 +95,11 @@ public record WorkflowRef<I, R>(
     return codecs.write(ValueType.of(declared), Codecs.boxed(declared).cast(message));
   }
 
-  /// {@return the refusal}
+  /// {@return the answer to a start}
   ///
   /// @param id see [Command.Start#id()]
-  public Optional<String> tryStart(I input, Optional<String> id) {
-    return ask(new Command.Start(encodedInput(input), id), "its start").refusal();
+  public Command.Answer tryStart(I input, Optional<String> id, Optional<Command.Caller> caller) {
+    return ask(new Command.Start(encodedInput(input), id, caller), "its start");
   }
 
   public Encoded encodedInput(I input) {

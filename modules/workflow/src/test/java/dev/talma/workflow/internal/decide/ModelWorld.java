@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 /// Stands for all around one [WorkflowMachine]: its store, its runners, a queue and a limit. An actor
 /// starts only for a reason that a real system would have.
 final class ModelWorld implements Rules.Values {
-  private static final Command.Deliver MAIL = new Command.Deliver("1", "Mail", Encoded.NOTHING);
+  private static final Command.Deliver MAIL =
+      new Command.Deliver("1", "Mail", Encoded.NOTHING, Optional.empty());
 
   final List<Call> script;
   final Set<String> backlog = new TreeSet<>();
@@ -119,7 +120,10 @@ final class ModelWorld implements Rules.Values {
   void run() {
     while (stored.state.phase() == Phase.NOT_STARTED) {
       send(
-          new Event.MayBegin(new Command.Start(Encoded.NOTHING, Optional.empty()), "id", Map.of()));
+          new Event.MayBegin(
+              new Command.Start(Encoded.NOTHING, Optional.empty(), Optional.empty()),
+              "id",
+              Map.of()));
     }
     for (int move = 0; stored.state.isOpen(); move++) {
       assertTrue(move < 2_000, () -> "It does not end: " + stored.state);

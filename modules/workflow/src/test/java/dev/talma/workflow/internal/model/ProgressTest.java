@@ -28,6 +28,7 @@ class ProgressTest {
       List.of(new Recipient.Parent(new ActorId("batch", "1"), "key"));
   private static final Frontier FRONTIER = Frontier.implied(4, false);
   private static final Extras EXTRAS = Extras.NONE.withChild(Optional.of("trip:1"));
+  private static final Ties TIES = Ties.NONE.withHolders(Map.of("id", "batch:1"));
   private static final Progress FULL =
       new Progress(
           "order",
@@ -41,7 +42,9 @@ class ProgressTest {
           Optional.of(FRONTIER),
           Optional.of(EXTRAS),
           Optional.empty(),
-          Optional.of("Cg=="));
+          Optional.of("Cg=="),
+          Optional.of(TIES),
+          Optional.empty());
 
   @Test
   void eachChangeKeepsOtherComponents() {
@@ -53,6 +56,7 @@ class ProgressTest {
             it -> it.with(new Restarts(2, 4)),
             it -> it.with(PARENTS),
             it -> it.with(EXTRAS),
+            it -> it.with(TIES),
             it -> it.withTiedUndos(List.of(1, 3)),
             it -> it.with(FRONTIER));
     Progress changed = RUNNING;
@@ -64,7 +68,7 @@ class ProgressTest {
   }
 
   @Test
-  void endKeepsOnlyOutcomeCancellationAndRecipients() {
+  void endKeepsOnlyWhatCallersAndRerunsNeed() {
     End end =
         new End(
             new WorkflowStatus(Phase.DONE, "", Optional.empty()), Optional.of(Encoded.plain(7)));
@@ -82,6 +86,8 @@ class ProgressTest {
             Optional.empty(),
             Optional.empty(),
             Optional.of(Instant.EPOCH),
+            FULL.tied(),
+            Optional.of(TIES),
             Optional.empty()),
         ended);
     assertEquals(end, ended.end());

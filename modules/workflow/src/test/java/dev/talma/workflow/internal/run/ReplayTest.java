@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.workflow.internal.run.Replay;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -134,14 +135,16 @@ class ReplayTest {
     var lineage =
         new Lineage(
             Map.of(Call.key("order", PAY, 1), "replaced"),
-            Optional.of(new Lineage.Past("order", 2, Set.of(), effects, Set.of())),
+            Optional.of(
+                new Lineage.Past(
+                    "order", 2, Set.of(), effects, Set.of(), Map.of(), Map.of(), Map.of())),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Map.of());
     Replay replay = new Replay("order", lineage, List.of(), Optional.empty());
-    assertEquals(List.of("parcel", "payment"), replay.unreached());
+    assertEquals(List.of("parcel", "payment"), replay.unreached().values().stream().sorted().toList());
     assertEquals("replaced", keyOfNext(replay, PAY));
-    assertEquals(List.of("parcel"), replay.unreached());
+    assertEquals(List.of("parcel"), replay.unreached().values().stream().sorted().toList());
   }
 }

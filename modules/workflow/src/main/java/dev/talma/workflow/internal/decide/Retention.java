@@ -1,0 +1,106 @@
+package dev.talma.workflow.internal.decide;
+
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.Ties;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/// Decides when an ended workflow is deleted. Its [holders][Ties#holders()] delay that: a reminder
+/// keeps the sweep of the store away, also that of an older node.
+record Retention(WorkflowState state) {
+  private static final Duration ASK_AGAIN = Duration.ofHours(1);
+
+  private boolean isHeld() {
+    return !state.progress().ties().holders().isEmpty();
+  }
+
+  /// Called at the end of the workflow.
+  void begin() {
+    if (state.rules.isNewStore()) {
+      state.emit(new Action.MarkEnded(state.now()));
+    }
+    if (!state.rules.isNewStore() || isHeld()) {
+      remind();
+    }
+  }
+
+  private void remind() {
+    state.remind(Reminder.EXPIRE, state.now().plus(Durations.bounded(state.rules.retention())));
+  }
+
+  /// Replaces the ties by some with further holders.
+  void hold(Ties ties) {
+    state.change(it -> it.with(ties));
+    if (isHeld() && !state.isOpen() && state.reminder(Reminder.EXPIRE).isEmpty()) {
+      remind();
+    }
+  }
+
+  /// Called when a workflow asks for the end. It has stored its start then.
+  void watchedBy(Recipient recipient) {
+    if (isHeld() && recipient instanceof Recipient.Parent parent) {
+      state.change(
+          it ->
+              it.with(
+                  it.ties()
+                      .releasedBy(
+                          (id, _) -> Recipient.Parent.startedBy(id, parent.key()).isPresent())));
+      if (!isHeld() && state.progress().ended().isPresent()) {
+        state.cancel(Reminder.EXPIRE);
+      }
+    }
+  }
+
+  /// Deletes a workflow that the sweep of the store would delete, so that no answer depends on when
+  /// that sweep runs. An older node that ends a workflow again leaves the earlier time in the
+  /// state, and sets the reminder.
+  void expireIfDue() {
+    Progress progress = state.progress();
+    if (progress.phase().isEnded()
+        && progress.recipients().isEmpty()
+        && state.reminder(Reminder.EXPIRE).isEmpty()
+        && progress
+            .ended()
+            .filter(it -> Duration.between(it, state.now()).compareTo(state.rules.retention()) >= 0)
+            .isPresent()) {
+      state.delete();
+    }
+  }
+
+  /// Called for the reminder.
+  void expire() {
+    if (!state.progress().recipients().isEmpty()) {
+      state.remind(Reminder.EXPIRE, state.now().plus(Duration.ofDays(1)));
+    } else if (isHeld()) {
+      state.remind(Reminder.EXPIRE, state.now().plus(ASK_AGAIN));
+      state.emit(
+          new Action.AskWorkflows(
+              List.copyOf(state.progress().ties().holders().values()), Optional.empty()));
+    } else {
+      state.delete();
+    }
+  }
+
+  /// A holder that has failed can still be restarted.
+  void holdersAnswered(Map<String, Command.Standing> answers) {
+    state.change(
+        it ->
+            it.with(
+                it.ties()
+                    .releasedBy(
+                        (_, holder) ->
+                            Optional.ofNullable(answers.get(holder))
+                                .filter(its -> its.is(Phase.NOT_STARTED) || its.is(Phase.DONE))
+                                .isPresent())));
+    if (!isHeld()) {
+      state.cancel(Reminder.EXPIRE);
+      state.delete();
+    }
+  }
+}

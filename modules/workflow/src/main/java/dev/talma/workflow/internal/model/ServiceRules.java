@@ -1,0 +1,18 @@
+package dev.talma.workflow.internal.model;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// What the other service asks of the attempts of a step and of its tied undo. See `StepOptions`.
+public record ServiceRules(
+    Optional<LimitUse> limit,
+    Optional<Duration> keyLife,
+    Function<? super Exception, Optional<Duration>> retryAfter) {
+  public static final ServiceRules NONE =
+      new ServiceRules(Optional.empty(), Optional.empty(), _ -> Optional.empty());
+
+  public ServiceRules withLimit(Optional<LimitUse> value) {
+    return new ServiceRules(value, keyLife, retryAfter);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.TalmaException;
+import dev.talma.durable.SqlCall;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredMessage;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.ValueType;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Fetches the messages that SQL has committed for a workflow, before a wait for them times out.
+/// After a downtime, the overdue reminder is faster than they are. Each also comes on its usual way,
+/// and is then ignored for its id.
+///
+/// *Threading*: the runner.
+final class SqlMessages {
+  private static final int MOST = 1_000;
+
+  private SqlMessages() {}
+
+  /// {@return whether the inbox may have changed} Does nothing at a second call for one wait.
+  static boolean fetch(Calls calls, Pending wait) {
+    RunContext context = calls.context;
+    if (context.fetchedFor.equals(wait.key())
+        || calls.self.type().actors().sqlCalls().stream()
+            .noneMatch(it -> it.kind() == SqlCall.Kind.DELIVER)) {
+      return false;
+    }
+    context.fetchedFor = wait.key();
+    context.outsideTransaction(
+        () -> {
+          for (StoredMessage each : context.converted(() -> waiting(calls.self))) {
+            context.converted(() -> readable(calls.self, each)).ifPresent(it -> deliver(calls, it));
+          }
+          context.exchange(new Report.Stepped(Optional.empty()));
+        });
+    return true;
+  }
+
+  /// A message moves from the inbox of the store to the outbox of its receiver, and then to the
+  /// journal. Reading in this order misses none.
+  private static List<StoredMessage> waiting(WorkflowRef<?, ?> self) {
+    Store store = self.system().settings().store().orElseThrow();
+    if (store.format() < 4) {
+      return List.of();
+    }
+    List<StoredMessage> newer = store.inbox().messages(self.id(), MOST);
+    List<StoredMessage> older =
+        store.messages(self.id(), Optional.of(self.id()), 0, Long.MAX_VALUE, MOST);
+    return Stream.concat(older.stream(), newer.stream()).toList();
+  }
+
+  /// {@return empty for a message that its usual way will park}
+  private static Optional<Command.Deliver> readable(WorkflowRef<?, ?> self, StoredMessage stored) {
+    try {
+      if (self.codecs().storage().translator(self.type().name()).readMessage(stored.message())
+          instanceof Command.Deliver deliver) {
+        return self.type()
+            .messageClass(deliver.messageClass())
+            .map(it -> self.codecs().read(ValueType.of(it), deliver.message()))
+            .map(_ -> deliver);
+      }
+      return Optional.empty();
+    } catch (UnreadableStateException | IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static void deliver(Calls calls, Command.Deliver message) {
+    try {
+      Command.Answer _ = calls.self.ask(new Command.Fetched(message), "a message from SQL");
+    } catch (TalmaException _) {
+      throw calls.context.stop(); // the next run fetches it again
+    }
+  }
+}

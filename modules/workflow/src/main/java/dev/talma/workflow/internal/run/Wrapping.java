@@ -1,0 +1,57 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Done;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.internal.model.Misuse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Runs code of one workflow inside the wrapper of its type. What the code throws goes around the
+/// wrapper, which could otherwise swallow or change it.
+///
+/// @param <I> the type of the input
+record Wrapping<I>(Optional<Workflow.Wrapper<? super I>> wrapper, I input) {
+  static final Wrapping<Done> NONE = new Wrapping<>(Optional.empty(), Done.DONE);
+
+  interface Code<T> {
+    T run() throws Throwable;
+  }
+
+  <T> T around(RunContext context, Code<T> code) throws Throwable {
+    if (wrapper.isEmpty()) {
+      return code.run();
+    }
+    Thread thread = Thread.currentThread();
+    List<Code<T>> outcome = new ArrayList<>(1);
+    try {
+      wrapper
+          .get()
+          .around(
+              input,
+              () -> {
+                if (Thread.currentThread() == thread && outcome.isEmpty()) {
+                  outcome.add(outcomeOf(code));
+                }
+              });
+    } catch (Exception failure) {
+      throw context.fault(failure);
+    }
+    if (outcome.isEmpty()) {
+      throw context.fault(
+          new Misuse("The wrapper of its type must run the code, on the calling thread"));
+    }
+    return outcome.getFirst().run();
+  }
+
+  private static <T> Code<T> outcomeOf(Code<T> code) {
+    try {
+      T result = code.run();
+      return () -> result;
+    } catch (Throwable thrown) {
+      return () -> {
+        throw thrown;
+      };
+    }
+  }
+}
