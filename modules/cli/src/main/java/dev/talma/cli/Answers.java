@@ -11,7 +11,7 @@ final class Answers {
       names = "--undone",
       paramLabel = "STEP",
       description =
-          "The effect of this step was taken back, so it gets a new key. A name or a key.")
+          "The effect of this step was taken back, so it gets a new key. A name or a key. The id or class of a message drops it.")
   private Set<String> undone = new HashSet<>();
 
   @Option(

@@ -150,7 +150,8 @@ final class WorkflowsCommand {
         throw CommandFailure.failed(
             "The workflow " + workflow + " has passed its point of no return, and goes on");
       }
-      if (before.timeline().getLast().outcome().equals("stuck")) {
+      if (before.timeline().getLast().outcome().equals("stuck")
+          && before.timeline().stream().anyMatch(event -> event.kind().equals("throw"))) {
         throw CommandFailure.failed(
             "The workflow %s runs its undos already, and is stuck at the undo \"%s\". Repair its cause, or call skip-undo"
                 .formatted(workflow, before.timeline().getLast().name()));
@@ -224,7 +225,9 @@ final class WorkflowsCommand {
     }
   }
 
-  @Command(description = "Lets the running program run a workflow again from its input.")
+  @Command(
+      description =
+          "Lets the running program run a workflow again from its input. Try retry and fork first.")
   int restart(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -266,7 +269,7 @@ final class WorkflowsCommand {
   int all(
       @Parameters(
               paramLabel = "ACTION",
-              description = "retry, restart, fork, cancel, abandon or skip-undo.")
+              description = "retry, fork, restart, cancel, abandon or skip-undo.")
           String action,
       @Parameters(paramLabel = "TYPE") String type,
       @Mixin Matches matches,
@@ -299,8 +302,25 @@ final class WorkflowsCommand {
                   .map(rows -> changes(remedy, answers, rows, store));
       long count = batches.get().mapToLong(List::size).sum();
       String forecast = "Workflows of the type %s to %s: %d.".formatted(type, action, count);
+      Fields counts = new Fields().and("matches", count);
+      if (action.equals("restart") || action.equals("fork")) {
+        long cancelled =
+            matches
+                .pages(store, Optional.of(type), "", Requests.BATCH)
+                .flatMap(List::stream)
+                .filter(
+                    row ->
+                        row.label().equals(Optional.of("CANCELLED")) && remedy.includes(store, row))
+                .count();
+        if (cancelled > 0) {
+          counts = counts.and("cancelled", cancelled);
+          forecast +=
+              " Cancelled among them: %d. These would run again; --phase leaves them out."
+                  .formatted(cancelled);
+        }
+      }
       if (isPreview) {
-        output.result(new Fields().and("matches", count), List.of(forecast));
+        output.result(counts, List.of(forecast));
         return 0;
       }
       output.remark(forecast);

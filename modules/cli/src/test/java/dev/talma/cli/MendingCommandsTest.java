@@ -208,6 +208,7 @@ class MendingCommandsTest {
     }
     run("workflows all cancel order --name c").prints("Done: 1.");
     await(Phase.CANCELLED, "c");
+    run("workflows all restart order --name * --dry-run").prints("Cancelled among them: 1.");
     run("workflows all abandon order --name d").prints("Done: 1.");
     run("workflows all retry order --phase stuck --json").prints("{\"done\":2,\"notDone\":0}");
     run("workflows all restart order --phase abandoned --name d").prints("Done: 1.");

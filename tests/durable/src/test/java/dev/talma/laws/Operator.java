@@ -204,7 +204,9 @@ final class Operator {
 
   private void help(String workflow) {
     String detail = detailOf(workflow);
-    if (detail.contains("\"earlier run\"") || detail.contains("point of no return")) {
+    if (detail.contains("\"earlier run\"")
+        || detail.contains("point of no return")
+        || detail.contains("by hand, and skip")) {
       skip(workflow, detail);
       return;
     }

@@ -68,7 +68,7 @@ class ChildrenTest extends Office {
   }
 
   @Test
-  void childThatShipsAfterTheCancellationLeavesTheDecisionToAnOperator() {
+  void childThatShipsDuringTheCancellationMakesItTooLate() {
     start(
         (input, flow) -> {
           if (input.equals("in")) {
@@ -83,9 +83,7 @@ class ChildrenTest extends Office {
     job().cancel();
     await(Phase.WAITING, "the cancellation of \"job:child\"");
     gate.open();
-    await(Phase.STUCK, "\"job:child\" has passed a point of no return");
-    assertEquals(Cancellation.TOO_LATE, job().cancel(Duration.ZERO));
-    job().restart();
+    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
     job("child").deliver("1", new Note("delivered"));
     assertEquals("delivered", job().result(LONG));
     assertEquals(List.of("ship"), effects);
@@ -114,13 +112,13 @@ class ChildrenTest extends Office {
   }
 
   @Test
-  void undosOfParentFollowThoseOfItsChildAndEndedChildRefusesNothing() {
+  void undosOfParentFollowThoseOfItsChildAndEndedChildProtectsNoLaterUndo() {
     start(
         (input, flow) ->
             switch (input) {
               case "in" -> {
-                charge(flow);
                 flow.child(type, "mail", "mail");
+                charge(flow);
                 flow.receive(Approved.class);
                 yield flow.child(type, "child", "room").get();
               }

@@ -9,7 +9,7 @@ import { changeOne } from "./mend.js";
  *   standing: string[], isPreview: boolean }} Rerun
  */
 
-const QUESTION = /^open question (\S+): (.*)$/gm;
+const QUESTION = /^open question (.+?): (.*)$/gm;
 
 /**
  * Asks the operator about each step whose effect Talma cannot know.
@@ -23,7 +23,7 @@ async function preview(act, change) {
     const [question] = [...reason.matchAll(QUESTION)];
     if (question === undefined) return reason;
     const [, key, facts] = question;
-    const answer = prompt(`Talma cannot know this: ${facts}. Look up its key ${key} at the other service.\n\nType "undone" if its effect is gone, or "standing" if it stands:`);
+    const answer = prompt(`Talma cannot know this: ${facts}. Look up ${key} at the other service.\n\nType "undone" if its effect is gone, or "standing" if it stands:`);
     if (answer === null) return null;
     const word = answer.trim().toLowerCase();
     if (word === "undone" || word === "standing") change[word].push(key);

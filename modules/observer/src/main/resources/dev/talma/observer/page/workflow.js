@@ -24,13 +24,21 @@ const UNFINISHED = ["open", "failing", "stuck"];
 const FORKABLE = ["step", "ask", "async", "start", "sleep", "receive", "await"];
 
 /** @type {Record<string, string>} */
-const KINDS = { async: "parallel step", join: "wait for", late: "too late to cancel" };
+const KINDS = {
+  async: "parallel step",
+  join: "wait for",
+  late: "too late to cancel",
+  dropped: "dropped message",
+  "child-pivot": "child has passed a pivot",
+  "child-undos": "child leaves effects",
+  "child-doubt": "child had other results",
+};
 
 /** @type {Record<string, { title: string, effect: string, question?: string }>} */
 export const ACTIONS = {
   retry: { title: "Retry now", effect: "Each failed step makes its next attempt now." },
-  restart: { title: "Restart", effect: "The journal is cleared, and all steps run again." },
   fork: { title: "Fork", effect: "A new workflow keeps the earlier steps, and goes on in the place of its origin.", question: "Fork from which step?" },
+  restart: { title: "Restart", effect: "The journal is cleared, and all steps run again. A retry or a fork is safer." },
   "skip-undo": { title: "Skip undo", effect: "This one undo is given up, and the others run.", question: "Skip which undo?" },
   cancel: { title: "Cancel workflow", effect: "The undos run, unless the code differs from the journal." },
   abandon: { title: "Abandon", effect: "A workflow ends at once, without its undos." },

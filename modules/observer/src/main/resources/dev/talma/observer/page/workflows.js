@@ -171,7 +171,9 @@ async function mendAll(act, action) {
   ].filter(Boolean).join(" ");
   if (step === null || suffix === null) return;
   const remedy = { action, step, suffix };
-  if (confirm(`${what}? ${await extent(act, fields, remedy)} ${effect}`)) await changeAll(act, what, batches(act, fields, remedy));
+  const revives = phase === "" && (action === "restart" || action === "fork");
+  const cancelled = revives ? ` Of the cancelled ones, which would run again: ${await extent(act, { ...fields, phase: "CANCELLED" }, remedy)}` : "";
+  if (confirm(`${what}? ${await extent(act, fields, remedy)}${cancelled} ${effect}`)) await changeAll(act, what, batches(act, fields, remedy));
 }
 
 /**

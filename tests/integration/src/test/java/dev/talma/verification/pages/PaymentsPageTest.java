@@ -11,7 +11,9 @@ import dev.talma.testkit.Simulation;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.TestWorkflows;
 import dev.talma.testkit.Trial;
+import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Limit;
+import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
@@ -21,32 +23,49 @@ import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The recipe for payments.
 class PaymentsPageTest {
   enum State {
+    NEW,
     PENDING,
     PAID,
     DECLINED,
-    CANCELLED
+    CANCELLED,
+    REFUNDED
   }
 
   interface Provider {
-    void charge(String key, String payment, String order, long cents) throws IOException;
+    String create(String key, String order, long cents) throws IOException;
+
+    void confirm(String key, String payment) throws IOException;
 
     State state(String payment) throws IOException;
 
-    void cancel(String key, String payment) throws IOException;
+    void cancel(String payment) throws IOException;
+
+    void refund(String key, String payment) throws IOException;
+  }
+
+  static final class BusyException extends IOException {
+    private static final long serialVersionUID = 1L;
+    final Duration pause = Duration.ofMinutes(10);
   }
 
   record Changed() {}
 
   static final Limit PROVIDER =
       Limit.of("provider").withMaxRunning(10).withRate(50, Duration.ofSeconds(1));
+
+  static final StepOptions<Object> CALL =
+      StepOptions.limit(PROVIDER)
+          .withRetryAfter(
+              e -> e instanceof BusyException busy ? Optional.of(busy.pause) : Optional.empty());
 
   static WorkflowType<Long, String> payments(Provider provider) {
     return WorkflowType.of(
@@ -56,88 +75,56 @@ class PaymentsPageTest {
   }
 
   static String pay(Provider provider, long cents, Workflow flow) {
-    String payment = flow.step("id", String.class, key -> key, StepOptions.undoneBy("charge"));
+    String payment =
+        flow.step(
+            "create",
+            String.class,
+            key -> provider.create(key, flow.name(), cents),
+            CALL.withKeyLife(Duration.ofHours(24))
+                .<String>withUndo(
+                    (key, created) -> {
+                      if (created.isPresent()) {
+                        takeBack(provider, key + "-" + flow.attempt().number(), created.get());
+                      }
+                    }));
     flow.run(
-        "charge",
-        key -> provider.charge(key, payment, flow.name(), cents),
-        StepOptions.limit(PROVIDER).withUndo((key, _) -> provider.cancel(key, payment)));
+        "confirm",
+        key -> {
+          if (provider.state(payment) == State.NEW) {
+            provider.confirm(key + "-" + flow.attempt().number(), payment);
+          }
+        },
+        CALL.withUndoneBy("create"));
 
-    Instant end = flow.now().plus(Duration.ofDays(1));
-    State state = State.PENDING;
-    while (state == State.PENDING && flow.now().isBefore(end)) {
-      flow.receive(Changed.class, Duration.ofHours(1)); // the webhook, or an hour without one
-      state =
-          flow.step(
-              "look up",
-              State.class,
-              _ -> provider.state(payment),
-              StepOptions.<State>neverUndone().withLimit(PROVIDER));
+    Instant end = flow.now().plus(Duration.ofDays(7));
+    while (true) {
+      State state =
+          flow.step("look up", State.class, _ -> provider.state(payment), CALL.withUndoneBy());
+      if (state == State.PAID) {
+        return payment;
+      }
+      if (state != State.PENDING || flow.now().isAfter(end)) {
+        throw new WorkflowFailedException("the payment is " + state); // runs the undo
+      }
+      flow.receive(Changed.class, Duration.ofHours(6)); // the webhook, or a time without one
     }
-    if (state != State.PAID) {
-      throw new WorkflowFailedException("the payment is " + state); // runs the undo
+  }
+
+  static void takeBack(Provider provider, String key, String payment) throws IOException {
+    switch (provider.state(payment)) {
+      case NEW, PENDING, DECLINED -> provider.cancel(payment);
+      case PAID -> provider.refund(key, payment);
+      case CANCELLED, REFUNDED -> {}
     }
-    return payment;
   }
 
   static void onWebhook(WorkflowHandle<Long, String> order, String eventId) {
     try {
       order.deliver(eventId, new Changed());
-    } catch (IllegalStateException e) {
-      if (!order.status().phase().isEnded()) {
+    } catch (NotDeliveredException e) {
+      if (e.reason() != NotDeliveredException.Reason.TOO_LATE) {
         throw e;
       }
-    }
-  }
-
-  /// A provider that honours keys, and remembers a cancellation that precedes its charge.
-  static final class FakeProvider implements Provider {
-    private record Charge(String payment, long cents) {}
-
-    private final Map<String, Charge> charges = new HashMap<>();
-    private final Map<String, State> states = new HashMap<>();
-    private State outcome;
-    private int answersToLose;
-
-    FakeProvider(State outcome) {
-      this.outcome = outcome;
-    }
-
-    @Override
-    public synchronized void charge(String key, String payment, String order, long cents)
-        throws IOException {
-      charges.putIfAbsent(key, new Charge(payment, cents));
-      states.putIfAbsent(payment, outcome);
-      if (answersToLose > 0) {
-        answersToLose--;
-        throw new IOException("no answer");
-      }
-    }
-
-    @Override
-    public synchronized State state(String payment) {
-      return states.getOrDefault(payment, State.PENDING);
-    }
-
-    @Override
-    public synchronized void cancel(String key, String payment) {
-      states.put(payment, State.CANCELLED);
-    }
-
-    synchronized void loseAnswers(int count) {
-      answersToLose = count;
-    }
-
-    /// Lets the pending payments, and all later ones, succeed.
-    synchronized void accept() {
-      outcome = State.PAID;
-      states.replaceAll((_, state) -> state == State.PENDING ? State.PAID : state);
-    }
-
-    synchronized long total() {
-      return charges.values().stream()
-          .filter(charge -> states.get(charge.payment()) == State.PAID)
-          .mapToLong(Charge::cents)
-          .sum();
     }
   }
 
@@ -148,7 +135,8 @@ class PaymentsPageTest {
   }
 
   void payUnderFaults(Trial trial) {
-    var fake = new FakeProvider(trial.random().nextBoolean() ? State.PAID : State.DECLINED);
+    var fake =
+        new FakeProvider(trial.clock(), trial.random().nextBoolean() ? State.PAID : State.DECLINED);
     var payments = payments(trial.service(Provider.class, fake));
     trial.start(new MemoryStore(), payments.actors(), PROVIDER.actors());
 
@@ -162,14 +150,15 @@ class PaymentsPageTest {
     assertEquals(phase == Phase.DONE ? 8_000 : 0, fake.total());
   }
 
-  private final FakeProvider provider = new FakeProvider(State.PENDING);
+  private final VirtualTime time = new VirtualTime();
+  private final FakeProvider provider = new FakeProvider(time::now, State.PENDING);
   private final WorkflowType<Long, String> payments = payments(provider);
 
   private TestSystem system() {
     return TestSystem.create(
         "shop",
         test ->
-            test.withVirtualTime()
+            test.withTime(time)
                 .withSystem(
                     s ->
                         s.withStore(new MemoryStore())
@@ -202,29 +191,88 @@ class PaymentsPageTest {
     }
   }
 
-  @Test
-  void lostAnswersAndALostWebhookChargeOnce() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void storedErrorOfConfirmChargesOnce(boolean hasEffect) {
     try (var system = system()) {
       provider.accept();
-      provider.loseAnswers(2);
+      provider.failOnce("confirm", hasEffect);
       assertEquals(State.PAID, provider.state(TestWorkflows.finish(system, start(system))));
       assertEquals(8_000, provider.total());
     }
   }
 
   @Test
-  void chargeWithoutAnyAnswerWaitsForHelpAndKeepsItsKey() {
+  void storedErrorOfCreateChargesNothingUntilCancelAndRestart() {
     try (var system = system()) {
       provider.accept();
-      provider.loseAnswers(5);
+      provider.failOnce("create", true);
       var order = start(system);
       system.advanceThrough(Duration.ofMinutes(1));
       assertEquals(Phase.STUCK, order.status().phase());
-      assertEquals(8_000, provider.total());
-      order.retry();
-      system.await("the payment waits", () -> order.status().phase() == Phase.WAITING);
+      assertEquals(0, provider.total());
+      order.cancel();
+      system.await("it is cancelled", () -> order.status().phase() == Phase.CANCELLED);
+      order.restart();
       assertEquals(State.PAID, provider.state(TestWorkflows.finish(system, order)));
       assertEquals(8_000, provider.total());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void storedErrorOfRefundRefundsOnce(boolean hasEffect) {
+    try (var system = system()) {
+      var order = start(system);
+      TestWorkflows.settle(system, order);
+      provider.accept();
+      provider.failOnce("refund", hasEffect);
+      order.cancel();
+      assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, order));
+      assertEquals(0, provider.total());
+    }
+  }
+
+  @Test
+  void restartAfterTheKeyIsForgottenCreatesNoSecondPayment() {
+    try (var system = system()) {
+      var order = start(system);
+      TestWorkflows.settle(system, order);
+      system.advance(Duration.ofDays(2));
+      TestWorkflows.settle(system, order);
+      provider.accept();
+      order.restart();
+      system.await("it waits for help", () -> order.status().phase() == Phase.STUCK);
+      assertEquals(8_000, provider.total());
+      order.cancel();
+      system.await("it is cancelled", () -> order.status().phase() == Phase.CANCELLED);
+      assertEquals(0, provider.total());
+    }
+  }
+
+  @Test
+  void cancelledSubscriptionKeepsThePaidMonths() {
+    var subscriptions =
+        WorkflowType.of(
+            "subscription",
+            Long.class,
+            String.class,
+            (cents, flow) -> {
+              for (int month = 1; month <= 12; month++) {
+                flow.child(payments, flow.name() + "-" + month, cents).get();
+                flow.sleep("month " + month, Duration.ofDays(30));
+              }
+              return "over";
+            });
+    try (var system = system()) {
+      provider.accept();
+      var subscription = subscriptions.on(system, "17").start(900L);
+      system.await("one month is paid", () -> subscription.status().detail().contains("month 1"));
+      system.advance(Duration.ofDays(30));
+      system.await("two months are paid", () -> subscription.status().detail().contains("month 2"));
+      subscription.cancel();
+      system.await("it is cancelled", () -> subscription.status().phase() == Phase.CANCELLED);
+      assertEquals(1_800, provider.total());
     }
   }
 
@@ -235,6 +283,7 @@ class PaymentsPageTest {
       assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, order));
       provider.accept();
       assertEquals(0, provider.total());
+
       order.restart();
       assertNotEquals(State.CANCELLED, provider.state(TestWorkflows.finish(system, order)));
       assertEquals(8_000, provider.total());

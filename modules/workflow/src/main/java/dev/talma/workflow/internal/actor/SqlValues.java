@@ -6,11 +6,15 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /// Checks the values of the starts and messages that come from SQL. SQL uses the messages that all
 /// releases know, and puts a space before the JSON of their value.
-record SqlValues<I>(WorkflowRef<I, ?> self) {
+///
+/// @param sent when the messages were sent that have waited for this actor, by their ids
+record SqlValues<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
   static boolean isFromSql(Command message) {
     return switch (message) {
       case Command.Launch(Encoded input, _) -> input.isFromSql();
@@ -37,7 +41,10 @@ record SqlValues<I>(WorkflowRef<I, ?> self) {
                         "The workflow %s receives no %s. Name the class in withMessages"
                             .formatted(self, PlainText.of(deliver.messageClass()))));
     return new Command.Deliver(
-        deliver.id(), deliver.messageClass(), complete(ValueType.of(declared), deliver.message()));
+        deliver.id(),
+        deliver.messageClass(),
+        complete(ValueType.of(declared), deliver.message()),
+        Optional.ofNullable(sent.get(deliver.id())).or(deliver::sent));
   }
 
   /// The journal needs the omitted fields. The space stays, because a fork may get the message.

@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.actor;
 import dev.talma.ActorRef;
 import dev.talma.AskException;
 import dev.talma.Context;
+import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
@@ -13,6 +14,7 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.Action;
 import dev.talma.workflow.internal.decide.Conditions;
 import dev.talma.workflow.internal.decide.Event;
+import dev.talma.workflow.internal.decide.Reminder;
 import dev.talma.workflow.internal.decide.WorkflowMachine;
 import dev.talma.workflow.internal.limit.LimitClient;
 import dev.talma.workflow.internal.model.Call;
@@ -21,6 +23,7 @@ import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.run.SqlMessages;
 import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.Outcomes;
@@ -52,6 +55,7 @@ public final class WorkflowActor {
   private final WorkflowCompanion companion;
   private final StoredWorkflow stored;
   private final Runners runners;
+  private final SqlValues<?> sqlValues;
   private final WorkflowMachine machine;
   private final List<ReplyTo<End>> askers = new ArrayList<>(1);
 
@@ -65,6 +69,9 @@ public final class WorkflowActor {
     this.stored = new StoredWorkflow(ctx, self);
     this.runners = new Runners(ctx, self, companion, events::add);
     this.machine = stored.machine();
+    boolean isOverdue =
+        ctx.reminder(Reminder.WAKE.key()).filter(it -> it.due().isBefore(ctx.now())).isPresent();
+    this.sqlValues = new SqlValues<>(self, isOverdue ? SqlMessages.times(self) : Map.of());
   }
 
   /// {@return the handler of a workflow's actor}
@@ -99,6 +106,7 @@ public final class WorkflowActor {
       case Command.TakeReport() -> {}
       case Command.RunEnded(long number) -> runners.ended(number).ifPresent(this::decide);
       case Command.NeedsPermit question -> decide(runners.asked(question));
+      case Command.Fetched fetched -> fetched(fetched);
       case Command _ when SqlValues.isFromSql(message) -> fromSql(message);
       default -> decide(eventOf(message));
     }
@@ -116,7 +124,7 @@ public final class WorkflowActor {
   private void fromSql(Command message) {
     Command checked;
     try {
-      checked = new SqlValues<>(self).checked(message);
+      checked = sqlValues.checked(message);
     } catch (UnreadableStateException | IllegalArgumentException unreadable) {
       BehaviourContext.of(ctx).reject(unreadable, true);
       return;
@@ -134,6 +142,25 @@ public final class WorkflowActor {
                         run(action);
                       }
                     }));
+  }
+
+  /// A refused message also comes on its usual way, and is parked then.
+  private void fetched(Command.Fetched request) {
+    Command checked;
+    try {
+      checked = sqlValues.checked(request.message());
+    } catch (UnreadableStateException | IllegalArgumentException _) {
+      ctx.reply(request, Done.DONE);
+      return;
+    }
+    decide(
+        new Event.Received(checked),
+        action -> {
+          if (!(action instanceof Action.Reply<?> || action instanceof Action.Forward)) {
+            run(action);
+          }
+        });
+    ctx.reply(request, Done.DONE);
   }
 
   private static Optional<String> refusalIn(Action action) {

@@ -45,6 +45,7 @@ record Arrivals(WorkflowState state, FunctionScheduler function) {
   private Instant timeOf(Command.Deliver deliver) {
     return deliver
         .sent()
+        .filter(state.now()::isAfter)
         .or(
             () ->
                 state

@@ -159,7 +159,7 @@ public final class WorkflowMachine {
       case Command.Expire() -> reminded(Reminder.EXPIRE, retention::expire);
       // runs
       case Command.Admit admit -> admit(admit);
-      case Command.Fetched fetched -> state.reply(fetched, arrivals.deliver(fetched.message()));
+
       case Command.FreeThread() -> function.freeThread();
       case Command.StoreValue value -> {
         arrivals.store(value);
@@ -176,6 +176,7 @@ public final class WorkflowMachine {
           Command.Rerun _,
           Command.Forked _,
           Command.NeedsPermit _,
+          Command.Fetched _,
           Command.TakeReport _,
           Command.RunEnded _ ->
           throw new IllegalArgumentException(message + " has an event of its own");

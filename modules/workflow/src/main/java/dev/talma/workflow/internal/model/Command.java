@@ -213,7 +213,7 @@ public sealed interface Command {
       implements Command, Request<Command, Done> {}
 
   /// The run has found a message from SQL that is still on its way.
-  record Fetched(Deliver message) implements Command, Request<Command, Answer> {}
+  record Fetched(Deliver message) implements Command, Request<Command, Done> {}
 
   /// The present run may have a report.
   @KnownAs("Look")

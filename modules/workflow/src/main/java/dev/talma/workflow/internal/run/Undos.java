@@ -44,7 +44,7 @@ final class Undos {
   /// The place of the last pivot that this execution has passed.
   private int passed;
 
-private boolean hasAskedOfDoubt;
+  private boolean hasAskedOfDoubt;
 
   /// The bases that earlier runs have left for the registered undos, by their places.
   private final Map<Integer, Basis> earlier = new HashMap<>();
@@ -272,7 +272,11 @@ private boolean hasAskedOfDoubt;
             .or(
                 () ->
                     calls.children.after(pivot).stream()
-                        .filter(it -> !hasAskedOfDoubt && it.place <= undo.place && it.remains().isDoubtful())
+                        .filter(
+                            it ->
+                                !hasAskedOfDoubt
+                                    && it.place <= undo.place
+                                    && it.remains().isDoubtful())
                         .findFirst()
                         .map(
                             it ->
@@ -287,7 +291,8 @@ private boolean hasAskedOfDoubt;
                 Call.UNDO_OF_CHILDREN.name(),
                 advice.orElse("Check its children, and skip this undo")));
     detail.append("; the ").append(Call.UNDO_OF_CHILDREN).append(" was skipped");
-    hasAskedOfDoubt = true; return calls.children.protecting(undo.place).isPresent();
+    hasAskedOfDoubt = true;
+    return calls.children.protecting(undo.place).isPresent();
   }
 
   private Attempts<Encoded> attempts(Call call, Registered undo) {

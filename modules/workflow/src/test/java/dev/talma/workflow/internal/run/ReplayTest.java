@@ -1,6 +1,5 @@
 package dev.talma.workflow.internal.run;
 
-import dev.talma.workflow.internal.run.Replay;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -143,7 +142,8 @@ class ReplayTest {
             Optional.empty(),
             Map.of());
     Replay replay = new Replay("order", lineage, List.of(), Optional.empty());
-    assertEquals(List.of("parcel", "payment"), replay.unreached().values().stream().sorted().toList());
+    assertEquals(
+        List.of("parcel", "payment"), replay.unreached().values().stream().sorted().toList());
     assertEquals("replaced", keyOfNext(replay, PAY));
     assertEquals(List.of("parcel"), replay.unreached().values().stream().sorted().toList());
   }
