@@ -126,7 +126,11 @@ class BankTest {
         faulty -> {
           site =
               new Site(
-                  trial, settings -> faulty.apply(settings.withStore(stores.get())), types, engine);
+                  trial,
+                  settings -> faulty.apply(settings.withStore(stores.get())),
+                  types,
+                  engine,
+                  3);
           return site;
         });
     try (Store reader = stores.get()) {

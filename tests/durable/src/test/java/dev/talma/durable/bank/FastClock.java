@@ -7,7 +7,7 @@ import java.time.Instant;
 
 /// A clock that runs five times as fast as that of the machine. So a test with real threads and
 /// sockets can keep the default timeouts, retries and searches.
-final class FastClock implements TimeSource {
+public final class FastClock implements TimeSource {
   private static final int SPEED = 5;
 
   private final long origin = System.nanoTime();

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The systems that run the bank, alone or as a cluster. Each system opens the store anew.
-final class Site implements Trial.Nodes {
+public final class Site implements Trial.Nodes {
   private final Trial trial;
   private final UnaryOperator<SystemSettings> settings;
   private final ActorType<?>[] types;
@@ -26,16 +26,20 @@ final class Site implements Trial.Nodes {
   private volatile ActorSystem alone;
 
   /// @param engine keeps the view of a cluster; empty for one system
-  Site(
+  /// @param size the number of nodes in a cluster
+  public Site(
       Trial trial,
       UnaryOperator<SystemSettings> settings,
       ActorType<?>[] types,
-      Optional<Nodes.Engine> engine) {
+      Optional<Nodes.Engine> engine,
+      int size) {
     this.trial = trial;
     this.settings = settings;
     this.types = types;
     cluster =
-        engine.map(it -> assertDoesNotThrow(() -> new Nodes(it, this::node)).start(3)).orElse(null);
+        engine
+            .map(it -> assertDoesNotThrow(() -> new Nodes(it, this::node)).start(size))
+            .orElse(null);
     if (cluster == null) {
       add();
     }

@@ -326,7 +326,7 @@ final class Keys {
       if (each.key == Key.NEW) {
         keys.put(effect.firstKey(), each.nextKey());
         effects.remove(effect.key());
-      } else if (effect.mayStand() && (!hasUndone || needsUndo)) {
+      } else if (effect.mayStand() && (!hasUndone || needsUndo || mayBeMended(effect))) {
         effects.put(effect.key(), effect.words());
       }
       if (effects.containsKey(effect.key()) && effect.outcome() == Outcome.SUCCEEDED) {
@@ -396,5 +396,12 @@ final class Keys {
       }
     }
     return uses;
+  }
+
+  /// Whether a step is a child without a result, which an operator may have restarted since.
+  private boolean mayBeMended(Effect effect) {
+    return effect.outcome() == Outcome.UNKNOWN
+        && effect.place() < fork.journal().size()
+        && fork.journal().get(effect.place()).value().equals(Encoded.CHILD);
   }
 }

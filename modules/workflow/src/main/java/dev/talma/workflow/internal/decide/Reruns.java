@@ -16,6 +16,7 @@ import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Ties;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -97,15 +98,17 @@ record Reruns(
                         .map(it -> "Talma cannot know whether it is still needed by " + it))
             .map(why -> refused(request, why));
     if (request.isPreview()) {
-      answer(
-          message,
-          Optional.of(
-              preview(
-                  refusal,
-                  Stream.concat(
-                          plan.keys.preview().stream(),
-                          questions.stream().map(it -> "open question " + it))
-                      .toList())));
+      List<String> lines = new ArrayList<>(plan.keys.preview());
+      questions.forEach(it -> lines.add("open question " + it));
+      parents.forEach(
+          (parent, standing) -> {
+            if (standing.is(Phase.FAILED)) {
+              lines.add(
+                  "Its parent %s has failed, and uses the new run only if you restart it, too"
+                      .formatted(PlainText.of(parent)));
+            }
+          });
+      answer(message, Optional.of(preview(refusal, lines)));
     } else if (refusal.isPresent()) {
       answer(message, refusal);
     } else if (name.isEmpty()) {
