@@ -74,6 +74,11 @@ abstract class Office {
     return Stream.of(Setup.values()).limit(Integer.getInteger("talma.rounds", 1) > 1 ? 4 : 2);
   }
 
+  /// For tests of decisions that no cluster changes. A soak has all setups.
+  static Stream<Setup> oneSetup() {
+    return setups().limit(Integer.getInteger("talma.rounds", 1) > 1 ? 4 : 1);
+  }
+
   @BeforeEach
   void chooseStore() throws SQLException {
     switch (setup) {

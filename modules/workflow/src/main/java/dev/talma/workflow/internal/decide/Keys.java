@@ -359,6 +359,10 @@ final class Keys {
     Set<String> changes = new HashSet<>(names(Kind.CHANGED));
     changes.addAll(earlier.changes());
     bases.keySet().retainAll(effects.keySet());
+    Set<String> children = new HashSet<>(earlier.children());
+    fork.journal().stream()
+        .filter(it -> it.isStart() && it.value().equals(Encoded.CHILD))
+        .forEach(it -> children.add(it.call().name()));
     var past =
         new Lineage.Past(
             earlier.name(),
@@ -368,7 +372,8 @@ final class Keys {
             succeeded,
             bases,
             firstUses(earlier, progress),
-            refusals);
+            refusals,
+            children);
     return new Lineage(
         keys, Optional.of(past), lineage.origin(), Optional.empty(), Optional.empty(), Map.of());
   }

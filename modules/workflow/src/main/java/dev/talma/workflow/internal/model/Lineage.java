@@ -68,6 +68,7 @@ public record Lineage(
   /// @param undos the basis of those steps among them that have an undo, by their keys
   /// @param firstUses when each key that stays was first used
   /// @param refusals the failures that an operator has let stand, by the keys of their steps
+  /// @param children the workflows that earlier runs have started as children
   public record Past(
       String name,
       long calls,
@@ -76,15 +77,18 @@ public record Lineage(
       Set<String> succeeded,
       Map<String, Basis> undos,
       Map<String, Instant> firstUses,
-      Map<String, Encoded> refusals) {
+      Map<String, Encoded> refusals,
+      Set<String> children) {
     public static Past none(String name) {
-      return new Past(name, 0, Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of());
+      return new Past(
+          name, 0, Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of(), Set.of());
     }
 
     public Past {
       undos = Map.copyOf(undos);
       firstUses = Map.copyOf(firstUses);
       refusals = Map.copyOf(refusals);
+      children = Set.copyOf(children);
       succeeded = Set.copyOf(succeeded);
       effects = Map.copyOf(effects);
       changes = Set.copyOf(changes);

@@ -4,6 +4,8 @@ import dev.talma.AskException;
 import dev.talma.TalmaException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Command.Standing;
 import dev.talma.workflow.internal.model.Encoded;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The children of one execution of the function. The parent asks them at three moments:
 ///
@@ -97,6 +101,18 @@ final class Children {
     return all.getLast();
   }
 
+  /// {@return the children of earlier runs that this run has not reached} A pivot protects them.
+  private Stream<Child> missed() {
+    Set<String> reached = all.stream().map(it -> it.workflow).collect(Collectors.toSet());
+    return context.lineage.past().filter(_ -> !calls.isPastPivot).stream()
+        .flatMap(it -> it.children().stream())
+        .filter(it -> !reached.contains(it))
+        .sorted()
+        .map(
+            it ->
+                new Child(it, Recipient.Parent.keyOfStart(calls.id, new Call(Kind.START, it), 1)));
+  }
+
   List<Child> after(int place) {
     return all.stream().filter(it -> it.place > place).toList();
   }
@@ -115,7 +131,7 @@ final class Children {
         all.stream()
             .filter(it -> it.remains().hasPivot() && hasUndoUpTo.test(it.reach))
             .findFirst();
-    List<Child> open = all.stream().filter(Child::isOpen).toList();
+    List<Child> open = Stream.concat(all.stream().filter(Child::isOpen), missed()).toList();
     if (ended.isPresent()) {
       refuses(ended.get().workflow);
     } else if (!open.isEmpty() && !context.isDry() && context.askedChildrenAt != cancellations) {
@@ -136,7 +152,8 @@ final class Children {
     while (!left.isEmpty()) {
       String next = left.remove();
       Standing standing = ask(next, false).orElse(ENDED);
-      if (standing.isPastPivot() || (standing.hasPivot() && hasUndoUpTo.test(child.reach))) {
+      if ((standing.isPastPivot() && (standing.isOpen() || child.isAwaited))
+          || (standing.hasPivot() && hasUndoUpTo.test(child.reach))) {
         return Optional.of(next);
       }
       standing.children().stream().filter(seen::add).forEach(left::add);
@@ -172,9 +189,9 @@ final class Children {
   ///
   /// @param pivot the children up to this place go on
   void awaitEnds(int pivot) {
+    List<Child> missed = missed().toList();
     for (Child child :
-        after(pivot).stream()
-            .filter(Child::isOpen)
+        Stream.concat(after(pivot).stream().filter(Child::isOpen), missed.stream())
             .sorted(Comparator.comparing(it -> it.end().isPresent()))
             .toList()) {
       context.flush();
@@ -183,6 +200,11 @@ final class Children {
         if (standing.map(it -> it.isOpen() && !it.isPastPivot()).orElse(true)) {
           throw context.stopWith(
               new Report.AwaitsChild(pauseFor(child, standing), Optional.empty()));
+        }
+        if (missed.contains(child)
+            && child.remains().hasPivot()
+            && !context.refusingChildren().contains(child.workflow)) {
+          refuses(child.workflow);
         }
       }
     }

@@ -223,8 +223,22 @@ final class Undos {
     Set<String> declared = undos.stream().map(Registered::name).collect(Collectors.toSet());
     undos.removeIf(
         undo -> undo.place <= pivot || !(undo.isQuestion || undo.isNeeded.getAsBoolean()));
-    reportUnreached(unreached);
+    boolean hasMissedStart = unreached.values().stream().anyMatch(Kind.START::begins);
+    // An operator may abandon the workflow at the pivot of a child, so a second payment comes
+    // first.
+    boolean isUrgent =
+        !unreached.isEmpty()
+            && !hasMissedStart
+            && calls.replay.takes(
+                Call.UNDO_OF_EARLIER_RUN,
+                () ->
+                    calls.children.protecting(0).isPresent()
+                        || !calls.context.refusingChildren().isEmpty());
+    reportUnreached(isUrgent ? Map.of() : unreached);
     boolean hasAsked = reportRefusals(phase, detail);
+    if (isUrgent) {
+      undos.addFirst(earlierRun(unreached));
+    }
     Set<Integer> doubtful = doubtful();
     Map<String, Undone> byName = new HashMap<>();
     Map<Integer, Undone> byPlace = new HashMap<>();

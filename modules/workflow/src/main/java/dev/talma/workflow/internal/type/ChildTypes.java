@@ -44,7 +44,10 @@ public final class ChildTypes {
   /// Looks for open workflows of an undeclared type that have a parent of a type. Waits for the
   /// store.
   public static void search(ActorSystem system, StoreAdmin store, String parent) {
-    Pattern recipient = Pattern.compile("\"type\": ?\"" + Pattern.quote(parent) + "\"");
+    // The parent is a recipient, or is among the ties.
+    Pattern recipient =
+        Pattern.compile(
+            "\"type\": ?\"%1$s\"|\"parents\": ?\\{[^}]*\"%1$s:".formatted(Pattern.quote(parent)));
     for (StoreAdmin.Group group : store.groups(1)) {
       if (group.label().filter(OPEN::contains).isPresent()
           && !isDeclared(system, group.type())

@@ -1,0 +1,268 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.testkit.Gate;
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.Promise;
+import dev.talma.workflow.StepFailedException;
+import dev.talma.workflow.StepInterceptor;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// A child behaves as a step of its parent.
+@ParameterizedClass
+@MethodSource("oneSetup")
+@Tag("WF-31")
+class ChildAsStepTest extends Office {
+  private final Gate gate = Gate.closed("step", PATIENCE);
+  private volatile Workflow.Body<String, String> child = (_, flow) -> charge(flow);
+  private final WorkflowType<String, String> payments =
+      WorkflowType.of(
+              "payment", String.class, String.class, (input, flow) -> child.run(input, flow))
+          .withMessages(Note.class)
+          .withRetention(Duration.ofHours(1));
+
+  @BeforeEach
+  void declareChild() {
+    otherTypes.add(payments.actors());
+  }
+
+  @AfterEach
+  void openGate() {
+    gate.open();
+  }
+
+  private String charge(Workflow flow) {
+    return flow.step(
+        "charge",
+        String.class,
+        _ -> effect("charge"),
+        StepOptions.undo((_, _) -> effect("own undo")));
+  }
+
+  private void refund(String payment) {
+    effect("refund " + payment);
+  }
+
+  private WorkflowHandle<String, String> payment() {
+    return payments.on(system(), "1-payment");
+  }
+
+  private Promise<String> pay(Workflow flow) {
+    return flow.child(payments, "1-payment", "card");
+  }
+
+  private static String failAtNote(Workflow flow) {
+    throw new WorkflowFailedException(flow.receive(Note.class).text());
+  }
+
+  @Test
+  void childThatEndsDuringTheCancellationGivesItsResult() {
+    child =
+        (_, flow) -> {
+          flow.run("charge", _ -> gate.pass());
+          return "17";
+        };
+    start(
+        (_, flow) -> {
+          String paid = pay(flow).get();
+          flow.undo("refund", _ -> refund(paid));
+          return step(flow, "ship");
+        });
+    gate.awaitArrival();
+    job().cancel();
+    await(Phase.WAITING, "the cancellation of");
+    gate.open();
+    await(Phase.CANCELLED, "ship");
+    assertEquals(List.of("refund 17"), effects);
+  }
+
+  @Test
+  void tiedUndoGetsTheResultThatTheFunctionHasNot() {
+    start(
+        (_, flow) -> {
+          var payment =
+              flow.child(
+                  payments,
+                  flow.name() + "-payment",
+                  "card",
+                  StepOptions.<String>undo((_, paid) -> paid.ifPresent(this::refund)));
+          return flow.receive(Note.class) + payment.get();
+        });
+    await(payment(), Phase.DONE, "");
+    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
+    assertEquals(List.of("charge", "refund charge"), effects);
+    assertContains("keeps its result", assertThrows(IllegalStateException.class, job()::restart));
+  }
+
+  @Test
+  void parentIsStuckAtAChildThatNothingUndoes() {
+    start(
+        (_, flow) -> {
+          pay(flow);
+          return failAtNote(flow);
+        });
+    await(payment(), Phase.DONE, "");
+    job().cancel();
+    await(Phase.STUCK, "has not got its result");
+    job().skipUndo("payment:1-payment");
+    await(Phase.CANCELLED, "skipped");
+    assertEquals(List.of("charge"), effects);
+  }
+
+  @Test
+  void pivotOfTheParentProtectsAnEarlierChild() {
+    child = (_, flow) -> charge(flow) + flow.receive(Note.class).text();
+    start(
+            (_, flow) -> {
+              pay(flow);
+              flow.pivot("shipped");
+              return failAtNote(flow);
+            })
+        .deliver("1", new Note("no mailbox"));
+    await(Phase.FAILED, "no mailbox");
+    payment().deliver("1", new Note("d"));
+    assertEquals("charged", payment().result(LONG));
+  }
+
+  @Test
+  void pivotOfAnEndedChildProtectsOnlyEarlierUndos() {
+    child =
+        (_, flow) -> {
+          flow.pivot("shipped");
+          return "parcel";
+        };
+    start(
+        (_, flow) -> {
+          charge(flow);
+          pay(flow).get();
+          flow.undo("later", _ -> effect("later"));
+          return failAtNote(flow);
+        });
+    await(Phase.WAITING, "Note");
+    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
+    job().deliver("1", new Note("no mailbox"));
+    await(Phase.STUCK, "point of no return");
+    assertEquals(List.of("charge", "later"), effects);
+  }
+
+  @Test
+  void childOutlivesItsRetentionUntilItsStartIsStored() {
+    type =
+        type.withInterceptor(
+            new StepInterceptor() {
+              @Override
+              public <T> T around(Workflow flow, String step, String key, Callable<T> attempt)
+                  throws Exception {
+                T result = attempt.call();
+                gate.pass();
+                return result;
+              }
+            });
+    start((_, flow) -> pay(flow).get());
+    await(payment(), Phase.DONE, "");
+    crash();
+    gate.open();
+    time.advance(Duration.ofDays(2));
+    assertEquals("charge", job().result(LONG));
+    assertEquals(List.of("charge"), effects);
+    await(payment(), Phase.NOT_STARTED, "");
+  }
+
+  @Test
+  void restartGetsTheEndOfADeletedChild() {
+    start((_, flow) -> pay(flow).get() + flow.receive(Note.class).text());
+    await(Phase.WAITING, "Note");
+    time.advance(Duration.ofDays(2));
+    await(payment(), Phase.NOT_STARTED, "");
+    for (int i = 0; i < 2; i++) {
+      advanceUntil(
+          "it restarts",
+          () -> Intervention.restart(new ActorId("job", "1"), "test").carryOut(system()));
+      await(Phase.WAITING, "Note");
+    }
+    job().deliver("1", new Note("d"));
+    assertEquals("charged", job().result(LONG));
+    assertEquals(List.of("charge"), effects);
+  }
+
+  @Test
+  void restartOfAChildAsksAboutAParentThatHasGoneOn() {
+    child =
+        (_, _) -> {
+          throw new WorkflowFailedException("declined");
+        };
+    start(
+        (_, flow) -> {
+          try {
+            return pay(flow).get();
+          } catch (StepFailedException _) {
+            return "invoice";
+          }
+        });
+    assertEquals("invoice", job().result(LONG));
+    child = (_, flow) -> charge(flow);
+    assertContains("job:1", assertThrows(IllegalStateException.class, payment()::restart));
+    payment().restart(Set.of(), Set.of("job:1"));
+    assertEquals("charge", payment().result(LONG));
+  }
+
+  @Test
+  void failedChildIsRestartedBeforeItsParent() {
+    child =
+        (_, _) -> {
+          throw new WorkflowFailedException("declined");
+        };
+    start((_, flow) -> pay(flow).get());
+    await(Phase.FAILED, "declined");
+    child = (_, flow) -> charge(flow);
+    payment().restart();
+    job().restart();
+    assertEquals("charge", job().result(LONG));
+  }
+
+  @Test
+  void removedTypeOfAnOpenChildIsAProblem() {
+    child = (_, flow) -> failAtNote(flow);
+    start((_, flow) -> pay(flow).get());
+    await(payment(), Phase.WAITING, "Note");
+    await(Phase.WAITING, "payment");
+    assertFalse(system().problems().now().toString().contains("unknown_child_type"));
+    otherTypes.clear();
+    crashAndRestart();
+    advanceUntil(
+        "it is reported",
+        () -> system().problems().now().toString().contains("unknown_child_type"));
+  }
+
+  @Test
+  void startOfTheOwnNameUndoesNothing() {
+    start(
+        (_, flow) -> {
+          charge(flow);
+          flow.start(type, flow.name(), "next month");
+          return "over";
+        });
+    await(Phase.STUCK, "its own name");
+    assertEquals(List.of("charge"), effects);
+  }
+}
