@@ -216,10 +216,11 @@ class ChildAsStepTest extends Office {
           try {
             return pay(flow).get();
           } catch (StepFailedException _) {
-            return "invoice";
+            flow.pivot("shipped on invoice");
+            throw new WorkflowFailedException("no mailbox");
           }
         });
-    assertEquals("invoice", job().result(LONG));
+    await(Phase.FAILED, "no mailbox");
     child = (_, flow) -> charge(flow);
     assertContains("job:1", assertThrows(IllegalStateException.class, payment()::restart));
     payment().restart(Set.of(), Set.of("job:1"));
@@ -227,7 +228,7 @@ class ChildAsStepTest extends Office {
   }
 
   @Test
-  void failedChildIsRestartedBeforeItsParent() {
+  void failedChildAndItsNewEndStayForTheRestartOfItsParent() {
     child =
         (_, _) -> {
           throw new WorkflowFailedException("declined");
@@ -235,7 +236,10 @@ class ChildAsStepTest extends Office {
     start((_, flow) -> pay(flow).get());
     await(Phase.FAILED, "declined");
     child = (_, flow) -> charge(flow);
+    time.advance(Duration.ofDays(2));
     payment().restart();
+    await(payment(), Phase.DONE, "");
+    time.advance(Duration.ofDays(2));
     job().restart();
     assertEquals("charge", job().result(LONG));
   }
@@ -264,5 +268,42 @@ class ChildAsStepTest extends Office {
         });
     await(Phase.STUCK, "its own name");
     assertEquals(List.of("charge"), effects);
+  }
+
+  @Test
+  void pivotOfAGrandchildHoldsAfterTheChildHasReturned() {
+    child =
+        (_, flow) -> {
+          flow.child(type, "parcel 1", "ship");
+          return "sent off";
+        };
+    start(
+        (input, flow) -> {
+          if (input.equals("ship")) {
+            flow.pivot("handed over");
+          } else {
+            charge(flow);
+            pay(flow).get();
+          }
+          return failAtNote(flow);
+        });
+    await(job("parcel 1"), Phase.WAITING, "Note");
+    await(Phase.WAITING, "Note");
+    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
+    job().deliver("1", new Note("no mailbox"));
+    await(Phase.STUCK, "point of no return");
+    assertEquals(List.of("charge"), effects);
+  }
+
+  @Test
+  void restartOfAFailedParentRemembersThePaymentOfItsChild() {
+    start(
+        (_, flow) -> {
+          throw new WorkflowFailedException(pay(flow).get());
+        });
+    await(Phase.FAILED, "charge");
+    code = (_, flow) -> step(flow, "invoice");
+    job().restart();
+    await(Phase.STUCK, "payment:1-payment");
   }
 }

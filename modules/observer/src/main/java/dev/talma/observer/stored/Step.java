@@ -38,7 +38,8 @@ public record Step(
           "!dropped",
           "!child-pivot",
           "!child-undos",
-          "!child-doubt");
+          "!child-doubt",
+          "!child-running");
 
   /// The tag of an entry has the kind, the type of the value or a mark, the name, the times, and
   /// perhaps the next step.

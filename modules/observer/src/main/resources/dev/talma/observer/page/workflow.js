@@ -31,6 +31,7 @@ const KINDS = {
   dropped: "dropped message",
   "child-pivot": "child has passed a pivot",
   "child-undos": "child leaves effects",
+  "child-running": "child leaves open children",
   "child-doubt": "child had other results",
 };
 

@@ -242,11 +242,8 @@ class PaymentsPageTest {
       TestWorkflows.settle(system, order);
       provider.accept();
       order.restart();
-      system.await("it waits for help", () -> order.status().phase() == Phase.STUCK);
+      assertEquals("pi_0", TestWorkflows.finish(system, order));
       assertEquals(8_000, provider.total());
-      order.cancel();
-      system.await("it is cancelled", () -> order.status().phase() == Phase.CANCELLED);
-      assertEquals(0, provider.total());
     }
   }
 

@@ -33,10 +33,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -244,9 +246,14 @@ public final class WorkflowActor {
 
   private Map<String, Command.Standing> ask(List<String> workflows) {
     Map<String, Command.Standing> answers = new HashMap<>();
-    for (String each : workflows) {
+    Set<String> seen = new HashSet<>(workflows);
+    seen.add(self.id().toString());
+    for (Deque<String> left = new ArrayDeque<>(workflows); !left.isEmpty(); ) {
+      String each = left.remove();
       try {
-        answers.put(each, self.actorOf(each).ask(new Command.ShowPivot(Optional.empty())));
+        Command.Standing answer = self.actorOf(each).ask(new Command.ShowPivot(Optional.empty()));
+        answers.put(each, answer);
+        answer.parents().stream().filter(seen::add).forEach(left::add);
       } catch (AskException | IllegalStateException | IllegalArgumentException failure) {
         LOG.debug("The workflow {} has not answered {}", PlainText.of(each), self, failure);
       }

@@ -138,7 +138,7 @@ public sealed interface Action {
   /// Reserves the name of a fork. The answer is an [Event.ForkReserved].
   record ReserveFork(String fork, Command request) implements Action {}
 
-  /// Asks other workflows how they stand. The answer is an [Event.Answered].
+  /// Asks other workflows and their ancestors how they stand. The answer is an [Event.Answered].
   ///
   /// @param rerun the request that waits for the answer; empty if the deletion does
   record AskWorkflows(List<String> workflows, Optional<Event.MayBegin> rerun) implements Action {}

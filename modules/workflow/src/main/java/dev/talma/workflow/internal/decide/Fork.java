@@ -33,6 +33,14 @@ record Fork(List<Entry> journal) {
     return last(journal.size(), entry -> entry.value().is(Encoded.PIVOT));
   }
 
+  Set<String> names(Kind kind) {
+    return journal.stream()
+        .map(Entry::call)
+        .filter(it -> it.kind() == kind)
+        .map(Call::name)
+        .collect(Collectors.toSet());
+  }
+
   boolean hasEnding() {
     return ending() < journal.size();
   }

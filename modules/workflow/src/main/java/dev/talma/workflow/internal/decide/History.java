@@ -143,6 +143,15 @@ public final class History {
     return isPastPivot() || hasChildPivot;
   }
 
+  /// {@return the workflows that the function has started since its last pivot}
+  Set<String> startsAfterPivot() {
+    return entries().reversed().stream()
+        .takeWhile(it -> !it.value().is(Encoded.PIVOT))
+        .filter(Entry::isStart)
+        .map(it -> it.call().name())
+        .collect(Collectors.toSet());
+  }
+
   /// {@return the names of the undos that have run, or were skipped}
   Set<String> undos() {
     return entries().stream()

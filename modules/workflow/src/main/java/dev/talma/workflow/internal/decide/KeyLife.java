@@ -30,21 +30,25 @@ public record KeyLife(Duration life, Duration timeout) {
   }
 
   /// {@return the call that waits for help; empty if it may make an attempt} The retry of an
-  /// operator who has been told allows one attempt.
-  public Optional<Pending> stop(Pending call, Instant firstUse, Instant now) {
+  /// operator who has been told allows one attempt, unless an earlier run has had a result.
+  public Optional<Pending> stop(Pending call, Instant firstUse, boolean hasSucceeded, Instant now) {
     Duration margin = Collections.min(List.of(timeout, life.dividedBy(10)));
     if (hasStopped(call)) {
-      return Optional.of(call).filter(Pending::waitsForHelp);
+      return Optional.of(call.with(Optional.empty()))
+          .filter(_ -> hasSucceeded || call.waitsForHelp());
     }
     if (now.isBefore(firstUse.plus(life).minus(margin))) {
       return Optional.empty();
     }
     String advice =
-        "Its key %s is from %s, and lives for %s. Another attempt could have a second effect. Retry only if the first has had none%s"
+        "Its key %s is from %s, and lives for %s. Another attempt could have a second effect. %s%s"
             .formatted(
                 call.key(),
                 firstUse,
                 life,
+                hasSucceeded
+                    ? "An earlier run has had the first. Cancel or abandon the workflow, or restart it with this step as undone"
+                    : "Retry only if the first has had none",
                 call.failure().map(it -> ". It has failed with " + it).orElse(""));
     return Optional.of(
         call.failed(Failure.of(new ExpiredException(advice)), call.attempts(), Optional.empty()));

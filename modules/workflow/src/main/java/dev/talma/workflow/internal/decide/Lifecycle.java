@@ -46,6 +46,7 @@ final class Lifecycle {
   // --- the start
 
   Command.Answer start(Command.Start start, Event.MayBegin event) {
+    new Retention(state).makeWayFor(start);
     if (state.phase() == Phase.NOT_STARTED
         && start.caller().filter(Command.Caller::isRepeat).isPresent()) {
       return new Command.Answer(

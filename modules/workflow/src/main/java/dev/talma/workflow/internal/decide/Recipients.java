@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Decides when other actors hear of a workflow's end, and asks its children for theirs.
@@ -101,7 +102,9 @@ final class Recipients {
         state.history.hasPivot(),
         state.history.hasEnding(),
         Optional.of(state.progress().end()).filter(_ -> !state.isOpen()),
-        state.history.undos());
+        state.history.undos(),
+        state.phase() == Phase.FAILED ? state.history.startsAfterPivot() : Set.of(),
+        List.copyOf(state.progress().ties().parents().values()));
   }
 
   /// Asks a workflow that this one has started for its end. It may be deleted before it is awaited.

@@ -17,7 +17,6 @@ import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Ties;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +85,7 @@ record Reruns(
     List<String> questions =
         parents().stream()
             .filter(it -> !state.isOpen() && !request.standing().contains(it))
-            .flatMap(it -> question(it, Optional.ofNullable(parents.get(it))).stream())
+            .flatMap(it -> new Ancestors(parents).question(firstName(), it).stream())
             .toList();
     Optional<String> refusal =
         plan.keys
@@ -100,14 +99,7 @@ record Reruns(
     if (request.isPreview()) {
       List<String> lines = new ArrayList<>(plan.keys.preview());
       questions.forEach(it -> lines.add("open question " + it));
-      parents.forEach(
-          (parent, standing) -> {
-            if (standing.is(Phase.FAILED)) {
-              lines.add(
-                  "Its parent %s has failed, and uses the new run only if you restart it, too"
-                      .formatted(PlainText.of(parent)));
-            }
-          });
+      lines.addAll(new Ancestors(parents).advice());
       answer(message, Optional.of(preview(refusal, lines)));
     } else if (refusal.isPresent()) {
       answer(message, refusal);
@@ -133,23 +125,10 @@ record Reruns(
     return state.progress().ties().parents().values().stream().distinct().sorted().toList();
   }
 
-  /// {@return why a new run of this ended child may not fit its parent} A failed parent is restarted
-  /// after its child, and then gets the new end.
-  private Optional<String> question(String parent, Optional<Command.Standing> answer) {
-    String why;
-    if (answer.isEmpty()) {
-      why = "does not answer";
-    } else if (answer.get().undos().contains(state.rules.workflow().toString())) {
-      why = "has undone it, which may have taken back its steps";
-    } else if (answer.get().is(Phase.FAILED)
-        || (!answer.get().isOpen() && answer.get().end().isEmpty())) {
-      return Optional.empty();
-    } else {
-      why = "has gone on after its end, or was cancelled, and would not hear of the new run";
-    }
-    return Optional.of(
-        "%s: this parent %s. To run it nevertheless, name the parent as standing"
-            .formatted(PlainText.of(parent), why));
+  /// {@return the name under which the parents know this workflow, which may be a fork}
+  private String firstName() {
+    ActorId self = state.rules.workflow();
+    return self.type() + ":" + lineage().past().map(Lineage.Past::name).orElse(self.name());
   }
 
   // --- the plan
@@ -243,7 +222,7 @@ record Reruns(
   private Lineage nextLineage(Plan plan) {
     boolean hasBegunNext =
         state.progress().pending().isPresent() || state.frontier().next() != Next.NOT_BEGUN;
-    return plan.keys.lineage(state.rules.workflow().name(), state.withFrontier(), hasBegunNext);
+    return plan.keys.next().of(state.rules.workflow().name(), state.withFrontier(), hasBegunNext);
   }
 
   /// {@return the state, with the recipients of the new run} A starter that has got a result gets no
@@ -279,10 +258,7 @@ record Reruns(
             fork,
             new Command.Forked(
                 before.id(), next, waiting, Optional.of(before.ties().withHolders(Map.of())))));
-    Ties ties = state.progress().ties();
-    Map<String, String> holders = new HashMap<>(ties.holders());
-    holders.putAll(ties.parents());
-    new Retention(state).hold(ties.havingTold(waiting).withHolders(holders));
+    new Retention(state).hold(state.progress().ties().havingTold(waiting).heldByParents());
     state.changeExtras(it -> it.withLineage(it.lineage().withFork(name)));
     if (before.isOpen()) {
       function.freeThread();
@@ -300,6 +276,7 @@ record Reruns(
             || message instanceof Command.ShowCancellation
             || message instanceof Command.Deliver
             || message instanceof Command.Watch
+            || message instanceof Command.Ended
             || message instanceof Command.ShowPivot
             || message instanceof Command.ShowBlockers
             || (message instanceof Command.AwaitEnd && state.phase() == Phase.ABANDONED);

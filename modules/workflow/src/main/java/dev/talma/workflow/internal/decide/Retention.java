@@ -3,7 +3,6 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Durations;
-import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Ties;
 import java.time.Duration;
@@ -14,7 +13,7 @@ import java.util.Optional;
 /// Decides when an ended workflow is deleted. Its [holders][Ties#holders()] delay that: a reminder
 /// keeps the sweep of the store away, also that of an older node.
 record Retention(WorkflowState state) {
-  private static final Duration ASK_AGAIN = Duration.ofHours(1);
+  private static final Duration ASK_AGAIN = Duration.ofHours(6);
 
   private boolean isHeld() {
     return !state.progress().ties().holders().isEmpty();
@@ -22,11 +21,51 @@ record Retention(WorkflowState state) {
 
   /// Called at the end of the workflow.
   void begin() {
+    if (mayHaveAnotherEnd()) {
+      state.change(it -> it.with(it.ties().heldByParents()));
+    }
     if (state.rules.isNewStore()) {
       state.emit(new Action.MarkEnded(state.now()));
     }
     if (!state.rules.isNewStore() || isHeld()) {
       remind();
+    }
+  }
+
+  /// A parent keeps only the end that it has got. That is enough for the result of a first run.
+  private boolean mayHaveAnotherEnd() {
+    return (state.phase().isEnded() && state.phase() != Phase.DONE)
+        || state.extras().lineage().past().isPresent();
+  }
+
+  private boolean isOver() {
+    return state.phase().isEnded()
+        && state.progress().recipients().isEmpty()
+        && state
+            .progress()
+            .ended()
+            .filter(it -> Duration.between(it, state.now()).compareTo(state.rules.retention()) >= 0)
+            .isPresent();
+  }
+
+  /// After its retention, a workflow that only waits for a restart gives its name to a new start.
+  void makeWayFor(Command.Start start) {
+    boolean isRepeat =
+        start
+            .caller()
+            .filter(
+                it ->
+                    it.isRepeat()
+                        || (state.progress().ties().holders().containsKey(it.id())
+                            && start.id().map(state.progress().id()::equals).orElse(true)))
+            .isPresent();
+    if (isHeld()
+        && isOver()
+        && state.phase() != Phase.DONE
+        && state.extras().lineage().fork().isEmpty()
+        && !isRepeat) {
+      state.cancel(Reminder.EXPIRE);
+      state.delete();
     }
   }
 
@@ -51,6 +90,9 @@ record Retention(WorkflowState state) {
                   it.ties()
                       .releasedBy(
                           (id, _) -> Recipient.Parent.startedBy(id, parent.key()).isPresent())));
+      if (!state.isOpen() && mayHaveAnotherEnd()) {
+        state.change(it -> it.with(it.ties().heldByParents()));
+      }
       if (!isHeld() && state.progress().ended().isPresent()) {
         state.cancel(Reminder.EXPIRE);
       }
@@ -61,14 +103,7 @@ record Retention(WorkflowState state) {
   /// that sweep runs. An older node that ends a workflow again leaves the earlier time in the
   /// state, and sets the reminder.
   void expireIfDue() {
-    Progress progress = state.progress();
-    if (progress.phase().isEnded()
-        && progress.recipients().isEmpty()
-        && state.reminder(Reminder.EXPIRE).isEmpty()
-        && progress
-            .ended()
-            .filter(it -> Duration.between(it, state.now()).compareTo(state.rules.retention()) >= 0)
-            .isPresent()) {
+    if (isOver() && state.reminder(Reminder.EXPIRE).isEmpty()) {
       state.delete();
     }
   }

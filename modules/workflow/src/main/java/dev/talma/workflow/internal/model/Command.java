@@ -119,6 +119,8 @@ public sealed interface Command {
   /// @param isEnding whether its function has failed or was cancelled
   /// @param end empty while it is open, and from an older node
   /// @param undos the names of the undos that it has run or skipped
+  /// @param startsAfterPivot the workflows that a restart or a fork of it could start again
+  /// @param parents the workflows whose child it is
   record Standing(
       boolean isOpen,
       boolean isPastPivot,
@@ -126,7 +128,9 @@ public sealed interface Command {
       boolean hasPivot,
       boolean isEnding,
       Optional<End> end,
-      Set<String> undos) {
+      Set<String> undos,
+      Set<String> startsAfterPivot,
+      List<String> parents) {
     public boolean is(WorkflowStatus.Phase phase) {
       return end.filter(it -> it.status().phase() == phase).isPresent();
     }

@@ -35,6 +35,7 @@ public record Encoded(String type, String json) {
   public static final Encoded CHILD_PIVOT = new Encoded("!child-pivot", "null");
   public static final Encoded CHILD_UNDOS = new Encoded("!child-undos", "null");
   public static final Encoded CHILD_DOUBT = new Encoded("!child-doubt", "null");
+  public static final String CHILD_RUNNING = "!child-running";
 
   /// An operator has dropped a message, whose id stays known. The name is that of its entry.
   public static final Encoded DROPPED = new Encoded("!dropped", "null");

@@ -64,8 +64,8 @@ public record Lineage(
   /// @param calls how many calls an earlier run has begun
   /// @param changes the changes that were true among these calls
   /// @param effects the steps whose undos no run has considered, in words, by their keys
-  /// @param succeeded the keys of those steps among them that have had a result
-  /// @param undos the basis of those steps among them that have an undo, by their keys
+  /// @param succeeded the keys that stay, and have had a result
+  /// @param undos the basis of the effects that have an undo, by their keys
   /// @param firstUses when each key that stays was first used
   /// @param refusals the failures that an operator has let stand, by the keys of their steps
   /// @param children the workflows that earlier runs have started as children

@@ -1,18 +1,25 @@
 package dev.talma.workflow.internal.model;
 
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// What a workflow leaves behind that its parent has to respect.
 ///
 /// @param hasPivot whether the workflow, or a child of it, has passed a pivot
 /// @param hasUndos whether it is done, and has effects that a failure would have undone
 /// @param isDoubtful whether its result may not name these effects: see [Basis]
-public record Remains(boolean hasPivot, boolean hasUndos, boolean isDoubtful) {
-  public static final Remains NONE = new Remains(false, false, false);
+/// @param running the children that it, or an ended child of it, has left open at its return
+public record Remains(
+    boolean hasPivot, boolean hasUndos, boolean isDoubtful, List<String> running) {
+  public static final Remains NONE = new Remains(false, false, false, List.of());
 
   public Remains withPivot(boolean value) {
-    return new Remains(value, hasUndos, isDoubtful);
+    return new Remains(value, hasUndos, isDoubtful, running);
   }
 
   /// {@return the values of the entries that follow the end in the parent's journal}
@@ -27,6 +34,14 @@ public record Remains(boolean hasPivot, boolean hasUndos, boolean isDoubtful) {
     if (isDoubtful) {
       marks.add(Encoded.CHILD_DOUBT);
     }
+    if (!running.isEmpty()) {
+      marks.add(
+          new Encoded(
+              Encoded.CHILD_RUNNING,
+              running.stream()
+                  .map(it -> URLEncoder.encode(it, StandardCharsets.UTF_8))
+                  .collect(Collectors.joining(" ", "\"", "\""))));
+    }
     return marks;
   }
 
@@ -34,6 +49,11 @@ public record Remains(boolean hasPivot, boolean hasUndos, boolean isDoubtful) {
     return new Remains(
         marks.contains(Encoded.CHILD_PIVOT),
         marks.contains(Encoded.CHILD_UNDOS),
-        marks.contains(Encoded.CHILD_DOUBT));
+        marks.contains(Encoded.CHILD_DOUBT),
+        marks.stream()
+            .filter(it -> it.type().equals(Encoded.CHILD_RUNNING))
+            .flatMap(it -> Stream.of(it.json().replace("\"", "").split(" ", -1)))
+            .map(it -> URLDecoder.decode(it, StandardCharsets.UTF_8))
+            .toList());
   }
 }

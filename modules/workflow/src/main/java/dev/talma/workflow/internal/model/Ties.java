@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 ///
 /// @param parents the first workflows whose child this one is, by their ids
 /// @param holders the workflows that keep this one from its deletion, by their ids. They may repeat
-///   its start, or need its name to reach its fork
+///   its start, or may need a later run of it
 /// @param told the starters that have heard of an end
 public record Ties(
     Map<String, String> parents, Map<String, String> holders, List<Recipient.Starter> told) {
@@ -45,6 +45,12 @@ public record Ties(
 
   public Ties withHolders(Map<String, String> value) {
     return new Ties(parents, value, told);
+  }
+
+  public Ties heldByParents() {
+    Map<String, String> more = new HashMap<>(holders);
+    more.putAll(parents);
+    return withHolders(more);
   }
 
   public Ties withoutTold() {

@@ -11,6 +11,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
 import dev.talma.workflow.internal.decide.Verdict;
+import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Durations;
@@ -109,6 +110,16 @@ final class Attempts<T> {
       }
       context.announce(
           call); // the workflow's actor has to know that a cancellation has come too late
+      Optional<Encoded> earlier =
+          context
+              .lineage
+              .basis(pending.key())
+              .flatMap(Basis::result)
+              .filter(_ -> oldKey().isPresent());
+      if (earlier.isPresent()) {
+        calls.attempts = 1;
+        return earlier.get();
+      }
       if (rule.isDue(pending, calls.time.now()) && !stopsForOldKey()) {
         options.limit().ifPresent(this::acquire);
         OuterTransaction.Way way =
@@ -139,8 +150,8 @@ final class Attempts<T> {
         : failure;
   }
 
-  /// Lets the call wait for help if the other side may have forgotten its key.
-  private boolean stopsForOldKey() {
+  /// {@return the call that waits for help, if the other side may have forgotten its key}
+  private Optional<Pending> oldKey() {
     Optional<Duration> life =
         call.kind() == Kind.ASK
             ? Optional.of(Durations.bounded(flow.system().settings().requestRetention()))
@@ -157,11 +168,16 @@ final class Attempts<T> {
                             _ ->
                                 pending.failure().isPresent()
                                     || context.run.next() != Frontier.Next.NOT_BEGUN));
-    if (life.isEmpty() || firstUse.isEmpty()) {
-      return false;
+    if (life.isEmpty() || firstUse.isEmpty() || call.kind() == Kind.START) {
+      return Optional.empty();
     }
-    Optional<Pending> stopped =
-        new KeyLife(life.get(), retry.timeout()).stop(pending, firstUse.get(), calls.time.now());
+    return new KeyLife(life.get(), retry.timeout())
+        .stop(
+            pending, firstUse.get(), context.lineage.hasSucceeded(pending.key()), calls.time.now());
+  }
+
+  private boolean stopsForOldKey() {
+    Optional<Pending> stopped = oldKey();
     if (stopped.isPresent()) {
       context.release();
       if (!stopped.get().equals(pending)) {

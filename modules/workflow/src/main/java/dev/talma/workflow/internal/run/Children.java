@@ -9,6 +9,7 @@ import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Command.Standing;
 import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Recipient;
@@ -39,7 +40,8 @@ import java.util.stream.Stream;
 final class Children {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
   private static final Standing ENDED =
-      new Standing(false, false, List.of(), false, false, Optional.empty(), Set.of());
+      new Standing(
+          false, false, List.of(), false, false, Optional.empty(), Set.of(), Set.of(), List.of());
 
   private final Calls calls;
   private final RunContext context;
@@ -113,6 +115,38 @@ final class Children {
                 new Child(it, Recipient.Parent.keyOfStart(calls.id, new Call(Kind.START, it), 1)));
   }
 
+  /// {@return see [Remains#running()]}
+  List<String> running() {
+    return all.stream()
+        .flatMap(
+            it -> it.end().isEmpty() ? Stream.of(it.workflow) : it.remains().running().stream())
+        .distinct()
+        .toList();
+  }
+
+  /// Stores the pivots of the workflows that ended children have left running. If one does not answer,
+  /// the run ends.
+  private void lookBehindEnds() {
+    for (Child child : all) {
+      if (!child.remains().hasPivot()
+          && child.remains().running().stream().anyMatch(it -> hasPivot(it, new HashSet<>()))) {
+        context.add(Entry.note(Encoded.CHILD_PIVOT, child.key));
+      }
+    }
+  }
+
+  private boolean hasPivot(String workflow, Set<String> seen) {
+    var pause = new Activity.AwaitingChild(workflow, Optional.of(calls.after(ASK_AGAIN)));
+    Standing standing =
+        ask(workflow, false)
+            .orElseThrow(() -> context.stopWith(new Report.AwaitsChild(pause, Optional.empty())));
+    List<String> below =
+        standing.end().flatMap(End::remains).map(Remains::running).orElse(standing.children());
+    return standing.hasPivot()
+        || standing.isPastPivot()
+        || below.stream().filter(seen::add).anyMatch(it -> hasPivot(it, seen));
+  }
+
   List<Child> after(int place) {
     return all.stream().filter(it -> it.place > place).toList();
   }
@@ -131,7 +165,11 @@ final class Children {
         all.stream()
             .filter(it -> it.remains().hasPivot() && hasUndoUpTo.test(it.reach))
             .findFirst();
-    List<Child> open = Stream.concat(all.stream().filter(Child::isOpen), missed()).toList();
+    List<Child> open =
+        Stream.concat(
+                all.stream().filter(it -> it.isOpen() || !it.remains().running().isEmpty()),
+                missed())
+            .toList();
     if (ended.isPresent()) {
       refuses(ended.get().workflow);
     } else if (!open.isEmpty() && !context.isDry() && context.askedChildrenAt != cancellations) {
@@ -147,12 +185,13 @@ final class Children {
 
   /// {@return the workflow that refuses: a child, or an open child of it}
   private Optional<String> pivotBelow(Child child) {
-    Deque<String> left = new ArrayDeque<>(List.of(child.workflow));
+    Deque<String> left =
+        new ArrayDeque<>(child.isOpen() ? List.of(child.workflow) : child.remains().running());
     Set<String> seen = new HashSet<>(left);
     while (!left.isEmpty()) {
       String next = left.remove();
       Standing standing = ask(next, false).orElse(ENDED);
-      if ((standing.isPastPivot() && (standing.isOpen() || child.isAwaited))
+      if ((child.isOpen() && standing.isPastPivot() && (standing.isOpen() || child.isAwaited))
           || (standing.hasPivot() && hasUndoUpTo.test(child.reach))) {
         return Optional.of(next);
       }
@@ -208,6 +247,7 @@ final class Children {
         }
       }
     }
+    lookBehindEnds();
   }
 
   private Activity.AwaitingChild pauseFor(Child child, Optional<Standing> standing) {

@@ -132,7 +132,8 @@ final class Undos {
     return new Remains(
         false,
         hasUndos,
-        !doubtful().isEmpty() || children.stream().anyMatch(it -> it.remains().isDoubtful()));
+        !doubtful().isEmpty() || children.stream().anyMatch(it -> it.remains().isDoubtful()),
+        calls.children.running());
   }
 
   /// Called before a pivot and at the return. After either, no undo would ever take back a step of
