@@ -55,4 +55,15 @@ record Accounts(DataSource source) {
       throw new AssertionError(failure);
     }
   }
+
+  /// Whether a system has told this database of its calls from SQL.
+  boolean takesCalls() {
+    try (Connection connection = source.getConnection();
+        Statement sql = connection.createStatement();
+        ResultSet row = sql.executeQuery("select 1 from talma_examples")) {
+      return row.next();
+    } catch (SQLException _) {
+      return false; // the store has not made its tables yet
+    }
+  }
 }

@@ -3,11 +3,13 @@ package dev.talma.workflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -113,5 +115,27 @@ class AnotherWayTest extends Office {
     job().deliver("event 1", new Note("old"));
     job().deliver("event 2", new Note("new"));
     assertEquals("new", job().result(LONG));
+  }
+
+  @Test
+  void undoDoesNotRunWithoutTheLongResultOfAnEarlierRun() {
+    start(
+        (_, flow) ->
+            flow.step(
+                    "pay",
+                    String.class,
+                    _ -> {
+                      if (isRepaired) {
+                        throw new IOException("down");
+                      }
+                      return "x".repeat(10_000);
+                    },
+                    StepOptions.retry(Retry.upTo(1)).withUndo((_, _) -> effect("refund")))
+                + flow.receive(Note.class));
+    await(Phase.WAITING, "Note");
+    isRepaired = true;
+    job().restart();
+    await(Phase.STUCK, "too long to keep");
+    assertEquals(List.of(), effects);
   }
 }

@@ -306,4 +306,67 @@ class ChildAsStepTest extends Office {
     job().restart();
     await(Phase.STUCK, "payment:1-payment");
   }
+
+  @Test
+  void newRunOfTheParentCannotIgnoreARestartedChild() {
+    child =
+        (_, _) -> {
+          throw new WorkflowFailedException("declined");
+        };
+    start(
+        (_, flow) -> {
+          try {
+            return pay(flow).get();
+          } catch (StepFailedException declined) {
+            return flow.step(
+                "invoice",
+                String.class,
+                _ -> {
+                  throw declined;
+                });
+          }
+        });
+    await(Phase.FAILED, "declined");
+    child = (_, flow) -> charge(flow);
+    payment().restart();
+    assertContains(
+        "run again since",
+        assertThrows(IllegalStateException.class, () -> job().fork("2", "invoice")));
+    code = (_, flow) -> step(flow, "invoice");
+    job().restart();
+    await(Phase.STUCK, "payment:1-payment");
+  }
+
+  @Test
+  void grandchildThatCouldStillShipIsCancelledBeforeTheRefund() {
+    child =
+        (_, flow) -> {
+          flow.child(type, "parcel", "ship");
+          return "sent off";
+        };
+    start(
+        (input, flow) -> {
+          if (input.equals("in")) {
+            charge(flow);
+            pay(flow).get();
+          }
+          return failAtNote(flow);
+        });
+    await(Phase.WAITING, "Note");
+    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
+    assertEquals(Phase.CANCELLED, job("parcel").status().phase());
+  }
+
+  @Test
+  void heldChildGivesItsNameToANewStartAfterItsRetention() {
+    child =
+        (_, _) -> {
+          throw new WorkflowFailedException("declined");
+        };
+    start((_, flow) -> pay(flow).get());
+    await(Phase.FAILED, "declined");
+    child = (_, flow) -> charge(flow);
+    time.advance(Duration.ofDays(2));
+    assertEquals("charge", job("2").start("in").result(LONG));
+  }
 }

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -218,8 +219,8 @@ public final class WorkflowActor {
       case Action.SearchDeadlock() -> companion.deadlocks.check(self);
       case Action.ReserveFork(String fork, Command request) ->
           events.add(new Event.ForkReserved(request, reserve(fork)));
-      case Action.AskWorkflows(List<String> others, Optional<Event.MayBegin> rerun) ->
-          events.add(new Event.Answered(ask(others), rerun));
+      case Action.AskWorkflows question ->
+          events.add(new Event.Answered(ask(question), question.rerun()));
       case Action.AwaitFork(String fork) -> awaitStart(fork);
       case Action.Count(String event, String cause) ->
           BehaviourContext.of(ctx)
@@ -244,7 +245,9 @@ public final class WorkflowActor {
     }
   }
 
-  private Map<String, Command.Standing> ask(List<String> workflows) {
+  private Map<String, Command.Standing> ask(Action.AskWorkflows question) {
+    List<String> workflows =
+        Stream.concat(question.above().stream(), question.below().stream()).toList();
     Map<String, Command.Standing> answers = new HashMap<>();
     Set<String> seen = new HashSet<>(workflows);
     seen.add(self.id().toString());
@@ -253,7 +256,9 @@ public final class WorkflowActor {
       try {
         Command.Standing answer = self.actorOf(each).ask(new Command.ShowPivot(Optional.empty()));
         answers.put(each, answer);
-        answer.parents().stream().filter(seen::add).forEach(left::add);
+        if (!question.below().contains(each)) {
+          answer.parents().stream().filter(seen::add).forEach(left::add);
+        }
       } catch (AskException | IllegalStateException | IllegalArgumentException failure) {
         LOG.debug("The workflow {} has not answered {}", PlainText.of(each), self, failure);
       }

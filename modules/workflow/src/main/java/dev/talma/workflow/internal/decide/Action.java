@@ -138,10 +138,12 @@ public sealed interface Action {
   /// Reserves the name of a fork. The answer is an [Event.ForkReserved].
   record ReserveFork(String fork, Command request) implements Action {}
 
-  /// Asks other workflows and their ancestors how they stand. The answer is an [Event.Answered].
+  /// Asks other workflows how they stand. The answer is an [Event.Answered].
   ///
+  /// @param above their ancestors are asked, too
   /// @param rerun the request that waits for the answer; empty if the deletion does
-  record AskWorkflows(List<String> workflows, Optional<Event.MayBegin> rerun) implements Action {}
+  record AskWorkflows(List<String> above, List<String> below, Optional<Event.MayBegin> rerun)
+      implements Action {}
 
   /// Waits until a fork has got the messages that were sent to it.
   record AwaitFork(String fork) implements Action {}

@@ -10,6 +10,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.Remains;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.Optional;
 
 /// Decides on what comes for the function: messages, the ends of other workflows, and the values
 /// of its running steps.
-record Arrivals(WorkflowState state, FunctionScheduler function) {
+record Arrivals(WorkflowState state, FunctionScheduler function, Recipients recipients) {
   Command.Answer deliver(Command.Deliver deliver) {
     if (state.history.hasMessage(deliver.id())) {
       return new Command.Answer(Optional.empty());
@@ -85,8 +86,23 @@ record Arrivals(WorkflowState state, FunctionScheduler function) {
       function.childHasNews();
       return;
     }
+    Remains remains = ended.end().remains().orElse(Remains.NONE);
+    Optional<String> child =
+        Recipient.Parent.childBefore(ended.key())
+            .filter(it -> state.isOpen() && state.history.hasEnd(it));
+    if (child.isPresent() && remains.hasPivot()) {
+      function.arrive(Entry.note(Encoded.CHILD_PIVOT, child.get()));
+    }
     Optional<String> started =
         Recipient.Parent.startedBy(state.progress().id(), ended.key()).filter(_ -> state.isOpen());
+    // The retention may delete these before a cancellation asks them for their pivots.
+    child
+        .or(() -> started.map(_ -> ended.key()))
+        .ifPresent(
+            key ->
+                remains
+                    .running()
+                    .forEach(it -> recipients.watch(it, Recipient.Parent.keyBehind(key))));
     Optional<String> awaited =
         state
             .progress()

@@ -152,6 +152,25 @@ public final class History {
         .collect(Collectors.toSet());
   }
 
+  /// {@return the started workflows that have had no result, by the names of their ends}
+  ///
+  /// @param id see `Workflow.id()`
+  static Map<String, String> failedStarts(List<Entry> journal, String id) {
+    Map<String, String> failed = new LinkedHashMap<>();
+    Set<String> seen = new HashSet<>();
+    for (Entry each : journal) {
+      String name = each.call().name();
+      if (each.isEnd() && seen.add(name) && each.value().isFailure()) {
+        Recipient.Parent.startedBy(id, name).ifPresent(it -> failed.put(name, it));
+      }
+    }
+    return failed;
+  }
+
+  boolean hasEnd(String name) {
+    return entries().stream().anyMatch(it -> it.isEnd() && it.call().name().equals(name));
+  }
+
   /// {@return the names of the undos that have run, or were skipped}
   Set<String> undos() {
     return entries().stream()

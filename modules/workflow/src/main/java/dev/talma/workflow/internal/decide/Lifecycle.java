@@ -94,7 +94,9 @@ final class Lifecycle {
   }
 
   void launch(Command.Launch launch, Event.MayBegin event) {
-    Optional<String> refusal = start(launch.input(), Optional.empty(), event);
+    Optional<String> refusal =
+        start(new Command.Start(launch.input(), Optional.empty(), Optional.empty()), event)
+            .refusal();
     if (refusal.isEmpty()) {
       launch.starter().ifPresent(recipients::add);
     } else if (launch.starter().isPresent()) {

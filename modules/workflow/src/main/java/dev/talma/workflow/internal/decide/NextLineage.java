@@ -40,7 +40,8 @@ record NextLineage(
   ///
   /// @param name the name of the workflow
   /// @param hasBegunNext whether the call after the journal may have begun
-  Lineage of(String name, Progress progress, boolean hasBegunNext) {
+  /// @param mended the started workflows that have run again since their failure
+  Lineage of(String name, Progress progress, boolean hasBegunNext, Set<String> mended) {
     Lineage.Past earlier = lineage.past().orElse(Lineage.Past.none(name));
     Map<String, String> keys = new HashMap<>(lineage.keys());
     Map<String, String> effects = new HashMap<>(hasUndone ? Map.of() : earlier.effects());
@@ -51,6 +52,11 @@ record NextLineage(
     for (Choice each : choices) {
       Effect effect = each.effect();
       standing.of(effect).ifPresent(it -> bases.merge(effect.key(), it, Basis::completedBy));
+      boolean isMended =
+          effect.isStart() && effect.call().map(Call::name).filter(mended::contains).isPresent();
+      if (isMended) {
+        bases.putIfAbsent(effect.key(), standing.at(effect.place()));
+      }
       boolean needsUndo =
           undone.apply(effect) == Undone.SKIPPED
               || (bases.containsKey(effect.key())
@@ -59,7 +65,7 @@ record NextLineage(
       if (each.key() == Key.NEW) {
         keys.put(effect.firstKey(), each.nextKey());
         effects.remove(effect.key());
-      } else if (effect.mayStand() && (!hasUndone || needsUndo || mayBeMended(effect))) {
+      } else if (effect.mayStand() && (!hasUndone || needsUndo || isMended)) {
         effects.put(effect.key(), effect.words());
       }
       if (each.key() != Key.NEW && effect.outcome() == Outcome.SUCCEEDED) {
@@ -135,12 +141,5 @@ record NextLineage(
       }
     }
     return uses;
-  }
-
-  /// Whether a step is a child without a result, which an operator may have restarted since.
-  private boolean mayBeMended(Effect effect) {
-    return effect.outcome() == Outcome.UNKNOWN
-        && effect.place() < fork.journal().size()
-        && fork.journal().get(effect.place()).value().equals(Encoded.CHILD);
   }
 }

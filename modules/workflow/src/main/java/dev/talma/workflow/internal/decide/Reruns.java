@@ -17,6 +17,7 @@ import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Ties;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,15 +57,29 @@ record Reruns(
 
   /// Restarts or forks the workflow, or says what that would do.
   void rerun(Event.MayBegin event) {
-    if (state.isOpen() || parents().isEmpty()) {
+    List<String> above = state.isOpen() ? List.of() : parents();
+    List<String> below = failedStarts(state.history.entries());
+    if (above.isEmpty() && below.isEmpty()) {
       rerun(event, Map.of());
     } else {
-      state.emit(new Action.AskWorkflows(parents(), Optional.of(event)));
+      state.emit(new Action.AskWorkflows(above, below, Optional.of(event)));
     }
   }
 
-  /// @param parents how the parents of an ended workflow stand
-  void rerun(Event.MayBegin event, Map<String, Command.Standing> parents) {
+  /// @param answers how the ancestors of an ended workflow stand, and the failed workflows that it has
+  ///   started
+  void rerun(Event.MayBegin event, Map<String, Command.Standing> answers) {
+    List<String> failed = failedStarts(state.history.entries());
+    state.mended =
+        failed.stream()
+            .filter(
+                it ->
+                    Optional.ofNullable(answers.get(it))
+                        .map(its -> its.isOpen() || its.is(Phase.DONE))
+                        .orElse(true))
+            .collect(Collectors.toSet());
+    Map<String, Command.Standing> parents = new HashMap<>(answers);
+    failed.forEach(parents::remove);
     Command message = event.message();
     Command.Rerun request = requestOf(message);
     Optional<String> name = request.fork().map(Command.ForkAs::name);
@@ -90,6 +105,7 @@ record Reruns(
     Optional<String> refusal =
         plan.keys
             .refusal()
+            .or(() -> outdatedFailure(plan, request))
             .or(
                 () ->
                     questions.stream()
@@ -119,6 +135,30 @@ record Reruns(
       handOver(request.fork().orElseThrow().name(), plan(request));
     }
     answer(answer.request(), answer.refusal().map(why -> refused(request, why)));
+  }
+
+  /// Of several starts of one name, only the last can still be asked.
+  private List<String> failedStarts(List<Entry> journal) {
+    String id = state.progress().id();
+    return History.failedStarts(journal, id).entrySet().stream()
+        .filter(
+            it -> {
+              var start = new Call(Kind.START, it.getValue());
+              return it.getKey()
+                  .equals(Recipient.Parent.keyOfStart(id, start, state.history.starts(start)));
+            })
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  private Optional<String> outdatedFailure(Plan plan, Command.Rerun request) {
+    return failedStarts(plan.fork.kept(plan.place, state.progress().id(), Set.of())).stream()
+        .filter(it -> state.mended.contains(it) && !request.standing().contains(it))
+        .findFirst()
+        .map(
+            it ->
+                "it would keep the failure of \"%s\", which may have run again since. Fork it from the start of that workflow, or name that start as standing"
+                    .formatted(PlainText.of(it)));
   }
 
   private List<String> parents() {
@@ -222,7 +262,9 @@ record Reruns(
   private Lineage nextLineage(Plan plan) {
     boolean hasBegunNext =
         state.progress().pending().isPresent() || state.frontier().next() != Next.NOT_BEGUN;
-    return plan.keys.next().of(state.rules.workflow().name(), state.withFrontier(), hasBegunNext);
+    return plan.keys
+        .next()
+        .of(state.rules.workflow().name(), state.withFrontier(), hasBegunNext, state.mended);
   }
 
   /// {@return the state, with the recipients of the new run} A starter that has got a result gets no
@@ -255,9 +297,7 @@ record Reruns(
     List<Recipient> waiting = state.phase() == Phase.DONE ? List.of() : before.recipients();
     state.emit(
         new Action.Send(
-            fork,
-            new Command.Forked(
-                before.id(), next, waiting, Optional.of(before.ties().withHolders(Map.of())))));
+            fork, new Command.Forked(before.id(), next, waiting, Optional.of(before.ties()))));
     new Retention(state).hold(state.progress().ties().havingTold(waiting).heldByParents());
     state.changeExtras(it -> it.withLineage(it.lineage().withFork(name)));
     if (before.isOpen()) {

@@ -32,10 +32,10 @@ record Retention(WorkflowState state) {
     }
   }
 
-  /// A parent keeps only the end that it has got. That is enough for the result of a first run.
+  /// A parent keeps only the end that it has got. After a failure, it holds this workflow until it asks
+  /// for the next end.
   private boolean mayHaveAnotherEnd() {
-    return (state.phase().isEnded() && state.phase() != Phase.DONE)
-        || state.extras().lineage().past().isPresent();
+    return state.phase().isEnded() && state.phase() != Phase.DONE;
   }
 
   private boolean isOver() {
@@ -48,7 +48,7 @@ record Retention(WorkflowState state) {
             .isPresent();
   }
 
-  /// After its retention, a workflow that only waits for a restart gives its name to a new start.
+  /// After its retention, a held workflow gives its name to a new start.
   void makeWayFor(Command.Start start) {
     boolean isRepeat =
         start
@@ -59,11 +59,8 @@ record Retention(WorkflowState state) {
                         || (state.progress().ties().holders().containsKey(it.id())
                             && start.id().map(state.progress().id()::equals).orElse(true)))
             .isPresent();
-    if (isHeld()
-        && isOver()
-        && state.phase() != Phase.DONE
-        && state.extras().lineage().fork().isEmpty()
-        && !isRepeat) {
+    if (isHeld() && isOver() && !isRepeat) {
+
       state.cancel(Reminder.EXPIRE);
       state.delete();
     }
@@ -90,7 +87,7 @@ record Retention(WorkflowState state) {
                   it.ties()
                       .releasedBy(
                           (id, _) -> Recipient.Parent.startedBy(id, parent.key()).isPresent())));
-      if (!state.isOpen() && mayHaveAnotherEnd()) {
+      if (mayHaveAnotherEnd()) {
         state.change(it -> it.with(it.ties().heldByParents()));
       }
       if (!isHeld() && state.progress().ended().isPresent()) {
@@ -116,7 +113,9 @@ record Retention(WorkflowState state) {
       state.remind(Reminder.EXPIRE, state.now().plus(ASK_AGAIN));
       state.emit(
           new Action.AskWorkflows(
-              List.copyOf(state.progress().ties().holders().values()), Optional.empty()));
+              List.copyOf(state.progress().ties().holders().values()),
+              List.of(),
+              Optional.empty()));
     } else {
       state.delete();
     }

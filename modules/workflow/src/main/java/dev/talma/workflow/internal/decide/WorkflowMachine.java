@@ -46,7 +46,7 @@ public final class WorkflowMachine {
     lifecycle = new Lifecycle(state, function, parallel, recipients);
     retention = new Retention(state);
     reports = new Reports(state, function, parallel, recipients, lifecycle);
-    arrivals = new Arrivals(state, function);
+    arrivals = new Arrivals(state, function, recipients);
     cancellations = new Cancellations(state, function, parallel, lifecycle);
     reruns = new Reruns(state, function, parallel, recipients, lifecycle);
     repairs = new Repairs(state, function, parallel, reports, lifecycle, reruns);

@@ -22,6 +22,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /// What the store has of one workflow, as the decisions change it. It also collects the actions of
@@ -49,6 +50,9 @@ final class WorkflowState {
   // Either of these sets the mark "has work".
   private boolean functionRuns;
   private boolean stepRuns;
+
+  /// The started workflows that have run again since their failure, as the present rerun has found.
+  Set<String> mended = Set.of();
 
   private boolean hasChanged;
   private boolean marksWork;

@@ -14,7 +14,7 @@ import java.util.UUID;
 /// @param before a hash of the results that the function had seen before the call
 /// @param result the result of the call, if it has a short one
 public record Basis(long before, Optional<Encoded> result) {
-  private static final int LONGEST = 1_000;
+  private static final int LONGEST = 8_000;
 
   /// Whether an undo with a later basis takes back the effect that has this one.
   public boolean agreesWith(Basis later) {

@@ -124,27 +124,30 @@ final class Children {
         .toList();
   }
 
-  /// Stores the pivots of the workflows that ended children have left running. If one does not answer,
-  /// the run ends.
+  /// Stores the pivots of the workflows that ended children have left running. If such a pivot would
+  /// protect an undo, its workflow is cancelled first. If that takes time, the run ends.
   private void lookBehindEnds() {
     for (Child child : all) {
       if (!child.remains().hasPivot()
-          && child.remains().running().stream().anyMatch(it -> hasPivot(it, new HashSet<>()))) {
+          && child.remains().running().stream()
+              .anyMatch(it -> hasPivot(it, hasUndoUpTo.test(child.reach), new HashSet<>()))) {
         context.add(Entry.note(Encoded.CHILD_PIVOT, child.key));
       }
     }
   }
 
-  private boolean hasPivot(String workflow, Set<String> seen) {
-    var pause = new Activity.AwaitingChild(workflow, Optional.of(calls.after(ASK_AGAIN)));
-    Standing standing =
-        ask(workflow, false)
-            .orElseThrow(() -> context.stopWith(new Report.AwaitsChild(pause, Optional.empty())));
+  private boolean hasPivot(String workflow, boolean cancels, Set<String> seen) {
+    context.flush();
+    Optional<Standing> answer = ask(workflow, cancels);
+    if (answer.map(it -> cancels && it.isOpen() && !it.isPastPivot()).orElse(true)) {
+      throw context.stopWith(new Report.AwaitsChild(pauseFor(workflow, answer), Optional.empty()));
+    }
+    Standing standing = answer.orElseThrow();
     List<String> below =
         standing.end().flatMap(End::remains).map(Remains::running).orElse(standing.children());
     return standing.hasPivot()
         || standing.isPastPivot()
-        || below.stream().filter(seen::add).anyMatch(it -> hasPivot(it, seen));
+        || below.stream().filter(seen::add).anyMatch(it -> hasPivot(it, cancels, seen));
   }
 
   List<Child> after(int place) {
@@ -215,7 +218,7 @@ final class Children {
       }
       if (standing.map(it -> it.isOpen() && !it.isEnding()).orElse(true)
           && (pause.isEmpty() || standing.isEmpty())) {
-        pause = Optional.of(pauseFor(child, standing));
+        pause = Optional.of(pauseFor(child.workflow, standing));
       }
     }
     if (pause.isPresent()) {
@@ -238,7 +241,7 @@ final class Children {
         Optional<Standing> standing = cancel(child);
         if (standing.map(it -> it.isOpen() && !it.isPastPivot()).orElse(true)) {
           throw context.stopWith(
-              new Report.AwaitsChild(pauseFor(child, standing), Optional.empty()));
+              new Report.AwaitsChild(pauseFor(child.workflow, standing), Optional.empty()));
         }
         if (missed.contains(child)
             && child.remains().hasPivot()
@@ -250,9 +253,9 @@ final class Children {
     lookBehindEnds();
   }
 
-  private Activity.AwaitingChild pauseFor(Child child, Optional<Standing> standing) {
+  private Activity.AwaitingChild pauseFor(String child, Optional<Standing> standing) {
     return new Activity.AwaitingChild(
-        child.workflow, Optional.of(calls.after(ASK_AGAIN)).filter(_ -> standing.isEmpty()));
+        child, Optional.of(calls.after(ASK_AGAIN)).filter(_ -> standing.isEmpty()));
   }
 
   /// Cancels a child, and stores what it answers. The message with its end may come much later.

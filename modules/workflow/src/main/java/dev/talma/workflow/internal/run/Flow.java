@@ -13,6 +13,7 @@ import dev.talma.workflow.Promise;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
 import dev.talma.workflow.internal.decide.Action;
 import dev.talma.workflow.internal.model.Basis;
@@ -250,18 +251,26 @@ final class Flow implements Workflow {
     if (options.undo().isEmpty()) {
       return;
     }
-    Optional<Encoded> earlier = undos.basisOf(call).flatMap(Basis::result);
+    Optional<Basis> earlier = undos.basisOf(call);
+    boolean hasHadResult =
+        earlier.isPresent()
+            && call.kind() != Kind.START
+            && context.lineage.hasSucceeded(calls.replay.keyOf(call));
     undos.add(
         call,
         options.service(),
         () -> outcome.get().mayHaveHadEffect(),
-        key ->
-            undo.run(
-                key,
-                Optional.of(outcome.get())
-                    .filter(it -> !it.isMark())
-                    .or(() -> earlier)
-                    .map(decode)));
+        key -> {
+          Optional<Encoded> result =
+              Optional.of(outcome.get())
+                  .filter(it -> !it.isMark())
+                  .or(() -> earlier.flatMap(Basis::result));
+          if (result.isEmpty() && hasHadResult) {
+            throw new WorkflowFailedException(
+                "Its step has succeeded in an earlier run, whose result was too long to keep. Take it back by hand, and skip this undo");
+          }
+          undo.run(key, result.map(decode));
+        });
   }
 
   private <T> StepRules<T> rules(StepOptions<T> options) {
