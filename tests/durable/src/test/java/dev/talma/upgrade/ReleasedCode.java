@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.talma.cluster.Cluster;
-import dev.talma.workflow.Workflow;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -109,12 +108,7 @@ public final class ReleasedCode {
         Files.createTempDirectory(Files.createDirectories(target.getParent()), "incomplete");
     copyScaleCube(classes);
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn"));
-    // These tests lack Spring. The one class that needs it is never loaded, so today's stands in.
-    arguments.addAll(
-        List.of(
-            "-cp",
-            String.join(
-                File.pathSeparator, classes.toString(), libraries, locationOf(Workflow.class))));
+    arguments.addAll(List.of("-cp", classes + File.pathSeparator + libraries));
     arguments.addAll(List.of("-d", classes.toString()));
     try (FileSystem content = FileSystems.newFileSystem(archive);
         Stream<Path> files = Files.walk(content.getPath("/"))) {
@@ -122,9 +116,7 @@ public final class ReleasedCode {
         String name = file.subpath(5, file.getNameCount()).toString(); // modules/*/src/main/*/name
         boolean isSource = name.endsWith(".java");
         Path copy = copy(file, (isSource ? work : classes).resolve(name));
-        if (isSource
-            && !name.equals("module-info.java")
-            && !name.endsWith("SpringTransactions.java")) {
+        if (isSource && !name.equals("module-info.java")) {
           arguments.add(copy.toString());
         }
       }

@@ -13,6 +13,7 @@ import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Remains;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -89,7 +90,7 @@ record Arrivals(WorkflowState state, FunctionScheduler function, Recipients reci
     Remains remains = ended.end().remains().orElse(Remains.NONE);
     Optional<String> child =
         Recipient.Parent.childBefore(ended.key())
-            .filter(it -> state.isOpen() && state.history.hasEnd(it));
+            .filter(it -> state.isOpen() && !state.history.end(it).isEmpty());
     if (child.isPresent() && remains.hasPivot()) {
       function.arrive(Entry.note(Encoded.CHILD_PIVOT, child.get()));
     }
@@ -114,12 +115,23 @@ record Arrivals(WorkflowState state, FunctionScheduler function, Recipients reci
             .map(it -> it.toCall().name());
     Optional<String> other = awaited.or(() -> started);
     if (other.isPresent()) {
-      ended
-          .end()
-          .entries(ended.key(), other.get(), state.rules.values()::write)
-          .forEach(function::arrive);
+      entriesOf(ended, other.get()).forEach(function::arrive);
       awaited.ifPresent(_ -> function.resume());
     }
+  }
+
+  /// The news of a deletion can cross a restart, and must not replace the end that a run has got.
+  private List<Entry> entriesOf(Command.Ended ended, String workflow) {
+    if (ended.end().status().phase() == Phase.NOT_STARTED) {
+      if (!state.history.end(ended.key()).isEmpty()) {
+        return List.of();
+      }
+      List<Entry> earlier = state.history.end(Entry.nameOfEarlier(ended.key()));
+      if (!earlier.isEmpty()) {
+        return earlier.stream().map(it -> it.named(ended.key())).toList();
+      }
+    }
+    return ended.end().entries(ended.key(), workflow, state.rules.values()::write);
   }
 
   /// Replaces a checkpoint or the progress.

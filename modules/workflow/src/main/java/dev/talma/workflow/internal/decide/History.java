@@ -167,8 +167,8 @@ public final class History {
     return failed;
   }
 
-  boolean hasEnd(String name) {
-    return entries().stream().anyMatch(it -> it.isEnd() && it.call().name().equals(name));
+  List<Entry> end(String name) {
+    return entries().stream().filter(it -> it.isEnd() && it.call().name().equals(name)).toList();
   }
 
   /// {@return the names of the undos that have run, or were skipped}
