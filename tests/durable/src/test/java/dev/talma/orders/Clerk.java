@@ -62,9 +62,7 @@ final class Clerk {
     if (order.origin() == Order.Origin.ACTOR) {
       trial.submit(it -> it.actor(market.customers, order.name()).ask(new Market.Customer.Buy()));
     } else if (order.origin() == Order.Origin.SQL && market.hasSqlCalls) {
-      while (!market.accounts.takesCalls()) {
-        trial.sleep(LOOK);
-      }
+
       market.accounts.execute("select talma_start('order', '%s', '0')".formatted(order.name()));
     } else {
       trial.submit(it -> market.orders.on(it, order.name()).start(0));

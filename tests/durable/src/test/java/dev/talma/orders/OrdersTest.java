@@ -2,12 +2,14 @@ package dev.talma.orders;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.ActorSystem;
 import dev.talma.durable.bank.FastClock;
 import dev.talma.durable.bank.Site;
 import dev.talma.engines.Nodes;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
 import dev.talma.testkit.Fault;
 import dev.talma.testkit.Simulation;
 import dev.talma.testkit.Trial;
@@ -97,6 +99,13 @@ class OrdersTest {
             trial -> {
               DataSource source = TestPostgres.newSchema();
               var market = new Market(trial, orders(seed + 500_000, 50), source, true);
+              // SQL can start orders even if a fault hits the first nodes at once.
+              try (var _ =
+                  ActorSystem.create(
+                      "setup",
+                      it -> it.withStore(Stores.postgres(source)).withTypes(market.types()))) {
+                Await.until("SQL knows the type", Nodes.LONG, market.accounts::takesCalls);
+              }
               trial.startNodes(
                   new FastClock(),
                   faulty ->
