@@ -3,6 +3,9 @@ package dev.talma.workflows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Request;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
@@ -10,6 +13,7 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -137,5 +141,34 @@ class AnotherWayTest extends Office {
     job().restart();
     await(Phase.STUCK, "too long to keep");
     assertEquals(List.of(), effects);
+  }
+
+  record Count() implements Request<Count, Integer> {}
+
+  @Test
+  void askKeepsItsReplyPastTheRetentionOfRequests() {
+    var counters =
+        ActorType.of(
+                "counter",
+                Count.class,
+                () ->
+                    Actor.<Count, Integer>stateful(
+                        () -> 0,
+                        (count, request, ctx) -> {
+                          ctx.reply(request, count);
+                          return count + 1;
+                        }))
+            .withState(Integer.class)
+            .durable();
+    otherTypes.add(counters);
+    start(
+        (_, flow) ->
+            flow.ask("count", counters, "a", new Count()) + flow.receive(Note.class).text());
+    await(Phase.WAITING, "Note");
+    crash();
+    time.advance(Duration.ofDays(31));
+    job().restart();
+    job().deliver("1", new Note(" before"));
+    assertEquals("0 before", job().result(LONG));
   }
 }

@@ -347,8 +347,8 @@ class ChildAsStepTest extends Office {
     start(
         (input, flow) -> {
           if (input.equals("in")) {
-            charge(flow);
-            pay(flow).get();
+            String paid = pay(flow).get();
+            flow.undo("refund", _ -> refund(paid));
           }
           return failAtNote(flow);
         });
@@ -368,5 +368,37 @@ class ChildAsStepTest extends Office {
     child = (_, flow) -> charge(flow);
     time.advance(Duration.ofDays(2));
     assertEquals("charge", job("2").start("in").result(LONG));
+  }
+
+  @Test
+  void childWithoutAnEffectRunsAnewAfterItsRetention() {
+    child =
+        (_, _) -> {
+          throw new WorkflowFailedException("declined");
+        };
+    start((_, flow) -> pay(flow).get());
+    await(Phase.FAILED, "declined");
+    child = (_, flow) -> charge(flow);
+    time.advance(Duration.ofDays(2));
+    job().restart();
+    assertEquals("charge", job().result(LONG));
+  }
+
+  @Test
+  void restartIsRefusedAboveAFailureThatHidesARestartedGrandchild() {
+    child =
+        (_, _) -> {
+          throw new WorkflowFailedException("declined");
+        };
+    start(
+        (input, flow) ->
+            (input.equals("in") ? flow.child(type, "middle", "pay") : pay(flow)).get());
+    await(Phase.FAILED, "declined");
+    child = (_, flow) -> charge(flow);
+    payment().restart();
+    assertContains("run again since", assertThrows(IllegalStateException.class, job()::restart));
+    job("middle").restart();
+    job().restart();
+    assertEquals("charge", job().result(LONG));
   }
 }

@@ -249,6 +249,7 @@ public final class WorkflowActor {
     List<String> workflows =
         Stream.concat(question.above().stream(), question.below().stream()).toList();
     Map<String, Command.Standing> answers = new HashMap<>();
+    Set<String> below = new HashSet<>(question.below());
     Set<String> seen = new HashSet<>(workflows);
     seen.add(self.id().toString());
     for (Deque<String> left = new ArrayDeque<>(workflows); !left.isEmpty(); ) {
@@ -256,9 +257,11 @@ public final class WorkflowActor {
       try {
         Command.Standing answer = self.actorOf(each).ask(new Command.ShowPivot(Optional.empty()));
         answers.put(each, answer);
-        if (!question.below().contains(each)) {
-          answer.parents().stream().filter(seen::add).forEach(left::add);
+        if (below.contains(each)) {
+          below.addAll(answer.failed());
         }
+        (below.contains(each) ? answer.failed() : answer.parents())
+            .stream().filter(seen::add).forEach(left::add);
       } catch (AskException | IllegalStateException | IllegalArgumentException failure) {
         LOG.debug("The workflow {} has not answered {}", PlainText.of(each), self, failure);
       }

@@ -141,6 +141,7 @@ public sealed interface Action {
   /// Asks other workflows how they stand. The answer is an [Event.Answered].
   ///
   /// @param above their ancestors are asked, too
+  /// @param below their failed descendants are asked, too
   /// @param rerun the request that waits for the answer; empty if the deletion does
   record AskWorkflows(List<String> above, List<String> below, Optional<Event.MayBegin> rerun)
       implements Action {}

@@ -46,8 +46,9 @@ final class Lifecycle {
   // --- the start
 
   Command.Answer start(Command.Start start, Event.MayBegin event) {
-    new Retention(state).makeWayFor(start);
-    if (state.phase() == Phase.NOT_STARTED
+    boolean isFreed = new Retention(state).makeWayFor(start);
+    if (!isFreed
+        && state.phase() == Phase.NOT_STARTED
         && start.caller().filter(Command.Caller::isRepeat).isPresent()) {
       return new Command.Answer(
           Optional.of(NotDeliveredException.Reason.NOT_STARTED), Optional.of(state.explainEnd()));

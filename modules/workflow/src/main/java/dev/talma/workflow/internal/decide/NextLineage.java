@@ -45,6 +45,7 @@ record NextLineage(
     Lineage.Past earlier = lineage.past().orElse(Lineage.Past.none(name));
     Map<String, String> keys = new HashMap<>(lineage.keys());
     Map<String, String> effects = new HashMap<>(hasUndone ? Map.of() : earlier.effects());
+    Map<String, Encoded> replies = new HashMap<>(earlier.replies());
     Set<String> succeeded = new HashSet<>();
     var standing =
         new StandingUndos(fork.journal(), progress, choices.stream().map(Choice::effect).toList());
@@ -70,6 +71,12 @@ record NextLineage(
       }
       if (each.key() != Key.NEW && effect.outcome() == Outcome.SUCCEEDED) {
         succeeded.add(effect.key());
+        if (effect.call().filter(it -> it.kind() == Kind.ASK).isPresent()) {
+          standing
+              .at(effect.place())
+              .result()
+              .ifPresent(it -> replies.putIfAbsent(effect.key(), it));
+        }
       }
     }
     int pivot = fork.pivot();
@@ -103,6 +110,7 @@ record NextLineage(
     fork.journal().stream()
         .filter(it -> it.isStart() && it.value().equals(Encoded.CHILD))
         .forEach(it -> children.add(it.call().name()));
+    replies.keySet().retainAll(succeeded);
     var past =
         new Lineage.Past(
             earlier.name(),
@@ -113,7 +121,8 @@ record NextLineage(
             bases,
             firstUses(earlier, progress),
             refusals,
-            children);
+            children,
+            replies);
     return new Lineage(
         keys, Optional.of(past), lineage.origin(), Optional.empty(), Optional.empty(), Map.of());
   }

@@ -104,7 +104,11 @@ final class Recipients {
         Optional.of(state.progress().end()).filter(_ -> !state.isOpen()),
         state.history.undos(),
         state.phase() == Phase.FAILED ? state.history.startsAfterPivot() : Set.of(),
-        List.copyOf(state.progress().ties().parents().values()));
+        List.copyOf(state.progress().ties().parents().values()),
+        state.isOpen()
+            ? List.of()
+            : List.copyOf(
+                History.failedStarts(state.history.entries(), state.progress().id()).values()));
   }
 
   /// Asks a workflow that this one has started for its end. It may be deleted before it is awaited.

@@ -70,16 +70,10 @@ record Reruns(
   ///   started
   void rerun(Event.MayBegin event, Map<String, Command.Standing> answers) {
     List<String> failed = failedStarts(state.history.entries());
-    state.mended =
-        failed.stream()
-            .filter(
-                it ->
-                    Optional.ofNullable(answers.get(it))
-                        .map(its -> its.isOpen() || its.is(Phase.DONE))
-                        .orElse(true))
-            .collect(Collectors.toSet());
+    var below = new Descendants(answers);
+    state.mended = failed.stream().filter(below::isMended).collect(Collectors.toSet());
     Map<String, Command.Standing> parents = new HashMap<>(answers);
-    failed.forEach(parents::remove);
+    failed.forEach(it -> below.from(it).forEach(parents::remove));
     Command message = event.message();
     Command.Rerun request = requestOf(message);
     Optional<String> name = request.fork().map(Command.ForkAs::name);
@@ -106,6 +100,12 @@ record Reruns(
         plan.keys
             .refusal()
             .or(() -> outdatedFailure(plan, request))
+            .or(
+                () ->
+                    failed.stream()
+                        .filter(it -> !request.standing().contains(it))
+                        .flatMap(it -> below.refusal(it).stream())
+                        .findFirst())
             .or(
                 () ->
                     questions.stream()

@@ -3,6 +3,8 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Ties;
 import java.time.Duration;
@@ -48,8 +50,9 @@ record Retention(WorkflowState state) {
             .isPresent();
   }
 
-  /// After its retention, a held workflow gives its name to a new start.
-  void makeWayFor(Command.Start start) {
+  /// After its retention, a held workflow gives its name to a new start. {@return whether it was
+  /// deleted}
+  boolean makeWayFor(Command.Start start) {
     boolean isRepeat =
         start
             .caller()
@@ -59,11 +62,36 @@ record Retention(WorkflowState state) {
                         || (state.progress().ties().holders().containsKey(it.id())
                             && start.id().map(state.progress().id()::equals).orElse(true)))
             .isPresent();
-    if (isHeld() && isOver() && !isRepeat) {
-
+    boolean isDeleted = isHeld() && isOver() && (!isRepeat || repeatsNothing(start));
+    if (isDeleted) {
       state.cancel(Reminder.EXPIRE);
       state.delete();
     }
+    return isDeleted;
+  }
+
+  /// Whether this workflow has run its undos, and either leaves no effect, or had another input.
+  private boolean repeatsNothing(Command.Start start) {
+    Lineage lineage = state.extras().lineage();
+    List<Entry> journal = state.history.entries();
+    if ((state.phase() != Phase.FAILED && state.phase() != Phase.CANCELLED)
+        || state.history.hasPivot()
+        || lineage.fork().isPresent()) {
+      return false;
+    }
+    List<Effect> effects =
+        Effect.of(
+            journal, state.progress(), lineage, it -> state.rules.values().failure(it).isFinal());
+    return !state.rules.values().isSameInput(journal.getFirst().value(), start.input())
+        || new Keys(
+                new Fork(journal),
+                1,
+                effects,
+                lineage,
+                Command.Rerun.of("", Optional.empty()),
+                true)
+            .standing()
+            .isEmpty();
   }
 
   private void remind() {

@@ -121,6 +121,7 @@ public sealed interface Command {
   /// @param undos the names of the undos that it has run or skipped
   /// @param startsAfterPivot the workflows that a restart or a fork of it could start again
   /// @param parents the workflows whose child it is
+  /// @param failed the started workflows whose failures it has got, if it has ended
   record Standing(
       boolean isOpen,
       boolean isPastPivot,
@@ -130,7 +131,8 @@ public sealed interface Command {
       Optional<End> end,
       Set<String> undos,
       Set<String> startsAfterPivot,
-      List<String> parents) {
+      List<String> parents,
+      List<String> failed) {
     public boolean is(WorkflowStatus.Phase phase) {
       return end.filter(it -> it.status().phase() == phase).isPresent();
     }

@@ -69,6 +69,7 @@ public record Lineage(
   /// @param firstUses when each key that stays was first used
   /// @param refusals the failures that an operator has let stand, by the keys of their steps
   /// @param children the workflows that earlier runs have started as children
+  /// @param replies the short replies to the asks whose keys stay, by these keys
   public record Past(
       String name,
       long calls,
@@ -78,10 +79,11 @@ public record Lineage(
       Map<String, Basis> undos,
       Map<String, Instant> firstUses,
       Map<String, Encoded> refusals,
-      Set<String> children) {
+      Set<String> children,
+      Map<String, Encoded> replies) {
     public static Past none(String name) {
       return new Past(
-          name, 0, Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of(), Set.of());
+          name, 0, Set.of(), Map.of(), Set.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of());
     }
 
     public Past {
@@ -89,6 +91,7 @@ public record Lineage(
       firstUses = Map.copyOf(firstUses);
       refusals = Map.copyOf(refusals);
       children = Set.copyOf(children);
+      replies = Map.copyOf(replies);
       succeeded = Set.copyOf(succeeded);
       effects = Map.copyOf(effects);
       changes = Set.copyOf(changes);
@@ -107,6 +110,11 @@ public record Lineage(
 
   public Optional<Instant> firstUse(String key) {
     return past.map(it -> it.firstUses.get(key));
+  }
+
+  /// {@return the result of a step in an earlier run, if it was kept}
+  public Optional<Encoded> result(String key) {
+    return basis(key).flatMap(Basis::result).or(() -> past.map(it -> it.replies.get(key)));
   }
 
   public Optional<Encoded> refusal(String key) {

@@ -11,7 +11,6 @@ import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
 import dev.talma.workflow.internal.decide.Verdict;
-import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Durations;
@@ -111,11 +110,7 @@ final class Attempts<T> {
       context.announce(
           call); // the workflow's actor has to know that a cancellation has come too late
       Optional<Encoded> earlier =
-          context
-              .lineage
-              .basis(pending.key())
-              .flatMap(Basis::result)
-              .filter(_ -> oldKey().isPresent());
+          context.lineage.result(pending.key()).filter(_ -> oldKey().isPresent());
       if (earlier.isPresent()) {
         calls.attempts = 1;
         return earlier.get();

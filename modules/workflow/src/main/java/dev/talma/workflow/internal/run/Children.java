@@ -41,7 +41,16 @@ final class Children {
   private static final Duration ASK_AGAIN = Duration.ofSeconds(10);
   private static final Standing ENDED =
       new Standing(
-          false, false, List.of(), false, false, Optional.empty(), Set.of(), Set.of(), List.of());
+          false,
+          false,
+          List.of(),
+          false,
+          false,
+          Optional.empty(),
+          Set.of(),
+          Set.of(),
+          List.of(),
+          List.of());
 
   private final Calls calls;
   private final RunContext context;
@@ -71,6 +80,11 @@ final class Children {
     private Child(String workflow, String key) {
       this.workflow = workflow;
       this.key = key;
+    }
+
+    /// A workflow that it has left running also protects the `flow.undo` that follows the wait.
+    private int reach() {
+      return isSeen && !remains().running().isEmpty() ? reach + 1 : reach;
     }
 
     void seen() {
@@ -130,7 +144,7 @@ final class Children {
     for (Child child : all) {
       if (!child.remains().hasPivot()
           && child.remains().running().stream()
-              .anyMatch(it -> hasPivot(it, hasUndoUpTo.test(child.reach), new HashSet<>()))) {
+              .anyMatch(it -> hasPivot(it, hasUndoUpTo.test(child.reach()), new HashSet<>()))) {
         context.add(Entry.note(Encoded.CHILD_PIVOT, child.key));
       }
     }
@@ -156,7 +170,7 @@ final class Children {
 
   /// {@return an ended child whose pivot protects the undo at a place}
   Optional<Child> protecting(int place) {
-    return all.stream().filter(it -> place <= it.reach && it.remains().hasPivot()).findFirst();
+    return all.stream().filter(it -> place <= it.reach() && it.remains().hasPivot()).findFirst();
   }
 
   /// Stores a note if a pivot of a child refuses a cancellation. A child that does not answer is
@@ -166,7 +180,7 @@ final class Children {
   void lookForPivot(int cancellations) {
     Optional<Child> ended =
         all.stream()
-            .filter(it -> it.remains().hasPivot() && hasUndoUpTo.test(it.reach))
+            .filter(it -> it.remains().hasPivot() && hasUndoUpTo.test(it.reach()))
             .findFirst();
     List<Child> open =
         Stream.concat(
@@ -195,7 +209,7 @@ final class Children {
       String next = left.remove();
       Standing standing = ask(next, false).orElse(ENDED);
       if ((child.isOpen() && standing.isPastPivot() && (standing.isOpen() || child.isAwaited))
-          || (standing.hasPivot() && hasUndoUpTo.test(child.reach))) {
+          || (standing.hasPivot() && hasUndoUpTo.test(child.reach()))) {
         return Optional.of(next);
       }
       standing.children().stream().filter(seen::add).forEach(left::add);

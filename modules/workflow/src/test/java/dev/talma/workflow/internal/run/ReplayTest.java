@@ -136,8 +136,8 @@ class ReplayTest {
             Map.of(Call.key("order", PAY, 1), "replaced"),
             Optional.of(
                 new Lineage.Past(
-                    "order", 2, Set.of(), effects, Set.of(), Map.of(), Map.of(), Map.of(),
-                    Set.of())),
+                    "order", 2, Set.of(), effects, Set.of(), Map.of(), Map.of(), Map.of(), Set.of(),
+                    Map.of())),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
