@@ -16,6 +16,8 @@ module dev.talma {
   opens dev.talma.internal to
       dev.talma.codec; // for the messages of the runtime to other nodes
 
+  exports dev.talma.admission to
+      dev.talma.workflow;
   exports dev.talma.jdbc to
       dev.talma.cluster,
       dev.talma.store,

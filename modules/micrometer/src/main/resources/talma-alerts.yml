@@ -76,6 +76,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "An old snapshot keeps the database of {{ $labels.system }} from removing dead rows"
+      - alert: WorkIsBehind
+        expr: talma_problems{kind="overload"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "More work comes than {{ $labels.system }} can do"
       - alert: MemoryIsLow
         expr: talma_problems{kind="low_memory"} > 0
         for: 5m

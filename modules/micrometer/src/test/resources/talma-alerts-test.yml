@@ -95,6 +95,19 @@ tests:
           - exp_labels: {job: shop, type: cart, severity: ticket}
             exp_annotations: {summary: "Reminders of cart are late: 7"}
       - {alertname: RemindersAreOverdue, eval_time: 28m}
+  - name: "WorkIsBehind: longer than a burst"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{job="shop",kind="overload",system="a"}'
+        values: '1x10 0x20'
+    alert_rule_test:
+      - {alertname: WorkIsBehind, eval_time: 3m}
+      - alertname: WorkIsBehind
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {job: shop, kind: overload, system: a, severity: ticket}
+            exp_annotations: {summary: "More work comes than a can do"}
+      - {alertname: WorkIsBehind, eval_time: 28m}
   - name: "WorkflowIsStuck: stuck for longer than a rolling deploy"
     interval: 1m
     input_series:

@@ -180,6 +180,17 @@ public final class ActorType<M> {
     return with(copy -> copy.idleTimeout = Optional.of(value));
   }
 
+  /// {@return whether unused durable actors of this type may end when they fill the heap}
+  public boolean isEvictable() {
+    return options.isEvictable;
+  }
+
+  /// {@return this type, whose durable actors stay in memory when the heap is nearly full} Use this if
+  /// they keep data that they do not store, such as a session. An idle timeout still ends them.
+  public ActorType<M> withoutEviction() {
+    return with(copy -> copy.isEvictable = false);
+  }
+
   /// {@return whether the actors keep their state in the store, see [#durable()]; false by default}
   public boolean isDurable() {
     return options.durable;
@@ -486,6 +497,7 @@ public final class ActorType<M> {
     private Optional<String> role = Optional.empty();
     private Optional<Duration> idleTimeout = Optional.empty();
     private boolean durable;
+    private boolean isEvictable = true;
     private boolean hasJournal;
     private Optional<Function<ActorSystem, Companion>> companion = Optional.empty();
     private Optional<Runnable> startCheck = Optional.empty();
@@ -508,6 +520,7 @@ public final class ActorType<M> {
       role = from.role;
       idleTimeout = from.idleTimeout;
       durable = from.durable;
+      isEvictable = from.isEvictable;
       hasJournal = from.hasJournal;
       companion = from.companion;
       startCheck = from.startCheck;

@@ -5,10 +5,29 @@ package dev.talma;
 public final class AskTimeoutException extends AskException {
   private static final long serialVersionUID = 1L;
 
+  /// See [#isOverload()].
+  private final boolean isOverload;
+
   /// Called by the runtime.
   ///
   /// @param message what happened
   public AskTimeoutException(String message) {
+    this(message, false);
+  }
+
+  /// Called by the runtime.
+  ///
+  /// @param message what happened
+  /// @param isOverload see [#isOverload()]
+  public AskTimeoutException(String message, boolean isOverload) {
     super(message);
+    this.isOverload = isOverload;
+  }
+
+  /// {@return whether the request has lost its time in a mailbox, while the actor has handled other
+  /// messages} The actor works then, and a later try can succeed. Such a timeout costs stored work
+  /// and the steps of workflows no attempt.
+  public boolean isOverload() {
+    return isOverload;
   }
 }

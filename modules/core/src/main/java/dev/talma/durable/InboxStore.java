@@ -3,6 +3,7 @@ package dev.talma.durable;
 import dev.talma.ActorType;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 
 /// The part of a [Store] of format 4 that keeps the messages of [Transactions], until their
@@ -25,7 +26,35 @@ public interface InboxStore {
   /// @param limit the greatest number of actors. Only [served][Store#serves] types count
   List<Waiting> waiting(int limit);
 
-  /// {@return the first messages of an actor} The number of a message is its id in the inbox.
+  /// {@return the oldest messages of the served types, by their ids, each with an empty text} Unlike
+  /// [#waiting], this method reads no more than it returns. The default uses that method: it has one
+  /// message for each actor, and the present time.
+  ///
+  /// @param limit the greatest number of messages
+  default List<StoredMessage> oldest(int limit) {
+    Instant now = Instant.now();
+    return waiting(limit).stream()
+        .map(each -> new StoredMessage(each.first(), each.actor(), now, ""))
+        .toList();
+  }
+
+  /// {@return a page of the names of a type that have messages, sorted} The default uses [#waiting].
+  ///
+  /// @param type the name of the type
+  /// @param after the page begins after this name; the empty text for the first page
+  /// @param limit the greatest number of names
+  default List<String> names(String type, String after, int limit) {
+    return waiting(100_000).stream()
+        .map(Waiting::actor)
+        .filter(actor -> actor.type().equals(type) && actor.name().compareTo(after) > 0)
+        .map(ActorId::name)
+        .sorted()
+        .limit(limit)
+        .toList();
+  }
+
+  /// {@return the first messages of an actor} The number of a message is its id in the inbox. A page of
+  /// large messages may end early.
   ///
   /// @param actor the receiver
   /// @param limit the greatest number of messages

@@ -171,6 +171,12 @@ public interface Store extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// {@return the marks of dead processes; empty by default} Without them, work that ends the process
+  /// comes again at each start. This method must not wait.
+  default Optional<CrashMarks> crashMarks() {
+    return Optional.empty();
+  }
+
   /// {@return which data the store can keep: 1 to 4} The default is 1. The runtime calls the
   /// methods of a format only if the result is at least its number.
   default int format() {

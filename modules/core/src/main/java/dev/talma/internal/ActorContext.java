@@ -158,6 +158,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
     } else {
       cell.current = null;
     }
+    MailboxItem.endTurn(latest);
     HeldMessage<M> held = new HeldMessage<>(cell, latest);
     cell.resources().held.add(held);
     return held;

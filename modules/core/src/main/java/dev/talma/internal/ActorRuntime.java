@@ -53,7 +53,13 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   final @Nullable CrashHistory crashes;
 
   private int handled;
-  private boolean served;
+
+  /// How many handled messages have gone to the system's counters. It wraps around, but not to 0.
+  private int flushed;
+
+  /// Whether a message has caused the last crash. The waiting requests have had no part in it.
+  boolean hasCrashedAtMessage;
+
   private volatile int restarts;
 
   ActorRuntime(
@@ -98,10 +104,13 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
         Undeliverable.overflow(this, envelope);
         continue;
       }
-      Envelope admitted = admit(envelope);
+      Envelope admitted = admit(envelope, true);
       if (admitted != null) {
         if (admitted.getClass() != Envelope.class) { // false for most messages
           admitted.taken();
+          if (!StoredWork.awaitTurn(this, admitted)) {
+            continue;
+          }
         }
         return admitted;
       }
@@ -133,15 +142,16 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   /// Checks an envelope before the user's code gets it, and applies signals.
   ///
+  /// @param isNext false if a selective receive may still skip the message
   /// @return the envelope to handle: the given envelope, or an envelope that replaces it; null if
   ///   there is nothing to handle
-  final @Nullable Envelope admit(Envelope envelope) {
+  final @Nullable Envelope admit(Envelope envelope, boolean isNext) {
     if (envelope.getClass() == Envelope.class) {
       return envelope; // most messages
     }
     return switch (envelope) {
       case Adapter.Adapted adapted -> Adapter.admit(this, adapted);
-      case AskEnvelope ask when ask.pending.isGivenUp() -> abandoned(ask);
+      case AskEnvelope ask when !system.lateRequests.admits(this, ask, isNext) -> abandoned(ask);
       case DeliveryProbe.InMailbox probe -> StoredWork.answer(this, probe);
       case IdempotentAsk _, Delivered _, ReminderTick _ ->
           StoredWork.admit(this, envelope) ? envelope : null;
@@ -167,6 +177,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       } else {
         return; // the behaviour has put the message on hold
       }
+      MailboxItem.endTurn(envelope);
       Undeliverable.discardOne(
           this, envelope, DeadLetter.Reason.NOT_UNDERSTOOD, new AskFailure.NotUnderstood(this));
     }
@@ -237,8 +248,12 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     } else {
       countHandled();
     }
+    Work work = envelope.work();
+    if (work != null && work.turn != null) {
+      work.turn.succeeded();
+    }
     if (gate != null) {
-      gate.steps().handled(envelope.work());
+      gate.steps().handled(work);
     }
     if (envelope instanceof Delivered stored) {
       StoredWork.confirm(this, stored);
@@ -265,7 +280,12 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   /// Whether the actor has taken a message since its first start.
   final boolean hasServed() {
-    return served || handled > 0 || latest() != null;
+    return flushed != 0 || handled > 0 || latest() != null;
+  }
+
+  /// {@return a number that changes when the actor handles a message} Any thread may call this.
+  final int progress() {
+    return flushed + handled;
   }
 
   /// Whether the actor has handled a message since the last [#flushHandled()].
@@ -283,7 +303,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       if (load != null) {
         load.handled(this, handled);
       }
-      served = true;
+      flushed = Math.max(1, flushed + handled);
       handled = 0;
     }
   }
@@ -415,6 +435,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   /// Called when the code of the actor has returned or thrown an exception.
   final void concludeStep(@Nullable Throwable thrown) {
+    if (thrown != null) {
+      StoredWork.thrown(this, thrown);
+    }
     if (gate == null) {
       return;
     }
@@ -514,6 +537,18 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     Error fatal = end.fatal();
     if (fatal != null) {
       throw fatal;
+    }
+  }
+
+  /// Called when the actor has ended. Drops all objects of the program, which a reference to the actor
+  /// would keep otherwise.
+  void forgetState() {
+    blueprint = blueprint.withoutCode();
+    steps().forget();
+    ActorResources had = resourcesIfAny();
+    if (had != null) {
+      had.stateSource = null;
+      had.saved = null;
     }
   }
 

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.AskException;
 import dev.talma.AskInterruptedException;
+import dev.talma.AskTimeoutException;
 import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
@@ -14,6 +15,7 @@ import dev.talma.spi.SystemRequest;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +27,50 @@ final class Asks {
     StackReserve.require(2);
     RequestShape.of(Objects.requireNonNull(request, "request")).check(request);
     Work.AskId id = StoredWork.nestedId(Runner.currentCell(), target);
-    return id == null
-        ? blocking(target, request, timeout, AskEnvelope::new)
-        : RepeatingAsk.nested(target, id, request, timeout);
+    if (Runner.currentCell() instanceof ActorRuntime<?> asker
+        && asker.gate != null
+        && !asker.workInHand().isEmpty()) {
+      return forWork(asker, id, target, request, timeout);
+    }
+    return blocking(target, request, timeout, AskEnvelope::new);
+  }
+
+  /// Stored work that has made changes cannot come again, so a timeout would park it. If the ask has
+  /// the default timeout and has only queued, it is repeated instead.
+  private static <R> R forWork(
+      ActorRuntime<?> asker,
+      Work.@Nullable AskId first,
+      AbstractActorRef<?> target,
+      Request<?, R> request,
+      Duration timeout) {
+    AtomicReference<@Nullable PendingAsk> last = new AtomicReference<>();
+    Kind plain =
+        (message, sender, ask) -> {
+          last.set(ask);
+          ask.needsMargin = waits(asker, timeout);
+          return new AskEnvelope(message, sender, ask);
+        };
+    for (Work.AskId id = first; ; id = id == null ? null : new Work.AskId(id.text(), true)) {
+      try {
+        return id == null
+            ? blocking(target, request, timeout, plain)
+            : RepeatingAsk.nested(target, id, request, timeout);
+      } catch (AskTimeoutException late) {
+        PendingAsk ask = last.getAndSet(null);
+        boolean repeats =
+            late.isOverload()
+                && (id != null || (ask != null && QueueWatch.isUnhandled(ask)))
+                && waits(asker, timeout);
+        if (!repeats) {
+          throw late;
+        }
+      }
+    }
+  }
+
+  private static boolean waits(ActorRuntime<?> asker, Duration timeout) {
+    return timeout.equals(asker.system.settings().askTimeout())
+        && asker.workInHand().stream().allMatch(it -> it.isBegun && !(it instanceof Work.Request));
   }
 
   /// {@return the envelope of a request whose asker does not wait}
@@ -83,6 +126,9 @@ final class Asks {
     }
     long nanos = granted(timeout, asker);
     var ask = new BlockingAsk(target.system, asker, request, target, nanos);
+    if (asker instanceof ActorRuntime<?> cell && cell.latest() instanceof AskEnvelope outer) {
+      outer.pending.inner = ask;
+    }
     if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.workInHand().isEmpty()) {
       return (R) sendAndWait(target, ask, kind);
     }

@@ -34,6 +34,7 @@ final class AsyncAsk<R> extends PendingAsk implements RetryQueue.Retry {
       long timeoutNanos) {
     super(system, asker, request, asked, timeoutNanos);
     this.askerTrace = Instruments.current(system);
+    this.watch = new QueueWatch(asked);
     observe();
     this.timer =
         system

@@ -138,15 +138,23 @@ final class BlockingAsk extends PendingAsk implements BooleanSupplier {
 
   private Object block() {
     Dispatcher.passLane();
+    if (asker != null) {
+      Dispatcher.shareCarrier();
+    }
     if (waiter.isVirtual() ? yieldsUntilOutcome() : spins && Spinner.SHARED.await(this)) {
       return Objects.requireNonNull(outcome());
     }
+    var queue = new QueueWatch(asked);
+    watch = queue;
     parks = true;
     try {
       if (asker != null && system.extension().isPresent()) {
         long probeAt = system.time().nanoTime() + PROBE_AFTER_NANOS;
         if (deadline - probeAt > 0 && !parkUntil(probeAt)) {
           Deadlock.probe(this, asker);
+        }
+        if (timeoutNanos < LONGEST_NANOS && !parkUntil(deadline - timeoutNanos / 4 * 3)) {
+          queue.askOtherNode(this);
         }
       }
       if (!parkUntil(deadline)) {

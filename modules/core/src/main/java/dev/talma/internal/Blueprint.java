@@ -98,14 +98,37 @@ public record Blueprint<M>(
   /// {@return the name of the class that contains the user's code} For a lambda expression, this is
   /// the class around the expression.
   String code() {
-    Object code =
-        switch (body) {
-          case Loop<M>(Actor<M> function) -> function;
-          case Events<M> events -> events.code();
-        };
-    String name = code.getClass().getName();
+    String name = codeClass().getName();
     int lambda = name.indexOf("$$Lambda");
     return lambda < 0 ? name : name.substring(0, lambda);
+  }
+
+  private Class<?> codeClass() {
+    return switch (body) {
+      case Loop<M>(Ended<M> ended) -> ended.code();
+      case Loop<M>(Actor<M> function) -> function.getClass();
+      case Events<M> events -> events.code().getClass();
+    };
+  }
+
+  /// Takes the place of the code of an ended actor, whose fields may hold its state.
+  private record Ended<M>(Class<?> code) implements Actor<M> {
+    @Override
+    public void run(Mailbox<M> mailbox, Context<M> ctx) {
+      throw new IllegalStateException("An ended actor does not run again");
+    }
+  }
+
+  /// {@return the settings of this actor, and only the class of its code}
+  Blueprint<M> withoutCode() {
+    return new Blueprint<>(
+        new Loop<>(new Ended<>(codeClass())),
+        supervision,
+        bound,
+        stopTimeout,
+        together,
+        place,
+        protocol);
   }
 
   /// {@return this actor with another supervision}

@@ -22,6 +22,8 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      admission.WorkGate$Demand
+      admission.WorkGate$Past
       durable.Attachments
       durable.Intervention$Action
       durable.OwnTransaction$Manager
@@ -59,6 +61,8 @@ final class ClassInitializer implements Runnable {
       internal.LogContext
       internal.OpenSystems
       internal.Operation$Verb
+      internal.OverloadReport
+      internal.Pace
       internal.Passivation
       internal.PendingAsk
       internal.ProblemBoard

@@ -73,6 +73,8 @@ final class Conclusion {
     }
     EventTrail.keep(cell);
     Envelope failed = cell.latest();
+    LateRequests.timeOutIfLate(cell, cause);
+    cell.hasCrashedAtMessage = failed != null;
     RunResult result = afterCrash(cell, reason, cause);
     if (result instanceof RunResult.End end) {
       result = ended(cell, end);
@@ -177,6 +179,7 @@ final class Conclusion {
     cell.steps().resume();
     Envelope failed = cell.latest();
     EventTrail.keep(cell);
+    LateRequests.timeOutIfLate(cell, cause);
     cell.settleMessagesInHand(false, ExitReason.crashed(cause));
     if (failed instanceof Timer.Tick tick) {
       tick.handled();
@@ -187,6 +190,11 @@ final class Conclusion {
 
   private static RunResult restarted(
       ActorRuntime<?> cell, Restart policy, ExitReason reason, Throwable cause) {
+    if (LateRequests.explainCrash(
+        cell, cause)) { // a back-off would make the next request late, too
+      Objects.requireNonNull(cell.crashes).interrupted(cell.system.time().nanoTime());
+      return new RunResult.Again(reason, Duration.ZERO);
+    }
     Optional<Duration> delay =
         Objects.requireNonNull(cell.crashes)
             .crashed(policy, cell.system.time().nanoTime(), ThreadLocalRandom.current());

@@ -40,6 +40,7 @@ final class ContextAsk<R> extends PendingAsk {
     this.origin = Instruments.current(asker.system);
     this.onReply = onReply;
     this.onFailure = onFailure;
+    this.watch = new QueueWatch(target);
     observe();
     this.timer =
         system

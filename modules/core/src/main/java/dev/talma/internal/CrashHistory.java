@@ -59,6 +59,11 @@ final class CrashHistory {
     return limitReached;
   }
 
+  /// Called for a crash that counts neither for the limit nor for the delay.
+  void interrupted(long now) {
+    ran += now - startedAt;
+  }
+
   /// {@return how long to wait before the restart, or empty if the limit is reached}
   ///
   /// @param policy the actor's supervision

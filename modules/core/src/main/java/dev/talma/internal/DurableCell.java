@@ -42,6 +42,11 @@ record DurableCell(ActorRuntime<?> cell) implements ActorHost {
   }
 
   @Override
+  public void endUnused() {
+    Passivation.endUnused(cell);
+  }
+
+  @Override
   public boolean isHandling() {
     return cell.latest() != null;
   }

@@ -28,7 +28,8 @@ final class Ending {
     ESCALATION,
     PLACE_IN_TREE,
     RELATIONS,
-    STORED_WORK
+    STORED_WORK,
+    STATE
   }
 
   private static final Step[] STEPS = Step.values();
@@ -75,6 +76,7 @@ final class Ending {
     // for a while. If the thread writes one of these fields at this moment, the ask already has an
     // outcome and keeps it.
     for (Envelope envelope : new Envelope[] {cell.received, cell.current}) {
+      MailboxItem.endTurn(envelope);
       if (envelope instanceof AskEnvelope ask) {
         ask.endHandling(new AskFailure.Stopped(cell, reason));
       }
@@ -187,6 +189,12 @@ final class Ending {
       }
       case RELATIONS -> tellRelations(cell, reason);
       case STORED_WORK -> cell.steps().passWork(reason);
+      case STATE -> {
+        Thread running = cell.runningThread(); // code that was given up still needs its objects
+        if ((running == null || running == Thread.currentThread()) && !cell.isScope()) {
+          cell.forgetState();
+        }
+      }
     }
   }
 

@@ -3,7 +3,6 @@ package dev.talma.internal;
 import dev.talma.internal.support.HeapWatch;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.Semaphore;
@@ -13,8 +12,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Ends the longest unused durable actors when the heap is nearly full. Each actor decides itself
-/// whether it would lose anything: see [Passivation#leave]. See docs/adr/0122.
+/// Ends the longest unused durable actors when the heap is nearly full, and the [EvictionRule] says so.
+/// Each actor decides itself whether it would lose anything: see [Passivation#leave]. See docs/adr/0122.
 ///
 /// *Threading*: any thread may call [#look()]; one background thread at a time does the rest.
 final class Eviction {
@@ -43,6 +42,9 @@ final class Eviction {
 
   private int rounds;
   private boolean isLogged;
+
+  /// How many actors could have left after the last round.
+  private int staying;
 
   private record Candidate(ActorCell<?> cell, long lastUse) {}
 
@@ -94,10 +96,22 @@ final class Eviction {
     int all = oldest.size();
     int wanted = Math.ceilDiv(all, SHARE);
     oldest.removeIf(each -> !Passivation.mayLeave(each.cell));
+    long size = oldest.stream().mapToLong(each -> each.cell.steps().size()).sum();
+    var rule =
+        new EvictionRule(
+            Runtime.getRuntime().maxMemory(),
+            heap.used(),
+            oldest.size(),
+            size,
+            oldest.size() > staying + staying / 50);
+    long unused = rule.unusedFor().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+    long now = System.nanoTime();
+    oldest.removeIf(each -> now - each.lastUse < unused);
     int left = 0;
     while (left < wanted && !oldest.isEmpty() && !host.isClosing()) {
       left += ask(oldest, Math.min(Math.min(ASKED, oldest.size()), wanted - left));
     }
+    staying = rule.actors() - left;
     if (left > 0 && !isLogged) {
       isLogged = true;
       LOG.info(
@@ -113,10 +127,10 @@ final class Eviction {
   }
 
   private Queue<Candidate> candidates() {
-    Queue<Candidate> oldest = new PriorityQueue<>(Comparator.comparingLong(Candidate::lastUse));
-    long now = System.nanoTime();
+    Queue<Candidate> oldest =
+        new PriorityQueue<>((one, other) -> Long.signum(one.lastUse - other.lastUse));
     for (ActorCell<?> cell : host.system().typedActors().running()) {
-      cell.steps().lastUse().ifPresent(time -> oldest.add(new Candidate(cell, time - now)));
+      cell.steps().lastUse().ifPresent(time -> oldest.add(new Candidate(cell, time)));
     }
     return oldest;
   }
@@ -125,7 +139,8 @@ final class Eviction {
   private static int ask(Queue<Candidate> oldest, int count) throws InterruptedException {
     Answers answers = new Answers();
     for (int i = 0; i < count; i++) {
-      oldest.remove().cell.deliver(new SystemSignal.MemoryQuestion(answers));
+      Candidate next = oldest.remove();
+      next.cell.deliver(new SystemSignal.MemoryQuestion(answers, next.lastUse));
     }
     int answered = 0;
     while (answered < count && answers.given.tryAcquire(ANSWER_MILLIS, TimeUnit.MILLISECONDS)) {

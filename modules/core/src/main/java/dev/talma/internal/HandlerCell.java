@@ -69,7 +69,9 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     void run(Worker worker);
   }
 
-  private final Supplier<? extends Handler<M>> factory;
+  /// Null when the actor has ended.
+  private @Nullable Supplier<? extends Handler<M>> factory;
+
   private Phase phase = Phase.TO_START;
   private @Nullable Handler<M> handler;
 
@@ -111,6 +113,12 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   final boolean hasCleanUp() {
     Handler<M> there = handler;
     return there != null && !isKilled() && CLEANS_UP.get(there.getClass());
+  }
+
+  @Override
+  final void forgetState() {
+    super.forgetState();
+    factory = null;
   }
 
   @Override
@@ -323,7 +331,9 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   }
 
   private Handler<M> make() throws Exception {
-    Handler<M> made = Objects.requireNonNull(factory.get(), "the factory of handlers gave null");
+    Handler<M> made =
+        Objects.requireNonNull(
+            Objects.requireNonNull(factory).get(), "the factory of handlers gave null");
     made.init(context);
     return made;
   }

@@ -35,6 +35,9 @@ final class IdempotentAsk extends AskEnvelope {
     return switch (failure) {
       case AskFailure.Stopped(Object stopped, ExitReason reason) when request.nested() ->
           new AskFailure.NoProcess(stopped, reason);
+      case AskFailure.Stopped(ActorRuntime<?> stopped, ExitReason.Crashed _)
+          when stopped.hasCrashedAtMessage ->
+          new AskFailure.NotSent(stopped, "it has crashed at an earlier message");
       case AskFailure.Failed(Throwable notStarted) ->
           new AskFailure.NoProcess(target, ExitReason.crashed(notStarted));
       default -> failure;

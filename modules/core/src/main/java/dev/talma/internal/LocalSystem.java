@@ -68,6 +68,9 @@ public final class LocalSystem implements ActorSystem {
   /// The context class loader for all code of users that runs in this system.
   final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
+  final OverloadReport overload = new OverloadReport(this);
+  final LateRequests lateRequests = new LateRequests(this);
+
   /// Null if the system has neither metrics nor tracing.
   final @Nullable Instruments instruments;
 
@@ -239,8 +242,7 @@ public final class LocalSystem implements ActorSystem {
   <M> ActorRuntime<M> cell(
       @Nullable ActorCell<?> owner, @Nullable String childName, Blueprint<M> blueprint) {
     return switch (blueprint.body()) {
-      case Blueprint.Loop<M> loop ->
-          new LoopCell<>(this, owner, childName, blueprint, loop.function());
+      case Blueprint.Loop<M> _ -> new LoopCell<>(this, owner, childName, blueprint);
       case Blueprint.Events<M> handler ->
           new HandlerCell<>(this, owner, childName, blueprint, handler.factory());
     };

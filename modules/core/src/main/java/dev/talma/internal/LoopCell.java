@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// function and waits for messages. It also restarts the actor after a crash, and ends the actor.
 final class LoopCell<M> extends ActorRuntime<M>
     implements Runnable, Thread.UncaughtExceptionHandler {
-  private final Actor<M> function;
+
   private final Thread thread;
 
   /// The first value of [#yieldScore].
@@ -49,10 +49,9 @@ final class LoopCell<M> extends ActorRuntime<M>
       LocalSystem system,
       @Nullable ActorCell<?> owner,
       @Nullable String givenName,
-      Blueprint<M> blueprint,
-      Actor<M> function) {
+      Blueprint<M> blueprint) {
     super(system, owner, givenName, blueprint);
-    this.function = function;
+
     this.thread =
         Thread.ofVirtual()
             .name(givenName == null ? "" : givenName)
@@ -151,6 +150,11 @@ final class LoopCell<M> extends ActorRuntime<M>
     thread.setUncaughtExceptionHandler(this);
   }
 
+  @SuppressWarnings("unchecked") // the constructor has taken this blueprint
+  private Actor<M> function() {
+    return ((Blueprint.Loop<M>) blueprint.body()).function();
+  }
+
   private RunResult oneRun() {
     Throwable thrown = null;
     beginRun();
@@ -162,7 +166,7 @@ final class LoopCell<M> extends ActorRuntime<M>
       steps().beginRun();
       LoopSpans.beginRun(this);
       isOutsideUserCode = false;
-      function.run(mailbox, context);
+      function().run(mailbox, context);
     } catch (Throwable t) {
       thrown = t;
     } finally {

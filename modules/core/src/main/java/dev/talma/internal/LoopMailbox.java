@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorStoppingException;
 import dev.talma.Mailbox;
 import dev.talma.Selection;
+import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.mailbox.Entry;
 import dev.talma.internal.support.Deadline;
 import dev.talma.internal.support.Nanos;
@@ -33,6 +34,9 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   /// Whether the actor has already logged this warning: a selective receive waits, but the messages
   /// that it has skipped fill the mailbox.
   private boolean warned;
+
+  /// Counts the messages, and wraps around.
+  private byte turns;
 
   LoopMailbox(LoopCell<M> cell) {
     this.cell = cell;
@@ -106,6 +110,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
       cell.endStep();
       cell.awaitStore(Need.ROOM);
     }
+    if (++turns == 0) {
+      Dispatcher.loopIsBusy();
+    }
+    Dispatcher.shareCarrier();
   }
 
   /// Gives a system message to the behaviour. The code of the behaviour must not take messages
@@ -155,6 +163,24 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   }
 
   // --- selective receive
+
+  /// A selector that skips no message.
+  private record TakeAny<M>() implements Function<M, Selection<M>> {
+    @Override
+    public Selection<M> apply(M message) {
+      return Selection.take(message);
+    }
+  }
+
+  @Override
+  public M take() {
+    return receive(new TakeAny<>());
+  }
+
+  @Override
+  public Optional<M> poll(Duration timeout) {
+    return receive(new TakeAny<>(), timeout);
+  }
 
   @Override
   public <T> T receive(Function<? super M, Selection<T>> selector) {
@@ -287,6 +313,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   private <T> @Nullable T selectAfter(
       @Nullable Envelope start, Function<? super M, Selection<T>> selector, Deadline wait) {
     Envelope before = start;
+
     while (true) {
       requireRunning();
       before = dropOverdue(before);
@@ -307,7 +334,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         before = fromStart && start == null ? null : before;
         continue;
       }
-      Envelope admitted = cell.admit(e);
+      Envelope admitted = cell.admit(e, selector instanceof TakeAny);
       boolean putBack = cell.front != first;
       if (admitted != e) {
         replace(before(before, e), e, admitted);
@@ -317,8 +344,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         Selection<T> choice = selector.apply(message(admitted));
         cell.requireNotKilled(); // if the actor was given up, another thread uses the list
         if (choice instanceof Selection.Take<T>(T value)) {
-          take(before(before, admitted), admitted);
-          return value;
+          if (take(before(before, admitted), admitted)) {
+            return value;
+          }
+          continue;
         }
         putBack |= cell.front != first;
         before = admitted;
@@ -335,7 +364,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   private boolean takeSystemMessage(@Nullable Envelope before, Envelope e) {
     replace(before, e, null);
     e.taken();
-    if (cell.admit(e) == null) { // the asker has stopped waiting
+    if (cell.admit(e, true) == null) { // the asker has stopped waiting
       return false;
     }
     Envelope first = cell.front;
@@ -401,6 +430,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         warned = true;
         Log.clogged(cell);
       }
+      MailboxItem.endTurn(cell.current); // the awaited message may need that turn
       Passivation.waits(cell, true);
       if (!cell.awaitMessage(wait)) {
         return false;
@@ -419,12 +449,17 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
     }
   }
 
-  private void take(@Nullable Envelope before, Envelope envelope) {
+  /// {@return false if the message is stored work that must not run}
+  private boolean take(@Nullable Envelope before, Envelope envelope) {
     unlink(before, envelope);
     cell.inbox.leave(envelope);
     envelope.taken();
+    if (!StoredWork.awaitTurn(cell, envelope)) {
+      return false;
+    }
     cell.received = envelope;
     LoopSpans.begin(cell, envelope, true);
+    return true;
   }
 
   private void requireUsable(String what) {

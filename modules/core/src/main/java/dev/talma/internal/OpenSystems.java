@@ -21,6 +21,8 @@ final class OpenSystems {
   static synchronized void add(LocalSystem system) {
     if (OPEN.isEmpty()) {
       Dispatcher.SHARED.open(OpenSystems::wakeStranded);
+      Dispatcher.SHARED.onBusyCarriers(
+          seconds -> all().forEach(it -> it.overload.carriersBusy(seconds)));
       RuntimeTimers.SHARED.open();
     }
     OPEN.add(system);
@@ -35,15 +37,16 @@ final class OpenSystems {
     }
   }
 
+  private static synchronized List<LocalSystem> all() {
+    return List.copyOf(OPEN);
+  }
+
   /// Wakes the actors that no other thread would wake: see [ActorCell#wakeOrStrand()].
   private static void wakeStranded() {
-    List<LocalSystem> open;
-    synchronized (OpenSystems.class) {
-      open = List.copyOf(OPEN);
-    }
+
     var left = new ArrayDeque<ActorCell<?>>(); // no recursion: the tree may be too deep for it
     // the root is null while a system is being created
-    open.forEach(system -> Optional.ofNullable(system.root()).ifPresent(left::add));
+    all().forEach(system -> Optional.ofNullable(system.root()).ifPresent(left::add));
     for (ActorCell<?> cell = left.poll(); cell != null; cell = left.poll()) {
       if (cell.isStranded) {
         cell.isStranded = false;

@@ -8,6 +8,7 @@ import dev.talma.internal.support.Nanos;
 import dev.talma.remote.Extension;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Ends a named actor after its idle timeout. An alarm in the system's time source puts a
@@ -141,25 +142,47 @@ final class Passivation {
   /// An idle timeout is the program's choice, but this end is not. So the actor also stays for all
   /// that the next actor would lack, and if its end would be a signal for others. In a selective
   /// receive, the question is still in the list, and the actor is in the middle of its protocol.
-  static boolean leave(ActorRuntime<?> self) {
+  ///
+  /// @param lastUse the actor stays if it was used after this time
+  static boolean leave(ActorRuntime<?> self, long lastUse) {
     Passivation kept = of(self);
     if (kept != null) {
       kept.questioned = true;
     }
     boolean leaves =
-        !wouldLose(self)
+        self.steps().lastUse().equals(OptionalLong.of(lastUse))
+            && !wouldLose(self)
             && !hasRelatives(self)
             && !self.steps().isBusy()
             && self.front == null
             && isIdle(self);
     if (leaves) {
-      if (kept == null) {
-        kept = new Passivation(self, Long.MAX_VALUE);
-        self.resources().passivation = kept;
-      }
-      kept.end(self);
+      ofOrNew(self).end(self);
     }
     return leaves;
+  }
+
+  /// Called by any thread when the askers of an actor have gone. If the actor still waits for its
+  /// load, and has no other purpose, it ends.
+  static void withdrawIfUnused(ActorCell<?> cell) {
+    if (cell.front == null && !cell.inbox.has(Envelope::isCounted) && !hasRelatives(cell)) {
+      cell.steps().withdrawLoad();
+    }
+  }
+
+  /// Ends the run of an actor whose load was withdrawn. The next actor gets the later messages.
+  static void endUnused(ActorRuntime<?> self) {
+    ofOrNew(self).ended = true;
+    self.runEndReason = REASON;
+  }
+
+  private static Passivation ofOrNew(ActorRuntime<?> self) {
+    Passivation kept = of(self);
+    if (kept == null) {
+      kept = new Passivation(self, Long.MAX_VALUE);
+      self.resources().passivation = kept;
+    }
+    return kept;
   }
 
   /// Called before a loop waits for messages.

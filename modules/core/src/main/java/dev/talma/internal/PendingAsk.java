@@ -1,7 +1,9 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
@@ -74,6 +76,24 @@ abstract class PendingAsk implements PendingReply {
   /// The request as the durable actor that handles it knows it; null if the request has no id.
   volatile Work.@Nullable Request storedFor;
 
+  /// Whether an actor has reached the request, and may handle it. The actor sets this field before it
+  /// checks the deadline. So if the field is false after the timeout, the request is never handled.
+  boolean isReached;
+
+  /// Whether the request has [lost time][Pace#isLate] in a mailbox.
+  boolean isLate;
+
+  /// Whether the asker repeats a refused request, but cannot repeat one that was handled too late.
+  /// Written before the request is sent.
+  boolean needsMargin;
+
+  // These plain fields serve estimates, so another thread may miss their values.
+  LateRequests.@Nullable Sample sample;
+  @Nullable QueueWatch watch;
+
+  /// The last blocking ask of the actor that handles the request.
+  @Nullable PendingAsk inner;
+
   /// The reason of the last release. A plain field: [#release] writes it before it changes
   /// `others`, and [#leaveToOthers()] reads it after it has changed `others`.
   private @Nullable AskFailure lastFailure;
@@ -139,6 +159,9 @@ abstract class PendingAsk implements PendingReply {
       load.asked(this, counted(value));
     }
     completed();
+    if (sample != null || value instanceof AskFailure) {
+      noteEnd(value);
+    }
     return true;
   }
 
@@ -146,6 +169,25 @@ abstract class PendingAsk implements PendingReply {
     return value instanceof AskFailure.TimedOut && request instanceof Poll
         ? new AskFailure.Cancelled()
         : value;
+  }
+
+  private void noteEnd(Object value) {
+    try {
+      LateRequests.Sample measured = sample;
+      ActorCell<?> target = !isReached && isAbandoned() ? AbstractActorRef.here(asked) : null;
+      if (measured != null) {
+        measured.end(this, value);
+      } else if (target != null) {
+        target.system.lateRequests.abandoned(target);
+      }
+    } catch (VirtualMachineError _) {
+      // the asker has its outcome, and the actor drops an abandoned request when it reaches it
+    }
+  }
+
+  /// As [#isGivenUp()], but reads no clock: the asker has noticed the end of its wait.
+  final boolean isAbandoned() {
+    return outcome != null && nanosGranted() == 0;
   }
 
   /// Replies through the [EffectGate] of an actor, without waiting. Any thread may call this.
@@ -243,6 +285,13 @@ abstract class PendingAsk implements PendingReply {
   }
 
   final AskException failed(AskFailure failure) {
+    if (failure instanceof AskFailure.TimedOut && QueueWatch.explains(this)) {
+      return new AskTimeoutException(
+          "%s did not reply to %s within %s, because the request has waited behind other messages. Try again later, or spread the work over more actors"
+              .formatted(
+                  asked, request.getClass().getName(), Texts.of(Duration.ofNanos(timeoutNanos))),
+          true);
+    }
     String delayed = failure instanceof AskFailure.TimedOut ? delayOf(asked) : "";
     return failure.exception(request, asked + delayed, Duration.ofNanos(timeoutNanos));
   }

@@ -23,6 +23,7 @@ public final class RuntimeProtocol implements SystemProtocol {
         DeliveryProbe.class,
         RetryParked.class,
         RepeatableRequest.class,
-        WaitProbe.class);
+        WaitProbe.class,
+        ProgressProbe.class);
   }
 }

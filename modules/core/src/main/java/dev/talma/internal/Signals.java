@@ -36,7 +36,7 @@ final class Signals {
         yield null;
       }
       case SystemSignal.MemoryQuestion question -> {
-        question.answers.add(Passivation.leave(cell));
+        question.answers.add(Passivation.leave(cell, question.lastUse));
         yield null;
       }
       case SystemSignal.Call call -> throw new AssertionError(call.kind());

@@ -11,6 +11,7 @@ import dev.talma.durable.References;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.dispatch.RetryQueue;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.support.Names;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.Threads;
@@ -18,6 +19,7 @@ import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// An actor system as its `DurableSystem` sees it.
@@ -34,8 +36,23 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
-  public int readyActors() {
-    return Dispatcher.SHARED.queued();
+  public boolean isLocal(ActorId actor) {
+    return system.extension().map(node -> node.owns(actor)).orElse(true);
+  }
+
+  @Override
+  public boolean isRunning(ActorId actor) {
+    return system.typedActors().holder(Names.step(actor.type(), actor.name())) != null;
+  }
+
+  @Override
+  public void behind(String type, Supplier<String> sign) {
+    system.overload.behind(type, sign);
+  }
+
+  @Override
+  public void aboutToBlock() {
+    Dispatcher.aboutToBlock();
   }
 
   @Override
@@ -64,13 +81,13 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
-  public void wake(ActorId actor) {
-    start(actor, () -> system.typedActors().wake(actor, true));
+  public boolean wake(ActorId actor) {
+    return start(actor, () -> system.typedActors().wake(actor, true));
   }
 
   @Override
-  public void tellOfInbox(ActorId actor) {
-    start(actor, () -> SystemCalls.send(refer(actor), new InboxFilled()));
+  public boolean tellOfInbox(ActorId actor) {
+    return start(actor, () -> SystemCalls.send(refer(actor), new InboxFilled()));
   }
 
   @Override
@@ -83,16 +100,18 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
     return system.companions.of(type).flatMap(Companion::retention);
   }
 
-  private void start(ActorId actor, Runnable starting) {
+  private boolean start(ActorId actor, Runnable starting) {
     try {
       if (!isClosing()) {
         starting.run();
+        return true;
       }
     } catch (RuntimeException notStarted) { // the system closes, or the factory of the type fails
       if (!isClosing()) {
         Log.notWoken(actor, notStarted);
       }
     }
+    return false;
   }
 
   @Override

@@ -1,18 +1,22 @@
 package dev.talma.internal;
 
+import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.ExitReason;
+import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.delivery.Deduplicator;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.support.Timeouts;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Forward;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the [Work] in the mailbox of an actor to its [DurableActor]. A named actor that is not
@@ -39,6 +43,61 @@ final class StoredWork {
       forwardAgain(cell, ask, ask.work.forward);
     }
     return isAdmitted;
+  }
+
+  /// Waits until the system has room for an admitted message or reminder.
+  ///
+  /// @return false if the actor must not handle it. It then stays in the store, or is parked
+  static boolean awaitTurn(ActorRuntime<?> cell, Envelope envelope) {
+    Work work = envelope.work();
+    SystemStorage storage = cell.system.storageIfAny();
+    if (work == null || work instanceof Work.Request || storage == null) {
+      return true;
+    }
+    DurableActor durable = DurableGate.of(cell);
+    ActorId id = durable == null ? cell.id() : durable.id();
+    if (id == null || (durable != null && durable.hasCompanion())) {
+      return true; // a workflow takes a turn for each step
+    }
+    WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
+    try {
+      work.turn =
+          storage
+              .gate(id.type())
+              .enter(new MailboxItem(cell, id.name(), envelope, work, past))
+              .orElse(null);
+    } catch (IllegalStateException endsProcess) {
+      if (work instanceof Work.Message message) {
+        message.reject(new FinalRefusal(endsProcess));
+      } else {
+        Objects.requireNonNull(durable).park((Work.Reminder) work, new FinalRefusal(endsProcess));
+      }
+      return false;
+    }
+    if (work.turn == null && work instanceof Work.Message message) {
+      message.giveBack(cell, "it ends before the message has had its turn");
+    }
+    return work.turn != null;
+  }
+
+  /// Called when the code of an actor has thrown an exception. Work that has only queued loses no attempt.
+  static void thrown(ActorRuntime<?> cell, Throwable thrown) {
+    for (Work work : cell.workInHand()) {
+      boolean hasQueued =
+          work.turn == null ? Timeouts.isOverload(thrown) : work.turn.failed(thrown);
+      if (hasQueued && !hasSingleAttempt(cell)) {
+        work.disturb();
+      }
+    }
+  }
+
+  /// Whether the program has said that failed work must not run again.
+  private static boolean hasSingleAttempt(ActorCell<?> cell) {
+    return Optional.ofNullable(cell.id())
+        .map(id -> cell.system.typedActors().type(id.type()))
+        .flatMap(ActorType::retries)
+        .filter(it -> it.attempts() == 1)
+        .isPresent();
   }
 
   private static Deduplicator deduplicator(ActorRuntime<?> cell) {
@@ -78,6 +137,7 @@ final class StoredWork {
 
   /// Called when a run has ended before the actor has handled a message completely.
   static void fail(ActorRuntime<?> cell, Envelope inHand, ExitReason reason) {
+    MailboxItem.endTurn(inHand);
     if (DurableGate.of(cell) == null
         && inHand instanceof Delivered stored
         && reason instanceof ExitReason.Crashed(Throwable cause)) {
@@ -104,7 +164,7 @@ final class StoredWork {
     DurableActor durable = DurableGate.of(cell);
     if (message instanceof InboxFilled) {
       if (durable != null) {
-        durable.outputs().takeInbox();
+        durable.takeInbox();
       }
       return true;
     }

@@ -165,6 +165,7 @@ public final class SystemGateway implements Gateway {
       case Delivery<?> delivery -> new Delivered(delivery, from, ask, false, false);
       case CastDelivery<?> cast -> new Delivered(cast.delivery(), from, ask, true, false);
       case DeliveryProbe probe -> new DeliveryProbe.InMailbox(probe, from, ask);
+      case ProgressProbe probe -> new ProgressProbe.Carrier(probe, ask);
       case RepeatableRequest<?> repeatable -> new IdempotentAsk(repeatable, from, ask);
       default -> new AskEnvelope.OfSystem(request, from, ask);
     };

@@ -237,8 +237,10 @@ abstract sealed class SystemSignal extends Envelope {
   /// Asks a durable actor to end, if it loses nothing by that: see [Eviction].
   static final class MemoryQuestion extends SystemSignal {
     final Eviction.Answers answers;
+    final long lastUse;
 
-    MemoryQuestion(Eviction.Answers answers) {
+    MemoryQuestion(Eviction.Answers answers, long lastUse) {
+      this.lastUse = lastUse;
       this.answers = answers;
     }
   }

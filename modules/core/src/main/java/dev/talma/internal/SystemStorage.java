@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.ParkedWork;
@@ -20,6 +21,7 @@ import dev.talma.internal.durable.actor.ScheduledMessages;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.Work;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -232,6 +234,15 @@ public final class SystemStorage implements Storage {
 
   void awaitSqlCalls() {
     durable.sql.await();
+  }
+
+  /// See [WorkGate#of].
+  public WorkGate gate(String type) {
+    return durable.admission.gate(type);
+  }
+
+  boolean isOld(Work work) {
+    return durable.admission.isOld(work);
   }
 
   void ownersChanged() {

@@ -30,7 +30,9 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
   final @Nullable String givenName;
 
   final long id;
-  final Blueprint<?> blueprint;
+
+  /// Loses its code when the actor has ended. Another thread may use either value.
+  Blueprint<?> blueprint;
 
   /// The siblings before and after this actor. The lock of the owner's [Children] guards both
   /// fields.

@@ -137,6 +137,15 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "The heap is nearly full",
             "Give the process more memory, or find what fills it: actors with timers or monitors stay.");
 
+    /// More work comes than the actors of a type can do. The subject is that type, or is empty if no
+    /// actor gets a thread.
+    public static final Kind OVERLOAD =
+        new Kind(
+            "overload",
+            Severity.DEGRADED,
+            "Work is behind",
+            "Lower the load, or speed up what the work waits for. Stored work waits, and is not lost.");
+
     /// Refuses a name that cannot be the value of a tag.
     public Kind {
       if (!name.matches("[a-z][a-z0-9_]*")) {
@@ -163,7 +172,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           INCOMPLETE_PROJECTION,
           BLOCKED_RETENTION,
           OLD_SNAPSHOT,
-          LOW_MEMORY);
+          LOW_MEMORY,
+          OVERLOAD);
     }
   }
 }

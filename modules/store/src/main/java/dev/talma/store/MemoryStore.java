@@ -5,6 +5,7 @@ import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
+import dev.talma.durable.CrashMarks;
 import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
@@ -28,6 +29,7 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.store.internal.memory.MemoryAdmin;
+import dev.talma.store.internal.memory.MemoryCrashMarks;
 import dev.talma.store.internal.memory.MemoryErasure;
 import dev.talma.store.internal.memory.MemoryEvents;
 import dev.talma.store.internal.memory.MemoryInbox;
@@ -75,6 +77,7 @@ public final class MemoryStore implements Store {
   private final StoreAdmin admin;
   private final MemoryIndexes indexes = new MemoryIndexes(this::call, entries, new HashSet<>());
   private final MemoryEvents events = new MemoryEvents(this::call);
+  private final CrashMarks crashMarks = new MemoryCrashMarks(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
   private final MemoryRowStore maps = new MemoryRowStore(this::call, entries, this::compared);
   private final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
@@ -302,6 +305,11 @@ public final class MemoryStore implements Store {
           entries.values().removeIf(entry -> !entry.exists() && entry.replies.isEmpty());
           return false;
         });
+  }
+
+  @Override
+  public Optional<CrashMarks> crashMarks() {
+    return Optional.of(crashMarks);
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -92,6 +93,9 @@ final class FaultyStore implements InvocationHandler {
     }
     if (method.getName().equals("ended")) {
       return real.ended().map(it -> part(EndedActors.class, it));
+    }
+    if (method.getName().equals("crashMarks")) {
+      return Optional.empty(); // no item is the cause of a simulated crash
     }
     if (method.getName().equals("rows")) {
       return real.rows().map(rows -> part(RowStore.class, rows));

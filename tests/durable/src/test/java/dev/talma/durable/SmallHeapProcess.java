@@ -37,6 +37,12 @@ final class SmallHeapProcess {
   private static final ActorType<Visit> PAGE =
       ActorType.of("page", Visit.class, SmallHeapProcess::page).withState(Page.class).durable();
 
+  private static final ActorType<Visit> PINNED =
+      ActorType.of("pinned", Visit.class, SmallHeapProcess::page)
+          .withState(Page.class)
+          .durable()
+          .withoutEviction();
+
   private static final ActorType<Visit> LOOP =
       ActorType.of("loop", Visit.class, SmallHeapProcess::loop).withState(Page.class).durable();
 
@@ -100,7 +106,7 @@ final class SmallHeapProcess {
                   ? Cluster.join(
                       c ->
                           c.withTiming(Timing.wan())
-                              .withTypes(PAGE)
+                              .withTypes(PAGE, PINNED)
                               .withSystem(s -> s.withStore(store)))
                   : ActorSystem.create("small", s -> s.withStore(store).withTypes(PAGE, LOOP)));
       if (args[1].equals("loops")) {
@@ -121,6 +127,7 @@ final class SmallHeapProcess {
   }
 
   private void useManyNames() {
+    assertEquals(1, system.actor(PINNED, "pinned").ask(new Visit(), LONG));
     List<String> staying = List.of("unsaved", "timer", "watcher");
     staying.forEach(name -> assertEquals(1, visit(name)));
     assertEquals(0, visit("unknown"));
@@ -139,6 +146,8 @@ final class SmallHeapProcess {
           .toList()
           .forEach(reply -> assertEquals(1, reply.join()));
     }
+    assertEquals(2, system.actor(PINNED, "pinned").ask(new Visit(), LONG));
+    assertEquals(1, STARTS.get("pinned"));
     assertEquals(3, visit("n0"));
     assertEquals(2, STARTS.get("n0"));
     assertEquals(0, visit("unknown"));

@@ -142,7 +142,15 @@ class ArchitectureTest {
 
   @Test
   void packagesOfDurabilityHaveNoReferenceUpward() {
-    checkLayers("dev.talma.internal.durable", ".commit", ".io", ".delivery", ".actor", ".jobs", "");
+    checkLayers(
+        "dev.talma.internal.durable",
+        ".commit",
+        ".io",
+        ".admission",
+        ".delivery",
+        ".actor",
+        ".jobs",
+        "");
   }
 
   @Test

@@ -37,6 +37,7 @@ public class Dispatcher {
   private final AtomicInteger searching = new AtomicInteger();
 
   final LaneMonitor monitor;
+  final CarrierWatch carriers = new CarrierWatch();
 
   /// The class uses this lock instead of `synchronized`: if memory is short, the JVM may lose
   /// virtual threads that wait for a `synchronized` block.
@@ -81,6 +82,28 @@ public class Dispatcher {
   /// @param wakeStranded wakes the actors that a thread could not wake, see [#isDisturbed]
   public void open(Runnable wakeStranded) {
     monitor.open(wakeStranded);
+  }
+
+  /// Sets the listener that learns each second how many seconds no carrier thread has been free. It
+  /// gets 0 at the end of such a time.
+  public void onBusyCarriers(java.util.function.IntConsumer listener) {
+    carriers.listener = listener;
+  }
+
+  /// Called by an actor between two messages, or before an ask. Waits while a virtual thread from
+  /// outside gets no carrier: see [CarrierWatch].
+  public static void shareCarrier() {
+    if (SHARED.carriers.late != null) {
+      SHARED.carriers.stepAside();
+    }
+  }
+
+  /// Called now and then by a busy loop. The monitor does not see loops, and would sleep.
+  public static void loopIsBusy() {
+    if (SHARED.monitor.isAsleep()) {
+      StackReserve.require();
+      SHARED.monitor.awake();
+    }
   }
 
   /// Called after the end of the last system. The monitor and the spare workers end soon.
@@ -226,15 +249,6 @@ public class Dispatcher {
 
   void stopSearching() {
     searching.set(0);
-  }
-
-  /// {@return about how many actors wait for a worker} This method walks through the queues.
-  public int queued() {
-    int count = globalQueue.size();
-    for (Lane lane : lanes) {
-      count += lane.runQueue.size();
-    }
-    return count;
   }
 
   boolean hasQueuedWork() {

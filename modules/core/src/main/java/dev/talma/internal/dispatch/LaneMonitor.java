@@ -181,7 +181,7 @@ final class LaneMonitor implements Runnable {
       }
     }
     dispatcher.signalIfWork();
-    return hasWork();
+    return (open && dispatcher.carriers.look(now)) || hasWork();
   }
 
   private void stuck(Lane lane, Worker owner, long nanos) {

@@ -7,6 +7,7 @@ import dev.talma.durable.StoredFailure;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.actor.ActorData;
 import dev.talma.internal.durable.actor.ReminderCalls;
+import dev.talma.internal.durable.admission.TypeGate;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.delivery.Failures;
 import dev.talma.internal.durable.delivery.OutputBuffer;
@@ -14,6 +15,7 @@ import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Steps;
 import dev.talma.internal.work.Work;
@@ -73,6 +75,10 @@ public final class DurableActor implements Steps {
     return id;
   }
 
+  public boolean hasCompanion() {
+    return type.companion().isPresent();
+  }
+
   /// Call this only during a run.
   public ActorData data() {
     return Objects.requireNonNull(data);
@@ -124,15 +130,32 @@ public final class DurableActor implements Steps {
     return !committer().isOver();
   }
 
+  @Override
+  public void withdrawLoad() {
+    if (type.isEvictable() && !type.alwaysRunning().contains(id.name())) {
+      committer().withdrawLoad();
+    }
+  }
+
+  @Override
+  public long size() {
+    return committer().size();
+  }
+
   // --- runs
 
   /// Reads the loaded data, unless an earlier run has read them.
   @Override
   public void beginRun() {
+    if (committer().isWithdrawn()) {
+      actor.endUnused();
+    }
     committer().requireStored();
     isStarting = true;
     if (data == null) {
       data = ownership.read();
+      gate().loaded(committer().loaded().size());
+      gate().started(id.name());
       committer().forgetLoaded();
     }
   }
@@ -213,12 +236,22 @@ public final class DurableActor implements Steps {
       data.end();
     }
     ownership.outbox.release(committer());
+    gate().started(id.name());
+    gate().inbox.fail(id.name());
     if (hasHandled) {
       system.unsaved.handled(id, type, true);
     }
     if (data != null && !isStarting) {
       data.reminders.wake().time().ifPresent(due -> system.jobs.wakeIfSoon(id, due, wasIdle));
     }
+  }
+
+  @Override
+  public void forget() {
+    data = null;
+    stateSource = null;
+    stateRestorer = null;
+    committer().forgetState();
   }
 
   @Override
@@ -243,7 +276,7 @@ public final class DurableActor implements Steps {
 
   @Override
   public boolean stays() {
-    return stays;
+    return stays || !type.isEvictable() || type.companion().isPresent();
   }
 
   /// An actor that has handled messages and uses no state may keep its data in local variables. A
@@ -253,6 +286,7 @@ public final class DurableActor implements Steps {
     return data != null
         && !isStarting
         && (!hasHandled || data.isUsed())
+        && type.isEvictable()
         && type.companion().isEmpty()
         && !type.alwaysRunning().contains(id.name());
   }
@@ -265,6 +299,7 @@ public final class DurableActor implements Steps {
   /// Called when the store's wake-up time for this actor has come. If the actor knows of no work,
   /// it writes its own wake-up time. The store refuses that change if it was restored meanwhile.
   public void woken() {
+    gate().started(id.name());
     ownership.outbox.readMore(); // other senders may have made room
     data().reminders.followClock();
     if (!ownership.outbox.hasStored()
@@ -274,6 +309,23 @@ public final class DurableActor implements Steps {
       internal.isForced = true;
       committer().addInternal(internal);
     }
+  }
+
+  private TypeGate gate() {
+    return system.admission.gate(id.type());
+  }
+
+  /// Called when transactions have left messages for this actor. More may follow soon.
+  public void takeInbox() {
+    system.jobs.expectInbox();
+    outputs().takeInbox(gate());
+  }
+
+  /// Parks a due reminder without an attempt.
+  public void park(Work.Reminder work, FinalRefusal why) {
+    Step internal = new Step();
+    data().reminders.park(work, why, internal);
+    committer().addInternal(internal);
   }
 
   /// See `StoredState.detached`.

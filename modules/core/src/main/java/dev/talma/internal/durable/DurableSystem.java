@@ -6,6 +6,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.internal.durable.actor.InitialStates;
 import dev.talma.internal.durable.actor.UnsavedTypes;
+import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.delivery.FailedWork;
 import dev.talma.internal.durable.delivery.Outboxes;
 import dev.talma.internal.durable.delivery.StoredParkedWork;
@@ -25,6 +26,7 @@ public final class DurableSystem {
 
   public final StoreWriter writer;
   public final JobScheduler jobs;
+  public final Admission admission;
   public final SqlPublisher sql;
   final SystemHost host;
   final DurableLog log;
@@ -44,9 +46,10 @@ public final class DurableSystem {
     this.unsaved = new UnsavedTypes(log);
     this.writer = new StoreWriter(new StoreAdapter(store), host, log);
     this.failedWork = new FailedWork(writer.adapter, host, log);
-    this.outboxes = new Outboxes(writer, host, log, failedWork);
+    this.admission = new Admission(host, writer);
+    this.outboxes = new Outboxes(writer, host, log, failedWork, admission);
     this.sql = new SqlPublisher(writer, host, log);
-    this.jobs = new JobScheduler(writer, host, log, outboxes, served);
+    this.jobs = new JobScheduler(writer, host, log, outboxes, admission, served);
   }
 
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.
@@ -82,6 +85,7 @@ public final class DurableSystem {
   /// Closes the store when all changes are stored. Called after all actors have ended.
   public void close() {
     jobs.close();
+    admission.close();
     writer.close();
   }
 

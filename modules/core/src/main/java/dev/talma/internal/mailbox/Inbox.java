@@ -123,6 +123,15 @@ public abstract sealed class Inbox<E extends Entry<E>>
   /// takes messages at the same time, the result may be wrong.
   public abstract boolean has(Predicate<? super E> condition);
 
+  /// Removes the messages that are no longer wanted from an inbox without a limit. One thread at a
+  /// time may call this, beside the senders and the receiver.
+  ///
+  /// @param condition must not wait, because the receiver may be waiting for this method
+  /// @return the removed messages as a linked list, oldest first; null if there are none
+  public @Nullable E removeIf(Predicate<? super E> condition) {
+    return null;
+  }
+
   /// Returns the approximate number of messages in the inbox, but no more than the limit. Any
   /// thread may call this.
   public abstract int count(int limit);

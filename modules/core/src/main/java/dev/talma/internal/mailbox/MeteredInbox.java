@@ -83,6 +83,15 @@ final class MeteredInbox<E extends Entry<E>> extends Inbox<E> {
     add(1, entry);
   }
 
+  @Override
+  public @Nullable E removeIf(Predicate<? super E> condition) {
+    E removed = inbox.removeIf(condition);
+    for (E each = removed; each != null; each = each.next) {
+      add(-1, each);
+    }
+    return removed;
+  }
+
   // --- without counting
 
   @Override

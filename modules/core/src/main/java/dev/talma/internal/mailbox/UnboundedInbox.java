@@ -35,6 +35,11 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   private final boolean parks;
   private volatile @Nullable Entry<?> top;
 
+  /// Whether [#removeIf] may be changing the links of a stack. That method sets this field, and then
+  /// reads `top`. The receiver replaces `top`, and then reads this field. So either the remover does
+  /// not see the taken stack, or the receiver waits until the remover has finished.
+  private volatile boolean isRemoving;
+
   /// @param parks whether a sleeping receiver is a parked thread, which the sender has to unpark
   UnboundedInbox(boolean parks) {
     this.parks = parks;
@@ -116,6 +121,34 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   }
 
   @Override
+  public @Nullable E removeIf(Predicate<? super E> condition) {
+    E removed = null;
+    isRemoving = true;
+    try {
+      E kept = waiting(top);
+      while (kept != null && condition.test(kept) && TOP.compareAndSet(this, kept, kept.next)) {
+        E older = kept.next;
+        kept.next = removed;
+        removed = kept;
+        kept = older;
+      }
+      while (kept != null) {
+        E older = kept.next;
+        if (older != null && condition.test(older)) {
+          kept.next = older.next;
+          older.next = removed;
+          removed = older;
+        } else {
+          kept = older;
+        }
+      }
+      return removed;
+    } finally {
+      isRemoving = false;
+    }
+  }
+
+  @Override
   public int count(int limit) {
     E entry = waiting(top);
     int count = 0;
@@ -140,6 +173,9 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   private static final class State extends Entry<State> {}
 
   private @Nullable E reversed(@Nullable E last) {
+    while (isRemoving) {
+      Thread.onSpinWait();
+    }
     E first = null;
     while (last != null) {
       E before = last.next;

@@ -36,6 +36,9 @@ public final class HeapWatch {
 
   private double share;
 
+  /// The lowest reading since the last [State#TIGHT]. It has the least garbage.
+  private double lowest = 1;
+
   /// Whether the heap is nearly full, with its garbage. This is cheap, and loads no classes.
   public static boolean mayBeTight() {
     Runtime runtime = Runtime.getRuntime();
@@ -47,6 +50,7 @@ public final class HeapWatch {
     share = mayBeTight() ? usedAfterCollection() / (double) Runtime.getRuntime().maxMemory() : 0;
     if (share < TIGHT) {
       highSince = -1;
+      lowest = 1;
       return State.ROOMY;
     }
     long full = runs("MarkSweepCompact", "PS MarkSweep", "G1 Old Generation");
@@ -55,9 +59,12 @@ public final class HeapWatch {
     if (highSince < 0) {
       highSince = cycles;
     }
+    lowest = full == fullCollections ? Math.min(lowest, share) : share;
     if (full == fullCollections && cycles - highSince < (share < URGENT ? 2 : 1)) {
       return State.UNSURE;
     }
+    share = lowest;
+    lowest = 1;
     fullCollections = full;
     highSince = cycles;
     return State.TIGHT;
@@ -66,6 +73,31 @@ public final class HeapWatch {
   /// {@return how much of the heap was in use at the last measurement, in percent}
   public long percent() {
     return Math.round(100 * share);
+  }
+
+  /// {@return as [#percent()], in bytes}
+  public long used() {
+    return Math.round(share * Runtime.getRuntime().maxMemory());
+  }
+
+  /// {@return how many collections there have been} Any thread may call this.
+  public static long collections() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+        .sum();
+  }
+
+  /// {@return the bytes that the last collection has left, also a young one} Any thread may call this.
+  public static long survivors() {
+    long used = 0;
+    for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+      if (pool.getType() == MemoryType.HEAP) {
+        boolean isOld = pool.getName().contains("Old") || pool.getName().contains("Tenured");
+        MemoryUsage usage = isOld ? pool.getUsage() : pool.getCollectionUsage();
+        used += usage == null ? 0 : usage.getUsed();
+      }
+    }
+    return used;
   }
 
   private static long runs(String... collectors) {

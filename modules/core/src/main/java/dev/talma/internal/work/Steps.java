@@ -38,6 +38,14 @@ public interface Steps {
     return false;
   }
 
+  /// Lets an actor end whose load waits in a long queue.
+  default void withdrawLoad() {}
+
+  /// {@return about how many bytes a durable actor takes}
+  default long size() {
+    return 0;
+  }
+
   // --- the life of an actor, in its order
 
   /// Called before the code of the actor begins, when [Need#LOADED] is true.
@@ -119,4 +127,7 @@ public interface Steps {
 
   /// Called when the name of the ended actor is free, and its monitors are told.
   default void passWork(ExitReason reason) {}
+
+  /// Called last. Drops the state, because a reference may keep the ended actor.
+  default void forget() {}
 }

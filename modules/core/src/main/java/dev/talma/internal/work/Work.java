@@ -1,5 +1,6 @@
 package dev.talma.internal.work;
 
+import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
@@ -24,7 +25,15 @@ public abstract sealed class Work {
   /// Whether a step has completed the work, or its attempt has failed.
   public boolean isFinished;
 
+  /// The right to run, while the actor handles a message or a reminder. Any thread may end it.
+  public WorkGate.@Nullable Turn turn;
+
   private Work() {}
+
+  /// {@return how often the work has come again after it was parked}
+  public int retries() {
+    return 0;
+  }
 
   /// {@return a text that is the same if the work comes again}
   public abstract String id();
@@ -93,6 +102,11 @@ public abstract sealed class Work {
       this.header = header;
       this.id = header.id().toString();
       this.sender = sender;
+    }
+
+    @Override
+    public int retries() {
+      return header.retries();
     }
 
     public Courier.Header header() {

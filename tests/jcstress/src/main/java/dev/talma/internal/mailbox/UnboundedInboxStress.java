@@ -3,6 +3,7 @@ package dev.talma.internal.mailbox;
 import static org.openjdk.jcstress.annotations.Expect.ACCEPTABLE;
 import static org.openjdk.jcstress.annotations.Expect.FORBIDDEN;
 
+import java.util.List;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.Description;
@@ -11,6 +12,7 @@ import org.openjdk.jcstress.annotations.JCStressTest;
 import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.LLL_Result;
+import org.openjdk.jcstress.infra.results.LL_Result;
 import org.openjdk.jcstress.infra.results.L_Result;
 
 /// Tests races on the [UnboundedInbox].
@@ -285,6 +287,33 @@ public final class UnboundedInboxStress {
     public void rest(LLL_Result r) {
       r.r2 = inbox.push(late);
       r.r3 = Seen.sleep(inbox.isAsleep());
+    }
+  }
+
+  @JCStressTest
+  @State
+  @Description("A thread removes two messages, while the receiver sends one and takes messages.")
+  @Outcome(
+      id = {"a b c, x y", "a x b y c, -", "a b y c, x"},
+      expect = ACCEPTABLE,
+      desc = "Each message is taken or removed, in order.")
+  @Outcome(expect = FORBIDDEN, desc = "A message was lost, or was both taken and removed.")
+  public static class RemovesAndTakes {
+    private final Inbox<Message> inbox = new UnboundedInbox<>(false);
+
+    public RemovesAndTakes() {
+      List.of("a", "x", "b", "y").forEach(text -> inbox.push(new Message(text)));
+    }
+
+    @Actor
+    public void receiver(LL_Result r) {
+      inbox.push(new Message("c"));
+      r.r1 = Seen.list(inbox.take());
+    }
+
+    @Actor
+    public void remover(LL_Result r) {
+      r.r2 = Seen.list(inbox.removeIf(each -> "xy".contains(each.text)));
     }
   }
 }

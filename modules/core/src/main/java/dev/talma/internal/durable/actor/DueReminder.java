@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.actor;
 
+import dev.talma.durable.StoredFailure;
 import dev.talma.internal.work.Work;
 import java.time.Instant;
 
@@ -24,5 +25,10 @@ final class DueReminder extends Work.Reminder {
   @Override
   public String id() {
     return entry.occurrence();
+  }
+
+  @Override
+  public int retries() {
+    return entry.failure().map(StoredFailure::retries).orElse(0);
   }
 }

@@ -10,9 +10,11 @@ import dev.talma.internal.durable.delivery.Failures;
 import dev.talma.internal.durable.delivery.RetryDecision;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Counts the failed attempts of the reminders of one actor, and parks them.
@@ -53,8 +55,13 @@ public final class ReminderRetries {
     Instant now = time.now();
     StoredFailure earlier = failureOf(entry);
     int inARow = entry.interruptions() + 1; // never at once, because each attempt is a crash
-    RetryDecision decision = FailedWork.decide(cause, earlier.attempts(), inARow, type);
-    StoredFailure failure = Failures.after(earlier, decision, now, ErrorTexts.withTrace(thrown));
+    RetryDecision decision =
+        thrown instanceof FinalRefusal
+            ? new RetryDecision.Parked(StoredFailure.Status.PARKED, earlier.attempts() + 1)
+            : FailedWork.decide(cause, earlier.attempts(), inARow, type);
+    Throwable shown =
+        thrown instanceof FinalRefusal ? Objects.requireNonNull(thrown.getCause()) : thrown;
+    StoredFailure failure = Failures.after(earlier, decision, now, ErrorTexts.withTrace(shown));
     step.put(failure);
     if (decision instanceof RetryDecision.Again) {
       return Optional.of(entry.with(failure, inARow));

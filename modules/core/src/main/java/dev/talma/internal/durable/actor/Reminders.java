@@ -10,6 +10,8 @@ import dev.talma.internal.durable.io.ErrorTexts;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.Lazy;
+import dev.talma.internal.work.FinalRefusal;
+import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -229,6 +231,13 @@ public final class Reminders implements StepPart {
               : RetryDecision.Cause.PROGRAM;
       change(entry.slot(), retries.afterFailure(entry, cause, thrown, step).orElse(null));
     }
+  }
+
+  /// Parks a due reminder between two steps.
+  public void park(Work.Reminder work, FinalRefusal why, Step step) {
+    failed((DueReminder) work, why, false, step);
+    endStep(step);
+    step.wake = wake();
   }
 
   /// Lets a parked reminder come again.

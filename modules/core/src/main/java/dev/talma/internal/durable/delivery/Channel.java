@@ -43,8 +43,26 @@ final class Channel {
   /// Whether a thread is sending. Only one thread sends, which keeps the order.
   boolean isSending;
 
+  /// Whether the receiver may start for these messages. Until then, nothing is sent.
+  private boolean isAdmitted = true;
+
+  private boolean hasAsked;
+
   Channel(ActorId to) {
     this.to = to;
+  }
+
+  /// {@return true only at the first call; the caller then has to see to a call of [#admit()]}
+  boolean needsAdmission() {
+    boolean isFirst = !hasAsked;
+    hasAsked = true;
+    isAdmitted &= !isFirst;
+    return isFirst;
+  }
+
+  void admit() {
+    hasAsked = true;
+    isAdmitted = true;
   }
 
   /// What has to be done next.
@@ -115,7 +133,7 @@ final class Channel {
 
   /// {@return the next action; null if nothing can be sent now}
   @Nullable Action next() {
-    if (waiting.isEmpty()) {
+    if (waiting.isEmpty() || !isAdmitted) {
       return null;
     }
     OutboxEntry first = waiting.firstEntry().getValue();

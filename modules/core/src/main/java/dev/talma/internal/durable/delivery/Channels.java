@@ -3,6 +3,7 @@ package dev.talma.internal.durable.delivery;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
+import dev.talma.internal.durable.admission.Capacity;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.Lazy;
@@ -84,7 +85,8 @@ final class Channels {
   /// @param used the sum of the weights in the system
   record Budget(long channel, long sender, long system, AtomicLong used) {
     static Budget standard() {
-      return new Budget(1_000, 20_000, 50_000, new AtomicLong());
+      return new Budget(
+          1_000, 20_000, Capacity.messages(Runtime.getRuntime().maxMemory()), new AtomicLong());
     }
 
     /// For a store that cannot read pages.
@@ -119,6 +121,11 @@ final class Channels {
   /// Whether no message is left, in memory or in the store.
   boolean isEmpty() {
     return channels.isEmpty() && scan == NONE;
+  }
+
+  /// {@return about how many kilobytes the messages in memory take}
+  long weight() {
+    return weight;
   }
 
   /// Whether some messages are only in the store.
@@ -158,6 +165,7 @@ final class Channels {
     channel.deferred.add(new OutboxEntry.Unstored(to, output, newest));
     withDeferred = Lazy.writable(withDeferred);
     withDeferred.add(channel);
+    channel.admit(); // an asker may wait
     admitDeferred(channel, firstUnread(channel));
     return channel;
   }

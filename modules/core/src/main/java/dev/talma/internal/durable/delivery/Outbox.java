@@ -7,6 +7,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.DurableLog;
@@ -44,6 +45,7 @@ public final class Outbox {
   private final SystemHost host;
   private final DurableLog log;
   private final FailedWork failedWork;
+  private final Admission admission;
   private final Runnable forget;
   private final ActorId id;
 
@@ -66,6 +68,10 @@ public final class Outbox {
   @GuardedBy("this")
   private int expected;
 
+  /// The bytes that the admission control counts for this outbox and its actor.
+  @GuardedBy("this")
+  private long heldBytes;
+
   /// How many threads are sending.
   private volatile int senders;
 
@@ -76,6 +82,7 @@ public final class Outbox {
       SystemHost host,
       DurableLog log,
       FailedWork failedWork,
+      Admission admission,
       Channels.Budget budget,
       Runnable forget) {
     this.writer = writer;
@@ -83,6 +90,7 @@ public final class Outbox {
     this.log = log;
     this.failedWork = failedWork;
     this.forget = forget;
+    this.admission = admission;
     this.id = id;
     this.channels =
         new Channels(
@@ -207,6 +215,7 @@ public final class Outbox {
     Committer from;
     boolean isHeld;
     synchronized (this) {
+      countBytes();
       if (committer == null || !channels.hasUnread()) {
         return;
       }
@@ -219,6 +228,16 @@ public final class Outbox {
       read(from);
     } else if (!isHeld) {
       boolean _ = giveUp(() -> isLeftBy(from)); // a search finds the actor
+    }
+  }
+
+  @GuardedBy("this")
+  private void countBytes() {
+    long bytes =
+        committer == null || channels.isEmpty() ? 0 : 1_000 * channels.weight() + committer.size();
+    if (bytes != heldBytes) {
+      admission.gate(id.type()).hold(bytes - heldBytes);
+      heldBytes = bytes;
     }
   }
 
@@ -297,7 +316,24 @@ public final class Outbox {
     return true;
   }
 
+  private synchronized boolean needsAdmission(Channel channel) {
+    return channel.needsAdmission();
+  }
+
+  private synchronized void admit(Channel channel) {
+    channel.admit();
+  }
+
   private void send(Channel channel) {
+    if (needsAdmission(channel)
+        && admission.mayStart(
+            channel.to,
+            () -> {
+              admit(channel);
+              sendSoon(channel);
+            })) {
+      admit(channel);
+    }
     for (Channel.Action action = next(channel); action != null; action = next(channel)) {
       switch (action) {
         case Channel.Action.Release(Output output) -> output.release();
@@ -421,6 +457,9 @@ public final class Outbox {
         internal.end(entry.failure);
       }
       to = committer;
+    }
+    if (entry.failure == null) {
+      admission.delivered(entry.stored);
     }
     if (to != null && entry.message == null) { // a loaded message: no step may follow
       to.addInternal(internal);
@@ -570,6 +609,7 @@ public final class Outbox {
       }
       committer = null;
       unstored = channels.clear();
+      countBytes();
     }
     forgetIfUnused();
     refuse(unstored);

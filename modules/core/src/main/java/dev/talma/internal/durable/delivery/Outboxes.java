@@ -1,6 +1,7 @@
 package dev.talma.internal.durable.delivery;
 
 import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -20,9 +21,16 @@ public final class Outboxes {
   private final FailedWork failedWork;
 
   private final Channels.Budget budget;
+  private final Admission admission;
   private final Map<ActorId, Outbox> outboxes = new ConcurrentHashMap<>();
 
-  public Outboxes(StoreWriter writer, SystemHost host, DurableLog log, FailedWork failedWork) {
+  public Outboxes(
+      StoreWriter writer,
+      SystemHost host,
+      DurableLog log,
+      FailedWork failedWork,
+      Admission admission) {
+    this.admission = admission;
     this.writer = writer;
     this.host = host;
     this.log = log;
@@ -39,7 +47,14 @@ public final class Outboxes {
           Outbox outbox =
               former == null
                   ? new Outbox(
-                      actor, writer, host, log, failedWork, budget, () -> forgetIfUnused(actor))
+                      actor,
+                      writer,
+                      host,
+                      log,
+                      failedWork,
+                      admission,
+                      budget,
+                      () -> forgetIfUnused(actor))
                   : former;
           outbox.claim(holder);
           return outbox;
@@ -56,14 +71,5 @@ public final class Outboxes {
 
   private void forgetIfUnused(ActorId actor) {
     outboxes.computeIfPresent(actor, (_, there) -> there.isUnused() ? null : there);
-  }
-
-  /// {@return about how many kilobytes the stored messages take in memory}
-  public long weight() {
-    return budget.used().get();
-  }
-
-  public boolean areFull() {
-    return budget.isExceeded();
   }
 }

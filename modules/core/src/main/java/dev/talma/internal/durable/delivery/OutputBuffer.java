@@ -6,6 +6,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
+import dev.talma.internal.durable.admission.TypeGate;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.Committer;
@@ -190,7 +191,7 @@ public final class OutputBuffer {
 
   /// Moves the messages of transactions from the inbox into this actor's outbox, in one commit.
   /// From there, they come with the order, the retries and the parking of all stored messages.
-  public void takeInbox() {
+  public void takeInbox(TypeGate gate) {
 
     List<StoredMessage> page;
     try {
@@ -199,7 +200,10 @@ public final class OutputBuffer {
     } catch (ActorStoppingException | CompletionException noAnswer) {
       return; // the messages stay in the inbox
     }
-    if (!page.isEmpty()) {
+    if (page.isEmpty()) {
+      gate.inbox.close(id.name());
+    } else {
+      gate.loaded(page.stream().mapToLong(each -> 4_000L * OutboxEntry.weight(each)).sum());
       Step internal = new Step();
       internal.taken = page.stream().map(StoredMessage::number).toList();
       Instant now = time.now();
@@ -208,6 +212,7 @@ public final class OutputBuffer {
         var message = new StoredMessage(MessageNumbers.next(false), id, now, each.message());
         store(new OutboxEntry.Stored(message, actor.courier(id), null), internal);
       }
+      internal.outputs.add(() -> gate.inbox.close(id.name()));
       committer.addInternal(internal);
     }
   }

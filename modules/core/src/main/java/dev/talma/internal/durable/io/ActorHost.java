@@ -24,6 +24,9 @@ public interface ActorHost {
   /// Lets the actor take no more messages.
   void endRun(ExitReason reason);
 
+  /// Ends the run of an actor that has not begun, as an idle timeout would.
+  void endUnused();
+
   /// Whether the actor is handling a message of any kind.
   boolean isHandling();
 

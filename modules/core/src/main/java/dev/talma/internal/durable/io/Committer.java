@@ -5,6 +5,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.Store;
 import dev.talma.durable.Translator;
@@ -35,6 +36,9 @@ public final class Committer {
   /// time of a commit is.
   private static final Duration SHARING = Duration.ofMillis(100);
 
+  /// What a durable actor with an empty state takes, between a handler and a loop.
+  private static final int ACTOR_BYTES = 3_000;
+
   private static final String TAKEN_OVER =
       "another actor with its type and name has loaded its state";
 
@@ -49,6 +53,9 @@ public final class Committer {
 
   /// Null before [#begin]. Afterwards, only the one batch that is being stored replaces it.
   private volatile @Nullable StoredHead head;
+
+  /// The length of the text of the last state.
+  private volatile int characters;
 
   private final ActorHost actor;
   private final ActorType<?> type;
@@ -108,6 +115,33 @@ public final class Committer {
                 });
   }
 
+  /// See [StoreWriter#withdrawLoad].
+  public void withdrawLoad() {
+    if (!has(Need.LOADED)) {
+      writer.withdrawLoad(id);
+    }
+  }
+
+  public synchronized boolean isWithdrawn() {
+    return state.failure() instanceof ActorStoppingException;
+  }
+
+  /// {@return about how many bytes the actor takes with its state}
+  public long size() {
+    return ACTOR_BYTES + 2L * characters;
+  }
+
+  /// Called when the actor has ended. Only confirmations can follow, which need no writer of states.
+  public synchronized void forgetState() {
+    loaded = null;
+    StoredHead last = head;
+    if (last != null && state.isSettled()) {
+      head =
+          new StoredHead(
+              last.revision(), last.reminder(), null, last.hasState(), last.hasWork(), Map.of());
+    }
+  }
+
   /// Call this only when the condition [Need#LOADED] is true, and the load has not failed.
   public StoreWriter.Data loaded() {
     return Objects.requireNonNull(loaded);
@@ -117,6 +151,7 @@ public final class Committer {
   public void begin(Step.Wake reminder, Translator.@Nullable StateWriter stateWriter) {
     StoreWriter.Data data = loaded();
     epoch = data.stored().epoch();
+    characters = data.stored().state().map(String::length).orElse(0);
     translator = data.translator();
     head =
         new StoredHead(
@@ -375,6 +410,9 @@ public final class Committer {
                       ? unwritable
                       : new IllegalStateException(unwritable))));
       return;
+    }
+    if (commit.change().state() instanceof Change.StateChange.Replaced(String text)) {
+      characters = text.length();
     }
     writer.noteSize(commit.change(), type);
 

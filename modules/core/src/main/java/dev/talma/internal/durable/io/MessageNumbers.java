@@ -24,6 +24,11 @@ public final class MessageNumbers {
     return isCast ? even + 1 : even;
   }
 
+  /// {@return about when a message got its number, as `System.currentTimeMillis()` gives it}
+  public static long millisOf(long number) {
+    return number >> RANDOM_BITS;
+  }
+
   public static boolean isCast(long number) {
     return number >= FIRST && (number & 1) == 1;
   }

@@ -101,6 +101,19 @@ public final class StoreQueue {
     return true;
   }
 
+  /// Removes a load that waits, and is the only task of its actor. {@return null if there is none}
+  synchronized @Nullable StoreTask removeLoad(ActorId actor) {
+    Line line = lines.get(actor);
+    if (line == null
+        || line.tasks.size() != 1
+        || !(line.tasks.getFirst() instanceof StoreTask.Load)
+        || !ready.remove(line)) {
+      return null;
+    }
+    lines.remove(actor);
+    return line.tasks.remove();
+  }
+
   /// {@return the next group; null if the queue is closed, and all tasks are done}
   synchronized @Nullable Group take() {
     while (true) {
@@ -140,11 +153,19 @@ public final class StoreQueue {
   @GuardedBy("this")
   private Group take(Deque<Line> from, Group group) {
     if (isShared(from.getFirst())) {
-      while (!from.isEmpty() && isShared(from.getFirst()) && group.lines.size() < MOST_ACTORS) {
+      // In a backlog, single reads lie between the commits. They keep their places, and end no
+      // group.
+      Deque<Line> single = new ArrayDeque<>(0);
+      while (!from.isEmpty() && group.lines.size() < MOST_ACTORS) {
         Line line = from.remove();
-        group.lines.add(line);
-        takeShared(line, group.tasks);
+        if (isShared(line)) {
+          group.lines.add(line);
+          takeShared(line, group.tasks);
+        } else {
+          single.push(line);
+        }
       }
+      single.forEach(from::addFirst);
     } else {
       group.lines.add(from.remove());
       group.tasks.add(group.lines.getFirst().tasks.remove());

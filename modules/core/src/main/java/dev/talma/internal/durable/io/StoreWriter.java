@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.io;
 
+import dev.talma.ActorStoppingException;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
@@ -94,7 +95,19 @@ public final class StoreWriter {
       List<StoredFailure> failures,
       JournalHead journal,
       Optional<Events> events,
-      Translator translator) {}
+      Translator translator) {
+    /// {@return about how many bytes the texts and their objects take}
+    public long size() {
+      long characters = stored.state().map(String::length).orElse(0);
+      for (var timer : stored.timers()) {
+        characters += 200 + timer.message().length();
+      }
+      for (var message : stored.outbox()) {
+        characters += 200 + message.message().length();
+      }
+      return 4 * characters;
+    }
+  }
 
   /// What an actor needs from the store to emit events.
   ///
@@ -129,11 +142,6 @@ public final class StoreWriter {
     return queue.actors() > CROWD;
   }
 
-  /// {@return about how many actors wait for a commit, or for the release of its outputs}
-  public int unsettled() {
-    return users.get() - 1;
-  }
-
   /// Whether more actors wait for the store than one call takes.
   public boolean isBehind() {
     return queue.waiting() > StoreQueue.MOST_ACTORS;
@@ -153,6 +161,15 @@ public final class StoreWriter {
 
   CompletableFuture<Data> load(ActorId actor, ActorType<?> type) {
     return add(actor, new StoreTask.Load(actor, type, new CompletableFuture<>())).result();
+  }
+
+  /// Fails a load with an [ActorStoppingException], if it has not begun and the store is crowded.
+  void withdrawLoad(ActorId actor) {
+    StoreTask load = isCrowded() ? queue.removeLoad(actor) : null;
+    if (load != null) {
+      load.result()
+          .completeExceptionally(new ActorStoppingException(actor + " is no longer needed"));
+    }
   }
 
   CompletableFuture<Store.Outcome> save(Change change, Remarks remarks, Attachments attachments) {

@@ -9,6 +9,7 @@ import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What the packages of durability need of an actor system.
@@ -29,10 +30,14 @@ public interface SystemHost {
 
   /// Starts an actor whose wake-up time has come, and lets it call `DurableActor.woken()`. May
   /// block, and may call code of the program.
-  void wake(ActorId actor);
+  ///
+  /// @return false if the actor cannot start
+  boolean wake(ActorId actor);
 
   /// Starts an actor, and lets it call `OutputBuffer.takeInbox()`. May block, as [#wake] may.
-  void tellOfInbox(ActorId actor);
+  ///
+  /// @return false if the actor cannot start
+  boolean tellOfInbox(ActorId actor);
 
   /// Calls [dev.talma.durable.Companion#search], if the type has a companion. May block.
   void searchWithCompanion(ActorType<?> type, boolean hasNewActors);
@@ -50,8 +55,19 @@ public interface SystemHost {
 
   Problems problems();
 
-  /// {@return about how many event-driven actors of this JVM wait for a thread}
-  int readyActors();
+  /// Whether this system is the owner node of an actor.
+  boolean isLocal(ActorId actor);
+
+  /// Whether an actor is in the memory of this system.
+  boolean isRunning(ActorId actor);
+
+  /// Notes that the work of a type is behind. If that lasts, it is a problem.
+  ///
+  /// @param sign the end of the problem's sentence
+  void behind(String type, Supplier<String> sign);
+
+  /// Called before a thread blocks that may run an actor.
+  void aboutToBlock();
 
   /// Whether the system has begun to stop its actors.
   boolean isClosing();

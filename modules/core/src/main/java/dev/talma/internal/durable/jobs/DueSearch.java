@@ -3,63 +3,51 @@ package dev.talma.internal.durable.jobs;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
-import dev.talma.internal.durable.delivery.Outboxes;
+import dev.talma.internal.durable.admission.TypeGate;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
-/// Starts the actors of one type whose wake-up time has come, as fast as they do their work.
+/// Starts the actors of one type whose wake-up time has come, as far as their `StartWindow` has room.
+/// Each node starts its own actors.
 ///
 /// An actor that has done its work gets a new wake-up time, and so leaves the front of the store's
-/// list. This class reads that front again and again, and starts the actors that are new in it. An
-/// actor that stays there is *stuck*; the front grows by these actors. That needs no answer from
-/// the actors, which may run on other nodes.
+/// list. This class reads that front again and again, and starts the actors that are new in it. The
+/// front grows with the actors that stay there, so that about half of each page is new.
 ///
 /// *Threading*: one background thread at a time, because a start calls code of the program.
 final class DueSearch {
-  /// How many actors are started before their time.
-  private static final int MOST_EARLY = 1_000;
+  /// The size of the first page. At most so many actors are started before their time.
+  private static final int PAGE = 1_000;
 
-  /// How many overdue actors work at the same time.
-  private static final int FRONT = 2_000;
+  /// The longest page has one name for so many bytes of the heap.
+  private static final int HEAP_FOR_NAME = 4_000;
 
-  /// A running workflow also has a second actor, a thread, and its journal in memory.
-  private static final int FRONT_WITH_JOURNAL = 500;
-
-  // These are real times, as the times of the store's calls are.
-  private static final long STUCK = Duration.ofSeconds(2).toNanos();
-  private static final long PAUSE = Duration.ofMillis(5).toNanos();
-  private static final long LONGEST_WAIT = Duration.ofSeconds(10).toNanos();
+  private static final long PAUSE = Duration.ofMillis(2).toNanos();
 
   private final ActorType<?> type;
   private final StoreWriter writer;
   private final SystemHost host;
   private final DurableLog log;
-  private final Outboxes outboxes;
-  private final int width;
-
-  /// The overdue actors that were started, with the time of their first start.
-  private Map<ActorId, Long> started = Map.of();
+  private final TypeGate gate;
 
   private boolean isFirst = true;
   private int knownCrashes;
 
-  DueSearch(
-      ActorType<?> type, StoreWriter writer, SystemHost host, DurableLog log, Outboxes outboxes) {
+  DueSearch(ActorType<?> type, StoreWriter writer, SystemHost host, DurableLog log, TypeGate gate) {
     this.type = type;
     this.writer = writer;
     this.host = host;
     this.log = log;
-    this.outboxes = outboxes;
-    this.width = type.hasJournal() ? FRONT_WITH_JOURNAL : FRONT;
+    this.gate = gate;
   }
 
   /// {@return whether more actors have to run soon than were started}
@@ -74,23 +62,28 @@ final class DueSearch {
       reportRefusal();
     }
     // after the end of a process, also find the actors that had unconfirmed messages there
-    boolean hasMore = startDue(hasNewActors ? WakeUpTimes.AFTER_CRASH : WakeUpTimes.PERIOD);
-    host.searchWithCompanion(type, hasNewActors);
-    return hasMore;
+    return startDue(hasNewActors ? WakeUpTimes.AFTER_CRASH : WakeUpTimes.PERIOD);
   }
 
   private boolean startDue(Duration ahead) {
-    List<ActorId> soon = due(ahead, MOST_EARLY);
-    if (soon.size() < MOST_EARLY) {
-      started = Map.of();
-      soon.forEach(host::wake);
+    List<ActorId> soon = due(ahead, PAGE);
+    if (soon.size() <= gate.due.room()) {
+      soon.forEach(this::start);
       return false;
     }
-    startOverdue();
-    int limit = started.size() + MOST_EARLY;
-    soon = due(ahead, limit);
-    soon.stream().filter(actor -> !started.containsKey(actor)).forEach(host::wake);
-    return soon.size() == limit;
+    Set<ActorId> overdue = startOverdue();
+    List<ActorId> early =
+        due(ahead, overdue.size() + PAGE).stream()
+            .filter(actor -> !overdue.contains(actor))
+            .limit(PAGE)
+            .toList();
+    for (ActorId actor : early) {
+      if (!gate.isRoomy()) {
+        return true;
+      }
+      start(actor);
+    }
+    return early.size() == PAGE;
   }
 
   /// Lets a deploy learn of a refused change of classes before the first message does.
@@ -104,68 +97,45 @@ final class DueSearch {
     }
   }
 
-  private void startOverdue() {
-    Map<ActorId, Long> earlier = started;
-    started = Map.of();
-    int stuck = earlier.size();
-    int otherActors = busyActors();
-    while (!host.isClosing()) {
-      long weight = outboxes.weight();
-      int limit = stuck + width;
+  /// {@return the last front, whose actors are all started}
+  private Set<ActorId> startOverdue() {
+    long longest = Runtime.getRuntime().maxMemory() / HEAP_FOR_NAME;
+    Set<ActorId> started = Set.of();
+    for (int limit = PAGE; limit <= longest && !host.isClosing(); ) {
       List<ActorId> front = due(Duration.ZERO, limit);
-      int fresh = start(front, earlier);
+      int staying = 0;
+      for (ActorId actor : front) {
+        if (started.contains(actor)) {
+          staying++;
+        } else {
+          start(actor);
+        }
+      }
+      started = new HashSet<>(front);
       if (front.size() < limit) {
-        return;
+        break;
       }
-      if (!writer.isBehind()) {
-        long now = System.nanoTime();
-        stuck = (int) started.values().stream().filter(time -> now - time > STUCK).count();
-      }
-      if (fresh < width / 4) {
-        LockSupport.parkNanos(PAUSE * limit / width);
-      }
-      if (!awaitRoom(weight + width, otherActors + width)) {
-        otherActors = busyActors();
-      }
+      limit = 2 * staying + PAGE;
     }
+    return started;
   }
 
-  /// {@return how many actors of the front were not started yet}
-  ///
-  /// @param earlier the actors that the last search has left; they are started once more
-  private int start(List<ActorId> front, Map<ActorId, Long> earlier) {
-    Map<ActorId, Long> next = HashMap.newHashMap(front.size());
-    int fresh = 0;
-    for (ActorId actor : front) {
-      Long time = started.get(actor);
-      if (time == null) {
-        time = earlier.getOrDefault(actor, System.nanoTime());
-        host.wake(actor);
-        fresh++;
-      }
-      next.put(actor, time);
+  private void start(ActorId actor) {
+    if (!host.isLocal(actor)) {
+      return;
     }
-    started = next;
-    return fresh;
-  }
-
-  /// Waits while the started actors have filled the memory with their messages, or still wait for
-  /// commits or threads. A workflow leaves the front with its first commit, before its steps.
-  ///
-  /// @return false if that takes too long, because the load may be that of other actors
-  private boolean awaitRoom(long weight, int actors) {
-    long begin = System.nanoTime();
-    while ((outboxes.areFull() && outboxes.weight() > weight) || busyActors() > actors) {
-      if (System.nanoTime() - begin > LONGEST_WAIT || host.isClosing()) {
-        return false;
+    if (!host.isRunning(actor)) {
+      for (long pause = PAUSE;
+          gate.due.room() == 0 && !host.isClosing();
+          pause = Math.min(2 * pause, 10 * PAUSE)) {
+        host.behind(type.name(), () -> "due work waits in the store, next that of " + actor);
+        LockSupport.parkNanos(pause);
       }
-      LockSupport.parkNanos(PAUSE);
+      boolean _ = gate.due.open(actor.name());
     }
-    return true;
-  }
-
-  private int busyActors() {
-    return writer.unsettled() + host.readyActors();
+    if (!host.wake(actor)) {
+      gate.due.close(actor.name());
+    }
   }
 
   private List<ActorId> due(Duration ahead, int limit) {

@@ -1,15 +1,27 @@
 package dev.talma.internal.durable.jobs;
 
 import dev.talma.Cancellable;
-import dev.talma.durable.InboxStore;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.StoredMessage;
+import dev.talma.internal.durable.admission.Admission;
+import dev.talma.internal.durable.admission.StartWindow;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.observation.Gauge;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Tells actors that transactions of the program have left messages for them. Each actor then moves
 /// these messages into its own outbox: see `OutputBuffer.takeInbox()`.
@@ -29,10 +41,20 @@ final class InboxPoll {
   /// How long the short period lasts after the last message.
   private static final long ATTENTION = Duration.ofSeconds(30).toNanos();
 
-  /// When an actor that has not taken its messages is told again.
-  private static final long AGAIN = Duration.ofSeconds(2).toNanos();
+  /// How many of the oldest messages a poll reads. If more wait, each type also goes through its
+  /// names. So neither one name nor one type holds back the others.
+  private static final int OLDEST = 256;
 
-  private static final int MOST_NEW = 1_000;
+  /// The pause of a type whose names had nothing new, and the time between two hints to other nodes.
+  private static final long REST = Duration.ofMillis(250).toNanos();
+
+  private static final int MOST_HINTS = 8;
+  private static final Duration LATE = Duration.ofSeconds(2);
+  private static final Gauge AGE =
+      new Gauge(
+          "talma.inbox.age.seconds",
+          "type",
+          "How long calls from transactions and SQL have waited");
 
   private final StoreWriter writer;
   private final SystemHost host;
@@ -41,11 +63,37 @@ final class InboxPoll {
   private volatile long attentiveUntil = System.nanoTime();
   private volatile boolean expectsSql;
 
-  /// When the actors of the last poll were told.
-  private Map<InboxStore.Waiting, Long> told = Map.of();
+  private final Admission admission;
+  private final Set<String> types;
+  private final Map<String, Round> rounds = new HashMap<>();
 
+  /// The messages of the last poll, by their ids.
+  private Set<Long> seen = Set.of();
+
+  /// The actors that may have taken their messages since the present poll has begun to read.
+  private final Set<ActorId> told = new HashSet<>();
+
+  private long nextHints = System.nanoTime();
+
+  /// The way through the names of one type.
+  private static final class Round {
+    String after = "";
+    long next = System.nanoTime();
+
+    /// Since when the type has had names with messages; null if it has none.
+    @Nullable Instant since;
+  }
+
+  /// @param types the names of the served types; the set may grow
   /// @param request lets a thread call [#run()]
-  InboxPoll(StoreWriter writer, SystemHost host, Runnable request) {
+  InboxPoll(
+      StoreWriter writer,
+      SystemHost host,
+      Admission admission,
+      Set<String> types,
+      Runnable request) {
+    this.admission = admission;
+    this.types = types;
     this.writer = writer;
     this.host = host;
     this.request = request;
@@ -78,27 +126,102 @@ final class InboxPoll {
 
   /// @throws CompletionException if the store fails
   void run() {
-    int limit = told.size() + MOST_NEW;
-    List<InboxStore.Waiting> waiting =
-        writer.insist(null, store -> store.inbox().waiting(limit)).join();
-    long now = System.nanoTime();
-    Map<InboxStore.Waiting, Long> next = HashMap.newHashMap(waiting.size());
-    for (InboxStore.Waiting each : waiting) {
-      Long time = told.get(each);
-      if (time == null) {
-        attentiveUntil = now + ATTENTION;
-      }
-      if (time == null || now - time > AGAIN) {
-        time = now;
-        host.tellOfInbox(each.actor());
-      }
-      next.put(each, time);
+    told.clear();
+    for (String type : types) {
+      admission.gate(type).inbox.names().forEach(name -> told.add(new ActorId(type, name)));
     }
-    told = next;
+    List<StoredMessage> oldest = writer.insist(null, store -> store.inbox().oldest(OLDEST)).join();
+    oldest.stream().map(StoredMessage::target).distinct().forEach(this::tell);
+    if (oldest.size() < OLDEST) {
+      rounds.clear();
+      hintOtherNodes(oldest);
+    } else {
+      types.forEach(this::goOn);
+    }
+    Set<Long> ids = oldest.stream().map(StoredMessage::number).collect(Collectors.toSet());
+    if (!seen.containsAll(ids) || oldest.size() == OLDEST) {
+      attentiveUntil = System.nanoTime() + ATTENTION;
+    }
+    seen = ids;
+    report(oldest);
     if (attentiveUntil - System.nanoTime() > 0) {
       pollAfter(PERIOD);
     } else if (expectsSql) {
       pollAfter(IDLE_PERIOD);
+    }
+  }
+
+  /// {@return whether the actor was told}
+  private boolean tell(ActorId actor) {
+    StartWindow window = admission.gate(actor.type()).inbox;
+    if (window.room() == 0
+        || !host.isLocal(actor)
+        || !told.add(actor)
+        || !window.open(actor.name())) {
+      return false;
+    }
+    if (!host.tellOfInbox(actor)) {
+      window.fail(actor.name());
+    }
+    return true;
+  }
+
+  /// Each node takes the messages of its own actors. But a node that has seen none polls rarely, until
+  /// one of its actors is told.
+  private void hintOtherNodes(List<StoredMessage> oldest) {
+    if (System.nanoTime() - nextHints < 0) {
+      return;
+    }
+    List<ActorId> left =
+        new ArrayList<>(
+            oldest.stream()
+                .filter(each -> seen.contains(each.number()))
+                .map(StoredMessage::target)
+                .distinct()
+                .filter(actor -> !host.isLocal(actor))
+                .toList());
+    if (!left.isEmpty()) {
+      Collections.shuffle(left);
+      left.stream().limit(MOST_HINTS).forEach(host::tellOfInbox);
+      nextHints = System.nanoTime() + REST;
+    }
+  }
+
+  private void goOn(String type) {
+    Round round = rounds.computeIfAbsent(type, _ -> new Round());
+    int room = admission.gate(type).inbox.room();
+    if (room == 0 || System.nanoTime() - round.next < 0) {
+      return;
+    }
+    String after = round.after;
+    List<String> names =
+        writer.insist(null, store -> store.inbox().names(type, after, room)).join();
+    boolean hasTold = false;
+    for (String name : names) {
+      hasTold |= tell(new ActorId(type, name));
+    }
+    round.after = names.size() < room ? "" : names.getLast();
+    round.next = System.nanoTime() + (hasTold ? 0 : REST);
+    round.since =
+        after.isEmpty() && names.size() < room
+            ? null
+            : Objects.requireNonNullElse(round.since, Instant.now());
+  }
+
+  private void report(List<StoredMessage> oldest) {
+    Instant now = Instant.now();
+    Map<String, Instant> first = new HashMap<>();
+    oldest.forEach(each -> first.putIfAbsent(each.target().type(), each.sent()));
+    for (String type : types) {
+      Round round = rounds.get(type);
+      Duration age =
+          Duration.between(
+              first.getOrDefault(type, round == null || round.since == null ? now : round.since),
+              now);
+      host.problems().publish(AGE, type, Math.max(0, age.toMillis()) / 1e3);
+      if (age.compareTo(LATE) > 0) {
+        host.behind(type, () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
+      }
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.talma.internal.durable.jobs;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.delivery.Outboxes;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -36,9 +37,10 @@ public final class JobScheduler {
   private final StoreWriter writer;
   private final SystemHost host;
   private final DurableLog log;
-  private final Outboxes outboxes;
+  private final Admission admission;
   private final Map<String, Job> searches = new ConcurrentHashMap<>();
   private final Map<String, Job> fillers = new ConcurrentHashMap<>();
+  private final Map<String, Job> companions = new ConcurrentHashMap<>();
   private final Job cleanUp;
   private final StoreMonitor monitor;
   private final Job check;
@@ -57,15 +59,20 @@ public final class JobScheduler {
 
   /// @param types the names of the types that the store serves; the set may grow
   public JobScheduler(
-      StoreWriter writer, SystemHost host, DurableLog log, Outboxes outboxes, Set<String> types) {
+      StoreWriter writer,
+      SystemHost host,
+      DurableLog log,
+      Outboxes outboxes,
+      Admission admission,
+      Set<String> types) {
     this.writer = writer;
     this.host = host;
     this.log = log;
-    this.outboxes = outboxes;
+    this.admission = admission;
     this.cleanUp = new Job("talma-clean-up", new CleanUp(writer, host, log, outboxes, types)::run);
     this.monitor = new StoreMonitor(writer, host);
     this.check = new Job("talma-checkup", monitor::run);
-    this.inbox = new InboxPoll(writer, host, poll::request);
+    this.inbox = new InboxPoll(writer, host, admission, types, poll::request);
   }
 
   /// Called when a transaction of the program has added a message to the inbox.
@@ -132,7 +139,19 @@ public final class JobScheduler {
         && store.hasFunctions()) {
       inbox.expectSql();
     }
-    var search = new DueSearch(type, writer, host, log, outboxes);
+    var search = new DueSearch(type, writer, host, log, admission.gate(type.name()));
+    if (type.companion()
+        .isPresent()) { // not behind the due actors, whose backlog may last for hours
+      var known = new AtomicInteger(-1);
+      companions.putIfAbsent(
+          type.name(),
+          new Job(
+              "talma-queue",
+              () -> {
+                int count = crashes.get();
+                host.searchWithCompanion(type, known.getAndSet(count) != count);
+              }));
+    }
     if (!type.indexes().isEmpty()) {
       var filler = new IndexFiller(type, writer, host, log);
       fillers.putIfAbsent(type.name(), new Job("talma-index", () -> filler.run(crashes.get())));
@@ -144,12 +163,14 @@ public final class JobScheduler {
 
   /// Searches at once, and also finds the actors that a crashed process has left unfinished.
   public void searchAfterCrash() {
+    admission.tookOver();
     crashes.incrementAndGet();
     requestSearches();
   }
 
   private void requestSearches() {
     searches.values().forEach(Job::request);
+    companions.values().forEach(Job::request);
     fillers.values().forEach(Job::request);
     if (writer.adapter.hasInbox() && !searches.isEmpty()) {
       poll.request();

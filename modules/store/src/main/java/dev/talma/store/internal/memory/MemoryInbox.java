@@ -62,6 +62,16 @@ public final class MemoryInbox implements InboxStore {
   }
 
   @Override
+  public List<StoredMessage> oldest(int limit) {
+    return calls.call(
+        () ->
+            messages.values().stream()
+                .limit(limit)
+                .map(each -> new StoredMessage(each.number(), each.target(), each.sent(), ""))
+                .toList());
+  }
+
+  @Override
   public List<StoredMessage> messages(ActorId actor, int limit) {
     return calls.call(
         () ->

@@ -13,11 +13,13 @@ import dev.talma.durable.ValueType;
 import dev.talma.jdbc.SqlCatalog;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The table `talma_inbox`: messages that transactions of the program have sent.
@@ -29,8 +31,27 @@ final class InboxRows implements InboxStore, SqlCatalog {
         order by id limit 9223372036854775807) as m
       where $own group by type, name order by 3 limit ?""";
 
+  private static final String OLDEST =
+      """
+      select type, name, id, sent from (select type, name, id, sent from talma_inbox where id > ?
+        order by id limit 9223372036854775807) as m where $own order by id limit ?""";
+
+  /// Jumps from name to name in the index, however many messages each has.
+  private static final String NAMES =
+      """
+      with recursive n (name, place) as (
+        select (select min(name) from talma_inbox where type = ? and name > ?), 1
+        union all select (select min(i.name) from talma_inbox as i where i.type = ? and i.name > n.name), place + 1
+        from n where n.name is not null and place < ?)
+      select name from n where name is not null order by place""";
+
+  /// A page ends after about a million characters.
   private static final String MESSAGES =
-      "select id, sent, message from talma_inbox where type = ? and name = ? order by id limit ?";
+      """
+      select id, sent, message from (select id, sent, message, sum(size) over (order by id) - size as earlier
+        from (select id, sent, message, length(cast(message as text)) as size from talma_inbox
+          where type = ? and name = ? order by id limit ?) as m) as page
+      where earlier < 1000000 order by id""";
 
   private static final String DELETE = "delete from talma_inbox where $keys";
 
@@ -115,6 +136,15 @@ final class InboxRows implements InboxStore, SqlCatalog {
 
   @Override
   public List<Waiting> waiting(int limit) {
+    return poll(
+        WAITING, limit, row -> new Waiting(ActorRows.actor(row), row.getLong(3)), Waiting::first);
+  }
+
+  private interface Parser<T> {
+    T parse(ResultSet row) throws SQLException;
+  }
+
+  private <T> List<T> poll(String sql, int limit, Parser<T> parser, ToLongFunction<T> id) {
     if (!tables.exist(Set.of())) {
       return List.of();
     }
@@ -122,18 +152,45 @@ final class InboxRows implements InboxStore, SqlCatalog {
     return sessions.read(
         "read its inbox",
         session -> {
-          List<Waiting> waiting = new ArrayList<>();
-          Session.RowReader reader =
-              row -> waiting.add(new Waiting(ActorRows.actor(row), row.getLong(3)));
+          List<T> waiting = new ArrayList<>();
+          Session.RowReader reader = row -> waiting.add(parser.parse(row));
           floor.poll(
               session,
               own,
               false,
               after -> {
-                session.read(WAITING, reader, after, own, limit);
-                return waiting.isEmpty() ? Long.MAX_VALUE : waiting.getFirst().first();
+                session.read(sql, reader, after, own, limit);
+                return waiting.isEmpty() ? Long.MAX_VALUE : id.applyAsLong(waiting.getFirst());
               });
           return waiting;
+        });
+  }
+
+  @Override
+  public List<StoredMessage> oldest(int limit) {
+
+    return poll(
+        OLDEST,
+        limit,
+        row ->
+            new StoredMessage(row.getLong(3), ActorRows.actor(row), database.instant(row, 4), ""),
+        StoredMessage::number);
+  }
+
+  @Override
+  public List<String> names(String type, String after, int limit) {
+    return sessions.read(
+        "read its inbox",
+        session -> {
+          List<String> names = new ArrayList<>();
+          session.read(
+              NAMES,
+              row -> names.add(Texts.read(row.getString(1))),
+              type,
+              Texts.write(after),
+              type,
+              limit);
+          return names;
         });
   }
 

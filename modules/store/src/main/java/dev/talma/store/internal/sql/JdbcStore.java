@@ -6,6 +6,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
 import dev.talma.durable.BlockedActorsException;
 import dev.talma.durable.Change;
+import dev.talma.durable.CrashMarks;
 import dev.talma.durable.EndedActors;
 import dev.talma.durable.EventStore;
 import dev.talma.durable.InboxStore;
@@ -459,6 +460,11 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
   @Override
   public Optional<EndedActors> ended() {
     return Optional.of(ended);
+  }
+
+  @Override
+  public Optional<CrashMarks> crashMarks() {
+    return Optional.of(new CrashRows(sessions, tables));
   }
 
   // --- properties

@@ -21,7 +21,9 @@ public enum Marks {
   /// A further number of a projection. The column `type` also has the name of the projection.
   NOTE,
   /// The position and the stamp of the last batch that the retention has deleted.
-  DELETED;
+  DELETED,
+  /// See [dev.talma.durable.CrashMarks].
+  CRASH;
 
   private final String kind = name().toLowerCase(Locale.ROOT);
 

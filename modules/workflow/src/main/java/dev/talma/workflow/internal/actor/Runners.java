@@ -6,6 +6,7 @@ import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.SystemClosedException;
+import dev.talma.admission.WorkGate;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.Action;
 import dev.talma.workflow.internal.decide.Event;
@@ -46,6 +47,9 @@ final class Runners {
   private static final AtomicLong NUMBERS = new AtomicLong();
   private static final String TIMER = "free";
 
+  /// What a runner takes with its thread, and without its journal.
+  private static final long RUNNER_BYTES = 30_000;
+
   /// @param number names the runner in a [Command.RunEnded]
   private record Started(long number, Run run, ActorRef<Run.Signal> runner) {}
 
@@ -58,6 +62,9 @@ final class Runners {
 
   /// The room that the queue has granted, until a run takes it.
   private RunQueue.@Nullable Room room;
+
+  private boolean isQueued;
+  private WorkGate.Demand demand = WorkGate.Demand.NONE;
 
   Runners(
       Context<Command> ctx,
@@ -79,6 +86,20 @@ final class Runners {
   /// {@return the step that the function runs now}
   Optional<Call> step() {
     return in(Event.FUNCTION).flatMap(Run::step);
+  }
+
+  /// Called when the sender of the present message waits for the end of the workflow.
+  void awaited() {
+    boolean isNeeded = demand == WorkGate.Demand.ACTOR || ctx.sender().isPresent();
+    demand = isNeeded ? WorkGate.Demand.ACTOR : WorkGate.Demand.RESULT;
+    slots.values().forEach(it -> it.run.demand = demand);
+    hurry();
+  }
+
+  private void hurry() {
+    if (isQueued && demand != WorkGate.Demand.NONE) {
+      queue.hurry(self.name(), demand == WorkGate.Demand.ACTOR);
+    }
   }
 
   // --- events
@@ -129,10 +150,15 @@ final class Runners {
       case Action.AskForRoom(boolean isUrgent) -> {
         freeUnusedRoom();
         room = queue.enter(self.name(), isUrgent).orElse(null);
+        isQueued = room == null;
+        hurry();
         answers.accept(new Event.Room(room != null));
       }
       case Action.TakeRoom() -> in(Event.FUNCTION).ifPresent(this::takeRoom);
       case Action.StartFunction(Progress state, List<Entry> journal, Next next) -> {
+        runs.gate.loaded(
+            RUNNER_BYTES
+                + journal.stream().mapToLong(it -> 300 + 6L * it.value().json().length()).sum());
         var start = new RunStart(self, state, journal, runs);
         start(Event.FUNCTION, next, run -> new Runner<>(self, start, run));
       }
@@ -178,6 +204,7 @@ final class Runners {
     ActorSystem system = ctx.system();
     long number = NUMBERS.incrementAndGet();
     var run = new Run(self, ctx.self(), next);
+    run.demand = demand;
     Actor<Run.Signal> code = work.apply(run).stopTimeout(self.type().stopTimeout());
     try {
       ActorRef<Run.Signal> runner =

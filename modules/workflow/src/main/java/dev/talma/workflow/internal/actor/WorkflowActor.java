@@ -105,6 +105,11 @@ public final class WorkflowActor {
 
   private void handle(Command message) {
     runners.reports().ifPresent(this::decide); // first, so that an answer knows their steps
+    if (message instanceof Command.RetryNow
+        || message instanceof Command.RestartNow
+        || message instanceof Command.Rerun) {
+      companion.runs.gate.forgive(self.name());
+    }
     switch (message) {
       case Command.TakeReport() -> {}
       case Command.RunEnded(long number) -> runners.ended(number).ifPresent(this::decide);
@@ -205,6 +210,7 @@ public final class WorkflowActor {
       case Action.Defer(Command.AwaitEnd request) -> {
         askers.removeIf(asker -> !asker.isOpen());
         askers.add(ctx.deferReply(request));
+        runners.awaited();
       }
       case Action.AnswerWaiting(End end) -> {
         askers.forEach(asker -> asker.reply(end));

@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.actor;
 
 import dev.talma.ActorSystem;
 import dev.talma.TalmaException;
+import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.JournalEntry;
@@ -74,8 +75,14 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
     this.system = system;
     this.storage = Storage.of(system);
     this.time = system.settings().timeSource();
-    this.runs = new LocalRuns(type.name(), system);
-    this.queue = new RunQueue(type.maxRunning().orElse(Integer.MAX_VALUE), MOST_REMEMBERED, this);
+    WorkGate gate = WorkGate.of(system, type.name());
+    this.queue =
+        new RunQueue(
+            type.maxRunning().orElse(Integer.MAX_VALUE),
+            gate::hasRoomBeside,
+            MOST_REMEMBERED,
+            this);
+    this.runs = new LocalRuns(type.name(), system, gate, queue::refill);
     this.deadlocks = new Deadlocks(runs::inActor);
     this.nextSearch = time.nanoTime();
   }
@@ -105,6 +112,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
     synchronized (this) {
       isDue = type.maxRunning().isPresent() && time.nanoTime() - nextSearch >= 0;
     }
+    queue.refill();
     if (hasNewActors || hasMissed || (isDue && queue.isIdle())) {
       hasMissed = false;
       queue.search();

@@ -176,6 +176,10 @@ final class ParallelScheduler {
       Progress own =
           Progress.of(state.progress().id(), state.progress().trace(), new Activity.Running())
               .withPending(Optional.of(step.pending))
+              .with(
+                  step.next == Next.NOT_BEGUN
+                      ? Progress.Restarts.NONE
+                      : state.progress().restarts())
               .with(state.extras());
       step.hasRun = true;
       step.hasOffer = false;

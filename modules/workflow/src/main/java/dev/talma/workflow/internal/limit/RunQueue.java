@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.IntPredicate;
 
-/// Limits the running functions of one type in one system.
+/// Limits the running functions of one type in one system, by its setting and by the free memory.
 ///
 /// A queued workflow is a row of the store with the phase `RUNNING`, and no actor. This class
 /// remembers the first names in their order of arrival. A *search* of the store finds the other
@@ -23,6 +24,7 @@ public final class RunQueue {
   public static final int PAGE = 1_000;
 
   private final int most;
+  private final IntPredicate fits;
   private final int mostRemembered;
   private final Effects effects;
 
@@ -72,8 +74,10 @@ public final class RunQueue {
     }
   }
 
+  /// @param fits whether the memory has room for one more than a number of functions
   /// @param mostRemembered how many names wait in memory before the others wait only in the store
-  public RunQueue(int most, int mostRemembered, Effects effects) {
+  public RunQueue(int most, IntPredicate fits, int mostRemembered, Effects effects) {
+    this.fits = fits;
     this.most = most;
     this.mostRemembered = mostRemembered;
     this.effects = effects;
@@ -90,11 +94,7 @@ public final class RunQueue {
       return Optional.of(new Room(workflow));
     }
     if (isUrgent) {
-      waiting.addFirst(workflow);
-      if (waiting.size() > mostRemembered + PAGE) {
-        String _ = waiting.removeLast();
-        overflow();
-      }
+      putFirst(workflow);
     } else if (!overflows && waiting.size() < mostRemembered) {
       waiting.add(workflow);
     } else if (!waiting.contains(workflow)) {
@@ -103,13 +103,46 @@ public final class RunQueue {
     return Optional.empty();
   }
 
+  private void putFirst(String workflow) {
+    waiting.addFirst(workflow);
+    if (waiting.size() > mostRemembered + PAGE) {
+      String _ = waiting.removeLast();
+      overflow();
+    }
+  }
+
   private void overflow() {
     overflows = true;
     needsSearch = true;
   }
 
   private boolean hasRoom() {
-    return permits + reserved.size() < most;
+    return fits.test(permits + reserved.size()) && permits + reserved.size() < most;
+  }
+
+  /// Wakes further workflows, if the memory has got room.
+  public void refill() {
+    change(() -> {});
+  }
+
+  /// Lets a queued workflow go ahead, if only the memory holds it back.
+  ///
+  /// @param isNeeded whether running work may wait for it. It then needs no free memory
+  public void hurry(String workflow, boolean isNeeded) {
+    synchronized (this) {
+      if (permits + reserved.size() >= most
+          || reserved.contains(workflow)
+          || holders.containsKey(workflow)) {
+        return;
+      }
+      if (!isNeeded) {
+        putFirst(workflow);
+        return;
+      }
+      waiting.remove(workflow);
+      reserved.add(workflow);
+    }
+    effects.admit(workflow);
   }
 
   /// Frees the room that a workflow has not taken.

@@ -4,6 +4,7 @@ import dev.talma.Cancellable;
 import dev.talma.RequestFailedException;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
+import dev.talma.admission.WorkGate;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepInterceptor;
@@ -115,18 +116,15 @@ final class Attempts<T> {
         calls.attempts = 1;
         return earlier.get();
       }
-      if (rule.isDue(pending, calls.time.now()) && !stopsForOldKey()) {
-        options.limit().ifPresent(this::acquire);
-        OuterTransaction.Way way =
-            call.kind() == Kind.STEP
-                ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit))
-                : OuterTransaction.Way.NONE;
-        Optional<Encoded> result = attempt(way == OuterTransaction.Way.OWN);
-        if (result.isPresent()) {
-          if (way == OuterTransaction.Way.JOINED) {
-            throw storeAfterCommit(result.get());
+      if (rule.isDue(pending, calls.time.now())) {
+        WorkGate.Turn turn = StepTurn.await(calls, call, pending.key());
+        try {
+          Optional<Encoded> result = stopsForOldKey() ? Optional.empty() : attempt(turn);
+          if (result.isPresent()) {
+            return result.get();
           }
-          return result.get();
+        } finally {
+          turn.end();
         }
       }
       // A transaction around the function has to roll back what a last attempt has done in it.
@@ -203,9 +201,21 @@ final class Attempts<T> {
   }
 
   /// Makes one attempt. {@return its result; empty if it has failed}
-  ///
+  private Optional<Encoded> attempt(WorkGate.Turn turn) {
+    options.limit().ifPresent(this::acquire);
+    OuterTransaction.Way way =
+        call.kind() == Kind.STEP
+            ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit))
+            : OuterTransaction.Way.NONE;
+    Optional<Encoded> result = attempt(turn, way == OuterTransaction.Way.OWN);
+    if (result.isPresent() && way == OuterTransaction.Way.JOINED) {
+      throw storeAfterCommit(result.get());
+    }
+    return result;
+  }
+
   /// @param isOwn whether the attempt gets a new transaction
-  private Optional<Encoded> attempt(boolean isOwn) {
+  private Optional<Encoded> attempt(WorkGate.Turn turn, boolean isOwn) {
     context.requireRunning();
     Object attempt =
         context.run.beginAttempt(call, options.isInterruptible()).orElseThrow(context::stop);
@@ -223,7 +233,7 @@ final class Attempts<T> {
             Durations.bounded(retry.timeout()),
             () -> {
               context.runs.hung.watch("the " + call + " of " + calls.self, returned);
-              giveUp(attempt, before, isLate);
+              giveUp(attempt, before, isLate, turn.failed(late()));
             });
     calls.inside = Optional.of(before);
     calls.attempts = before.attempts() + 1;
@@ -250,7 +260,7 @@ final class Attempts<T> {
     flow.instruments().end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
     context.requireLive();
     if (thrown != null) {
-      fail(thrown);
+      fail(thrown, turn.failed(thrown));
       return Optional.empty();
     }
     if (result == null) {
@@ -258,6 +268,7 @@ final class Attempts<T> {
           new IllegalArgumentException(
               "The " + call + " has returned null. Return a value, or use flow.run"));
     }
+    turn.succeeded();
     T value = result;
     return Optional.of(context.converted(() -> encode.apply(value)));
   }
@@ -291,7 +302,7 @@ final class Attempts<T> {
                   thrown);
             }
           } else if (hasFailed) {
-            fail(thrown);
+            fail(thrown, false);
             context.exchange(waiting(pending));
           } else if (hasOtherWay) {
             context.runs.hasLostCommit = true; // the replay runs the step again
@@ -306,13 +317,15 @@ final class Attempts<T> {
 
   // --- failures
 
-  private void fail(Throwable thrown) {
+  /// @param hasQueued whether the attempt has only timed out in a queue, and so does not count. A step with a
+  ///   single attempt must not run twice, so that attempt always counts
+  private void fail(Throwable thrown, boolean hasQueued) {
     context.requireRunning(); // a shutdown may have caused the exception
     if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
       throw context.fault(thrown);
     }
     Pending before = pending;
-    pending = failed(before, thrown);
+    pending = failed(before, thrown, hasQueued);
     if (!isOver() && thrown instanceof Exception failure) {
       Instant asked =
           context.converted(
@@ -324,8 +337,8 @@ final class Attempts<T> {
   }
 
   /// Runs in a timer.
-  private void giveUp(Object attempt, Pending before, AtomicBoolean isLate) {
-    Pending after = failed(before, late());
+  private void giveUp(Object attempt, Pending before, AtomicBoolean isLate, boolean hasQueued) {
+    Pending after = failed(before, late(), hasQueued);
     isLate.set(true);
     if (context.run.cutOff(attempt, waiting(after))) {
       log(before, after, late());
@@ -342,10 +355,11 @@ final class Attempts<T> {
   }
 
   /// {@return the call after a further failed attempt}
-  private Pending failed(Pending before, Throwable thrown) {
+  private Pending failed(Pending before, Throwable thrown, boolean hasQueued) {
+    Verdict verdict = Verdict.of(call.kind(), thrown);
     return rule.failed(
         before,
-        Verdict.of(call.kind(), thrown),
+        hasQueued && retry.attempts() > 1 && verdict == Verdict.FAILED ? Verdict.UNKNOWN : verdict,
         failureOf(thrown),
         calls.time.now(),
         ThreadLocalRandom.current());

@@ -4,6 +4,7 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
+import dev.talma.admission.WorkGate;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.internal.model.Call;
@@ -39,6 +40,8 @@ public final class LocalRuns {
   final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
 
   final HungSteps hung;
+  public final WorkGate gate;
+  final Runnable stepBegan;
 
   private final ActorSystem system;
   private final Storage storage;
@@ -63,7 +66,10 @@ public final class LocalRuns {
   @GuardedBy("this")
   private long nextStuck;
 
-  public LocalRuns(String type, ActorSystem system) {
+  /// @param stepBegan runs when an attempt has got its turn
+  public LocalRuns(String type, ActorSystem system, WorkGate gate, Runnable stepBegan) {
+    this.gate = gate;
+    this.stepBegan = stepBegan;
 
     this.system = system;
     this.storage = Storage.of(system);

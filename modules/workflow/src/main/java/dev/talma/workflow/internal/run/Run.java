@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.run;
 
 import dev.talma.ActorRef;
 import dev.talma.Cancellable;
+import dev.talma.admission.WorkGate;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Cancels;
@@ -80,6 +81,9 @@ public final class Run {
 
   /// Whether the owner has stopped the runner. That signal is lost if its commit is refused.
   volatile boolean isDismissed;
+
+  /// Who waits for the end of the workflow.
+  public volatile WorkGate.Demand demand = WorkGate.Demand.NONE;
 
   /// Makes a run that has no runner yet.
   ///
@@ -162,6 +166,10 @@ public final class Run {
 
   synchronized Next next() {
     return unstored.next();
+  }
+
+  synchronized boolean isCancelled() {
+    return isCancelled;
   }
 
   synchronized boolean isStopping() {

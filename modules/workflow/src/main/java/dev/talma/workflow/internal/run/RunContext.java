@@ -71,6 +71,10 @@ final class RunContext {
   private boolean isAnnounced;
 
   private boolean isStopped;
+
+  /// How many runs in a row were cut off at the present place.
+  int interruptions;
+
   private final WorkflowRef<?, ?> self;
   final Lineage lineage;
 
@@ -126,6 +130,7 @@ final class RunContext {
     this.lineage = start.progress().parts().lineage();
     this.admittedBy = start.progress().parts().permit().map(Permit::limit);
     this.tied = start.progress().tiedUndos();
+    this.interruptions = start.progress().restarts().count();
     this.mailbox = mailbox;
     this.ctx = ctx;
     this.journal = new ArrayList<>(start.journal());
@@ -198,6 +203,7 @@ final class RunContext {
       pending = Optional.empty();
       begun = Optional.empty();
       cancel = cancel.forced(false);
+      interruptions = 0;
     }
   }
 

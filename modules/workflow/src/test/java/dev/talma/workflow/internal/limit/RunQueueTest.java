@@ -37,6 +37,7 @@ class RunQueueTest {
   private final RunQueue queue =
       new RunQueue(
           MOST,
+          _ -> true,
           REMEMBERED,
           new RunQueue.Effects() {
             @Override

@@ -1,0 +1,20 @@
+package dev.talma.durable;
+
+import java.util.Map;
+
+/// The part of a [Store] that keeps what a process was doing when it died. With these marks, the
+/// runtime finds work that ends each process, and sets it aside. A mark is a number under a key.
+///
+/// *Threading and failure*: as for [Store].
+public interface CrashMarks {
+  /// {@return all marks of a type, by their keys}
+  ///
+  /// @param type the name of an actor type
+  Map<String, Long> read(String type);
+
+  /// Changes marks. The changes are on disk when this method returns.
+  ///
+  /// @param type the name of an actor type
+  /// @param marks the new numbers; 0 deletes a mark. A key has at most 100 characters of ASCII
+  void write(String type, Map<String, Long> marks);
+}

@@ -1,0 +1,165 @@
+package dev.talma.internal;
+
+import dev.talma.internal.support.Ticker;
+import dev.talma.internal.support.Timeouts;
+import dev.talma.observation.DeadLetter;
+import dev.talma.remote.AskFailure;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Lets an actor above its capacity serve the askers that can still get their replies. Refuses the
+/// other requests at their turn, and takes abandoned requests out of the mailboxes of blocked actors.
+///
+/// *Threading*: any thread.
+final class LateRequests {
+  /// An actor without a late request for this time has caught up.
+  private static final long FORGET_NANOS = 10_000_000_000L;
+
+  private final LocalSystem system;
+  private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
+
+  /// The actors whose mailboxes may have abandoned requests.
+  private final Set<ActorCell<?>> littered = ConcurrentHashMap.newKeySet();
+
+  private final Ticker ticker;
+
+  /// @param actor the name, which outlives a crash; or the type, for the first request of a named
+  ///   actor, which has waited for the start; or the number of any other actor
+  private record Key(Object actor, Class<?> request) {}
+
+  /// Keeps a [Pace]. A lost update only loses one measurement.
+  private static final class Meter {
+    volatile Pace pace = Pace.UNKNOWN;
+    volatile long lastLate;
+  }
+
+  /// The measurement of one request, from its turn.
+  static final class Sample {
+    private final Meter meter;
+    private final long left;
+
+    private Sample(Meter meter, long left) {
+      this.meter = meter;
+      this.left = left;
+    }
+
+    void end(PendingAsk ask, Object outcome) {
+      long rest = ask.nanosLeft();
+      boolean isMissed = ask.isLate && (rest == 0 || outcome instanceof AskFailure.TimedOut);
+      Pace before = meter.pace;
+      meter.pace = before.after(left - rest, isMissed);
+    }
+  }
+
+  LateRequests(LocalSystem system) {
+    this.system = system;
+    this.ticker = new Ticker(Duration.ofSeconds(1), system.loader, this::tidy);
+  }
+
+  /// Called by an actor that has reached a request. {@return whether it may handle the request}
+  ///
+  /// @param isNext false if a selective receive may still skip the request
+  boolean admits(ActorRuntime<?> cell, AskEnvelope request, boolean isNext) {
+    PendingAsk ask = request.pending;
+    boolean wasReached = ask.isReached;
+    ask.isReached = true; // before the clock is read, see PendingAsk.isReached
+    long left = ask.nanosGranted();
+    boolean isLate = isNext && Pace.isLate(ask.timeoutNanos, left);
+    boolean admits = left > 0;
+    if (isLate || (isNext && !meters.isEmpty())) {
+      java.lang.invoke.VarHandle.fullFence();
+      ask.isLate |= isLate;
+      admits = measure(cell, request, left, isLate) && !ask.isGivenUp();
+    }
+    ask.isReached = admits || wasReached;
+    return admits;
+  }
+
+  private boolean measure(ActorRuntime<?> cell, AskEnvelope request, long left, boolean isLate) {
+    PendingAsk ask = request.pending;
+    if (ask.timeoutNanos >= PendingAsk.LONGEST_NANOS
+        || (ask.outcome() != null && ask.nanosLeft() > 0)) {
+      return true; // its deadline plays no part
+    }
+    Object actor =
+        !cell.isNamed
+            ? cell.id
+            : cell.hasServed() || cell.restarts() > 0
+                ? Objects.requireNonNull(cell.givenName)
+                : Instruments.typeOf(cell);
+    Key key = new Key(actor, request.messageClass());
+    Meter meter =
+        isLate && left > 0 ? meters.computeIfAbsent(key, _ -> new Meter()) : meters.get(key);
+    if (meter == null) {
+      return true;
+    }
+    if (isLate) {
+      meter.lastLate = system.time().nanoTime();
+      ticker.start();
+    }
+    Pace pace = ask.needsMargin ? meter.pace.overloaded() : meter.pace;
+    if (left <= 0 || pace.refuses(ask.timeoutNanos, left)) {
+
+      report(cell);
+      return false;
+    }
+    ask.sample = new Sample(meter, left);
+    return true;
+  }
+
+  private void report(ActorCell<?> cell) {
+    system.overload.behind(
+        Instruments.typeOf(cell), () -> "requests to " + cell + " run out of time in its mailbox");
+  }
+
+  /// Called when an asker has stopped waiting for a request that no actor has reached.
+  void abandoned(ActorCell<?> cell) {
+    littered.add(cell);
+    ticker.start();
+  }
+
+  private boolean tidy() {
+    for (ActorCell<?> cell : List.copyOf(littered)) {
+      littered.remove(cell);
+      removeAbandoned(cell);
+    }
+    long now = system.time().nanoTime();
+    meters.values().removeIf(meter -> now - meter.lastLate > FORGET_NANOS);
+    return !meters.isEmpty() && !system.isClosing();
+  }
+
+  private void removeAbandoned(ActorCell<?> cell) {
+    Envelope removed =
+        cell.inbox.removeIf(
+            each ->
+                each instanceof AskEnvelope ask && ask.isCounted() && ask.pending.isAbandoned());
+    if (removed != null) {
+      Undeliverable.discard(cell, removed, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
+      SystemStorage storage = system.storageIfAny();
+      if (storage == null || !storage.fails()) {
+        report(cell);
+      }
+      Passivation.withdrawIfUnused(cell);
+    }
+  }
+
+  /// Whether a crash only shows that the present request has come too late: an ask of the actor has
+  /// inherited the little time that was left.
+  static boolean explainCrash(ActorRuntime<?> cell, Throwable thrown) {
+    return cell.latest() instanceof AskEnvelope request
+        && request.pending.isLate
+        && request.nanosLeft() == 0
+        && Timeouts.ofAsk(thrown).isPresent();
+  }
+
+  /// Gives the asker of such a request its timeout, before it can learn of the crash.
+  static void timeOutIfLate(ActorRuntime<?> cell, Throwable thrown) {
+    if (explainCrash(cell, thrown) && cell.latest() instanceof AskEnvelope request) {
+      boolean _ = request.pending.complete(new AskFailure.TimedOut());
+    }
+  }
+}

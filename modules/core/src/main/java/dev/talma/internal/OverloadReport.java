@@ -1,0 +1,111 @@
+package dev.talma.internal;
+
+import dev.talma.internal.support.Ticker;
+import dev.talma.observation.Gauge;
+import dev.talma.observation.Problem;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// Reports the problem [Problem.Kind#OVERLOAD]: which type is behind, and for how long.
+///
+/// *Threading*: any thread.
+final class OverloadReport {
+  private static final Gauge BEHIND =
+      new Gauge("talma.behind.seconds", "type", "How long the work of a type has been behind");
+
+  /// A shorter burst is no problem.
+  private static final long PATIENCE_NANOS = 4_000_000_000L;
+
+  /// Askers with the default timeout fail at least this often while an actor is behind.
+  private static final long QUIET_NANOS = 7_000_000_000L;
+
+  private static final long SECOND_NANOS = 1_000_000_000L;
+
+  private final LocalSystem system;
+  private final Map<String, Period> periods = new ConcurrentHashMap<>();
+  private final Ticker ticker;
+
+  /// The actors that keep the carriers. Only the dispatcher's monitor uses this field.
+  private List<String> computing = List.of();
+
+  private record Period(long first, long last) {}
+
+  OverloadReport(LocalSystem system) {
+    this.system = system;
+    this.ticker = new Ticker(Duration.ofSeconds(1), system.loader, this::clear);
+  }
+
+  /// Called at each sign that a type is behind.
+  void behind(String type, Supplier<String> sign) {
+    long now = system.time().nanoTime();
+    Period known = periods.get(type);
+    if (known != null && now - known.last < SECOND_NANOS) {
+      return;
+    }
+    var period =
+        new Period(known == null || now - known.last > QUIET_NANOS ? now : known.first, now);
+    periods.put(type, period);
+    if (now - period.first >= PATIENCE_NANOS) {
+      long seconds = (now - period.first) / SECOND_NANOS;
+      system
+          .problems()
+          .report(
+              Problem.Kind.OVERLOAD,
+              type,
+              "The type %s has been behind for %d s: %s".formatted(type, seconds, sign.get()));
+    }
+    ticker.start();
+  }
+
+  /// Also sets the gauges, because a new time series calls code of the program.
+  private boolean clear() {
+    long now = system.time().nanoTime();
+    periods.forEach(
+        (type, period) -> {
+          boolean isOver = now - period.last > QUIET_NANOS && periods.remove(type, period);
+          system.problems().publish(BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
+          if (isOver) {
+            system.problems().clear(Problem.Kind.OVERLOAD, type);
+          }
+        });
+    return !periods.isEmpty() && !system.isClosing();
+  }
+
+  /// Called on a platform thread, because no virtual thread would run.
+  ///
+  /// @param seconds how long no carrier thread has been free; 0 if one is free again
+  void carriersBusy(int seconds) {
+    if (seconds == 0) {
+      computing = List.of();
+      system.problems().clear(Problem.Kind.OVERLOAD, "");
+      return;
+    }
+    computing = computing.isEmpty() ? onCarriers() : computing;
+    system
+        .problems()
+        .report(
+            Problem.Kind.OVERLOAD,
+            "",
+            "No virtual thread has got a carrier for %d s, so all actors wait. The carriers run %s. Give long computations and native calls to platform threads"
+                .formatted(seconds, String.join(", ", computing)));
+  }
+
+  private List<String> onCarriers() {
+    List<String> found = new ArrayList<>();
+    var left = new ArrayDeque<ActorCell<?>>();
+    for (ActorCell<?> cell = system.root(); cell != null && found.size() < 5; cell = left.poll()) {
+      Thread thread = cell.runningThread();
+      // only its text shows that a virtual thread is mounted
+      if (thread != null && thread.toString().contains("@ForkJoinPool")) {
+        found.add(cell.toString());
+      }
+      left.addAll(cell.childList());
+    }
+    return found.isEmpty() ? List.of("code outside of this system") : found;
+  }
+}

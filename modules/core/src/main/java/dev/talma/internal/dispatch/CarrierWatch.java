@@ -1,0 +1,67 @@
+package dev.talma.internal.dispatch;
+
+import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.support.Threads;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+
+/// Finds out whether a virtual thread that is woken from outside gets a carrier thread. A carrier
+/// prefers the threads that it has woken itself, so busy loops can keep all others waiting for ever.
+///
+/// The [LaneMonitor] starts an empty virtual thread, the *probe*. While the probe is late, actors
+/// wait for it between two messages. If that does not help, the carriers compute.
+///
+/// *Threading*: the monitor calls [#look]; any thread may call [#stepAside()].
+final class CarrierWatch {
+  private static final long PERIOD_NANOS = 10_000_000;
+
+  /// A full heap can lose a probe. So a late probe is replaced after this time.
+  private static final long REPLACE_NANOS = 1_000_000_000;
+
+  /// After so many replaced probes in a row, the listener is told.
+  private static final int REPORT_AT = 3;
+
+  /// The probe while it is late; otherwise null.
+  volatile @Nullable CountDownLatch late;
+
+  /// Takes the seconds for which no probe has run, and 0 when one runs again.
+  volatile java.util.function.IntConsumer listener = _ -> {};
+
+  private CountDownLatch probe = new CountDownLatch(0);
+  private long began = System.nanoTime();
+  private int replaced;
+
+  /// {@return whether the probe is late}
+  boolean look(long now) {
+    if (now - began < PERIOD_NANOS) {
+      return late != null;
+    }
+    boolean isLate = probe.getCount() > 0;
+    late = isLate ? probe : null;
+    if (!isLate || now - began > REPLACE_NANOS) {
+      int before = replaced;
+      probe.countDown();
+      var next = new CountDownLatch(1);
+      Threads.virtual("talma-probe", null, next::countDown).start();
+      probe = next;
+      began = now;
+      replaced = isLate ? before + 1 : 0;
+      if (Math.max(before, replaced) >= REPORT_AT) {
+        listener.accept(replaced);
+      }
+    }
+    return isLate;
+  }
+
+  void stepAside() {
+    CountDownLatch awaited = late;
+    if (awaited != null) {
+      StackReserve.require(2);
+      try {
+        awaited.await();
+      } catch (InterruptedException _) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+}

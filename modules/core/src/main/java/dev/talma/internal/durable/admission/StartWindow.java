@@ -1,0 +1,130 @@
+package dev.talma.internal.durable.admission;
+
+import dev.talma.internal.durable.io.StoreWriter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+
+/// The actors of one type that one source of work is starting. An actor counts until it has loaded
+/// its data. Loads wait behind commits, so a source starts actors as fast as the store serves them.
+///
+/// *Threading*: any thread.
+public final class StartWindow {
+  /// An actor that has not reported by then is busy, or has moved. This is real time.
+  private static final long PATIENCE_NANOS = 2_000_000_000L;
+
+  private static final int PATIENCE_FOR_SLOW_STORE = 10;
+
+  private final TypeGate gate;
+  private final java.util.function.IntSupplier width;
+  private volatile boolean isUsed;
+
+  // The lock of this object guards these fields. The maps have the times, the oldest first.
+  private final SequencedMap<String, Long> starting = new LinkedHashMap<>();
+  private final SequencedMap<String, Long> failed = new LinkedHashMap<>();
+  private final Deque<Waiter> waiters = new ArrayDeque<>();
+
+  private record Waiter(String name, Runnable start) {}
+
+  StartWindow(TypeGate gate, java.util.function.IntSupplier width) {
+    this.gate = gate;
+    this.width = width;
+  }
+
+  boolean isUsed() {
+    return isUsed;
+  }
+
+  /// {@return how many further actors may start now}
+  public synchronized int room() {
+    long now = System.nanoTime();
+    expire(failed, now - PATIENCE_NANOS);
+    if (!starting.isEmpty() && now - starting.firstEntry().getValue() > PATIENCE_NANOS) {
+      StoreWriter writer = gate.admission.writer;
+      boolean isSlow = writer.isBehind() || writer.health().isEmpty();
+      expire(starting, now - PATIENCE_NANOS * (isSlow ? PATIENCE_FOR_SLOW_STORE : 1));
+      isUsed = !starting.isEmpty();
+    }
+    return Math.max(0, width.getAsInt() - starting.size());
+  }
+
+  /// {@return the actors that count now}
+  public synchronized List<String> names() {
+    return List.copyOf(starting.keySet());
+  }
+
+  private static void expire(SequencedMap<String, Long> times, long before) {
+    while (!times.isEmpty() && times.firstEntry().getValue() - before < 0) {
+      times.pollFirstEntry();
+    }
+  }
+
+  /// Counts an actor. {@return false if there is no room, or the actor was started just now}
+  public synchronized boolean open(String name) {
+    if (room() == 0 || failed.containsKey(name) || starting.containsKey(name)) {
+      return false;
+    }
+    add(name);
+    return true;
+  }
+
+  private void add(String name) {
+    starting.putIfAbsent(name, System.nanoTime());
+    isUsed = true;
+  }
+
+  /// Counts an actor now or later. {@return true if it may start now}
+  ///
+  /// @param later runs when it may start, if the result is false. It must not wait
+  public synchronized boolean openOrWait(String name, Runnable later) {
+    if (starting.containsKey(name) || (waiters.isEmpty() && room() > 0)) {
+      add(name);
+      return true;
+    }
+    waiters.add(new Waiter(name, later));
+    gate.admission.ticker.start();
+    return false;
+  }
+
+  /// Called when an actor no longer counts.
+  public void close(String name) {
+    if (isUsed && remove(name)) {
+      boolean _ = admitWaiting();
+    }
+  }
+
+  /// As [#close], for an actor that has ended too early. [#open] refuses it for a while.
+  public void fail(String name) {
+    if (isUsed) {
+      synchronized (this) {
+        if (remove(name)) {
+          failed.put(name, System.nanoTime());
+        }
+      }
+    }
+  }
+
+  private synchronized boolean remove(String name) {
+    boolean had = starting.remove(name) != null;
+    isUsed = !starting.isEmpty();
+    return had;
+  }
+
+  /// {@return whether actors still wait}
+  boolean admitWaiting() {
+    List<Runnable> admitted = new ArrayList<>(1);
+    boolean hasMore;
+    synchronized (this) {
+      while (!waiters.isEmpty() && room() > 0) {
+        add(waiters.getFirst().name);
+        admitted.add(waiters.remove().start);
+      }
+      hasMore = !waiters.isEmpty();
+    }
+    admitted.forEach(Runnable::run);
+    return hasMore;
+  }
+}

@@ -1,0 +1,10 @@
+/// Decides how much stored work runs, so that a backlog waits in the store. See docs/adr/0140.
+///
+/// Work passes two places. A `StartWindow` lets its actor come into memory, where Talma knows the
+/// sizes. The `TypeGate` lets the code of the program run, whose memory Talma can only measure.
+/// `Capacity` and `Congestion` make the decisions for both. `CrashLoop` finds the work that ends
+/// the process.
+@NullMarked
+package dev.talma.internal.durable.admission;
+
+import org.jspecify.annotations.NullMarked;

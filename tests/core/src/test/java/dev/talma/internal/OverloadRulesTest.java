@@ -1,0 +1,70 @@
+package dev.talma.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests [Pace] and [EvictionRule].
+class OverloadRulesTest {
+  private static final long MB = 1 << 20;
+
+  @Test
+  @Tag("D-6")
+  void requestsThatAllFitAreNotRefused() {
+    Pace pace = Pace.UNKNOWN;
+    for (long left = 5_000; left >= 100; left -= 100) {
+      assertFalse(pace.refuses(5_000, left));
+      pace = pace.after(100, false);
+    }
+    assertFalse(pace.after(50, true).refuses(5_000, 1));
+    assertTrue(pace.after(50, true).after(50, true).refuses(5_000, 150));
+  }
+
+  @Test
+  void oneHangRefusesNoQuickRequest() {
+    assertFalse(Pace.UNKNOWN.after(4_000, true).after(1, true).refuses(5_000, 500));
+  }
+
+  @Test
+  void requestThatHasNotWaitedIsNeverRefused() {
+    assertFalse(Pace.UNKNOWN.after(5_000, true).after(5_000, true).refuses(5_000, 4_500));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {83, 90, 98})
+  @Tag("DU-16")
+  void fewSmallActorsStayInAHeapThatIsFullOfOtherData(int percent) {
+    assertEquals(
+        Optional.empty(), new EvictionRule(100 * MB, percent * MB, 10, 30_000, true).unusedFor());
+  }
+
+  @Test
+  @Tag("DU-16")
+  void timeShrinksAsTheActorsFillTheHeap() {
+    List<Long> seconds =
+        Stream.of(2, 10, 60)
+            .map(
+                own ->
+                    new EvictionRule(100 * MB, 80 * MB, 1_000, own * MB, true)
+                        .unusedFor()
+                        .orElseThrow()
+                        .toSeconds())
+            .toList();
+    assertEquals(List.of(48L, 15L, 0L), seconds);
+  }
+
+  @Test
+  void unseenMemoryCountsOnlyInAnEmergency() {
+    assertTrue(new EvictionRule(100 * MB, 83 * MB, 500, MB, true).unusedFor().isEmpty());
+    assertTrue(new EvictionRule(100 * MB, 90 * MB, 500, MB, false).unusedFor().isEmpty());
+    assertTrue(new EvictionRule(100 * MB, 90 * MB, 500, MB, true).unusedFor().isPresent());
+  }
+}

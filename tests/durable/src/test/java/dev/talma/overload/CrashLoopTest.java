@@ -1,0 +1,178 @@
+package dev.talma.overload;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.durable.CrashMarks;
+import dev.talma.durable.Spy;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
+import dev.talma.overload.Jobs.Source;
+import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// One item ends each process that runs it. Here, a process dies by losing its store for good.
+@Tag("OV-4")
+class CrashLoopTest {
+  private final BusyClock clock = new BusyClock();
+  private final MemoryStore store = new MemoryStore();
+  private final AtomicInteger markWrites = new AtomicInteger();
+  private volatile AtomicBoolean isDead = new AtomicBoolean();
+  private volatile boolean isPoisoned = true;
+
+  private Jobs jobs(Source source) {
+    int length = source == Source.MESSAGE ? 60 : 1;
+    return new Jobs(
+        source,
+        false,
+        (name, _) -> {
+          AtomicBoolean own = isDead;
+          clock.pass(Duration.ofSeconds(length + (name.equals("n0") ? 0 : 1)));
+          if (name.equals("n0") && isPoisoned) {
+            own.set(true);
+          }
+          if (own.get()) {
+            throw new IllegalStateException("The process is dead");
+          }
+        });
+  }
+
+  private ActorSystem start(Jobs jobs) {
+    var own = new AtomicBoolean();
+    isDead = own;
+    CrashMarks real = store.crashMarks().orElseThrow();
+    var marks =
+        new CrashMarks() {
+          @Override
+          public Map<String, Long> read(String type) {
+            return real.read(type);
+          }
+
+          @Override
+          public void write(String type, Map<String, Long> changes) {
+            if (!own.get()) {
+              markWrites.incrementAndGet();
+              real.write(type, changes);
+            }
+          }
+        };
+    Store mortal =
+        Spy.on(
+            store,
+            (method, arguments, call) -> {
+              if (own.get() && arguments != null) {
+                throw new StoreException("The process is dead");
+              }
+              return method.equals("crashMarks") ? Optional.of(marks) : call.run();
+            });
+    return ActorSystem.create(
+        "loop",
+        s ->
+            s.withStore(mortal)
+                .withTimeSource(clock)
+                .withShutdownTimeout(Duration.ofMillis(200))
+                .withTypes(jobs.actors, jobs.workflows.actors()));
+  }
+
+  private void advanceUntil(String what, BooleanSupplier condition) {
+    Await.until(
+        what,
+        () -> {
+          clock.step(Duration.ofMillis(500));
+          return condition.getAsBoolean();
+        });
+  }
+
+  private List<String> setAside() {
+    return Stream.concat(
+            store.labelled("order", Phase.STUCK.name(), "", 10).stream(),
+            store.parkedAfter(Instant.MIN, "", 10).stream().map(each -> each.receiver().name()))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("long")
+  void itemThatEndsEachProcessIsSetAsideAndItsNeighboursGoOn(Source source) {
+    Jobs jobs = jobs(source);
+    for (int deaths = 0; setAside().isEmpty(); deaths++) {
+      assertTrue(deaths <= 8, "the item is not set aside");
+      try (ActorSystem system = start(jobs)) {
+        if (deaths == 0) {
+          jobs.submit(system, Jobs.names(5));
+        }
+        advanceUntil(
+            "the process dies or gets through",
+            () -> isDead.get() || (jobs.done.size() == 4 && !setAside().isEmpty()));
+      }
+      clock.step(Duration.ofSeconds(5));
+    }
+    assertEquals(List.of("n0"), setAside());
+    assertEquals(Set.of(), jobs.undone);
+
+    try (ActorSystem system = start(jobs)) {
+      long later = clock.seconds() + 90;
+      advanceUntil("a stuck workflow has had its next try", () -> clock.seconds() > later);
+      assertFalse(isDead.get());
+      isPoisoned = false;
+      system.parkedWork().list(1).forEach(item -> system.parkedWork().retry(item.id()));
+      jobs.workflows
+          .list(system, Phase.STUCK, "", 1)
+          .forEach(name -> jobs.workflows.on(system, name).retry());
+      advanceUntil("the retry succeeds", () -> jobs.done.size() == 5);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMINDER", "STEP"})
+  @Tag("long")
+  void deploysSetNothingAside(Source source) {
+    var begun = new Semaphore(0);
+    var jobs =
+        new Jobs(
+            source,
+            false,
+            (_, _) -> {
+              begun.release();
+              clock.pass(Duration.ofDays(1));
+            });
+    for (int deploy = 0; deploy < 10; deploy++) {
+      try (ActorSystem system = start(jobs)) {
+        if (deploy == 0) {
+          jobs.submit(system, Jobs.names(1));
+        }
+        advanceUntil("the work runs again", begun::tryAcquire);
+      }
+      clock.step(Duration.ofMinutes(5));
+    }
+    assertEquals(List.of(), setAside());
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void workThatHasMetNoCrashWritesNoMark(Source source) {
+    var jobs = new Jobs(source, false, (_, _) -> {});
+    try (ActorSystem system = start(jobs)) {
+      jobs.submit(system, Jobs.names(5));
+      advanceUntil("all are done", () -> jobs.done.size() == 5);
+    }
+    assertEquals(0, markWrites.get());
+  }
+}
