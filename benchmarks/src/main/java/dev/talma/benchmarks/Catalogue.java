@@ -40,7 +40,12 @@ final class Catalogue {
   /// {@return all rows, in the order of the table}
   static List<Row> rows() {
     return Stream.of(
-            local(), ClusterRows.all(), DurableRows.all(), DataRows.all(), WorkflowRows.all())
+            local(),
+            ClusterRows.all(),
+            DurableRows.all(),
+            DataRows.all(),
+            WorkflowRows.all(),
+            OverloadRows.all())
         .flatMap(rows -> rows)
         .toList();
   }

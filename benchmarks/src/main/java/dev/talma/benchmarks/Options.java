@@ -42,7 +42,7 @@ record Options(
         durable            durable actors on SQLite and PostgreSQL, in about ten minutes
         all                all rows
         list               only list the rows
-        plot               draws the row 'scale' of a file that --json has written
+        plot               draws the row 'scale' or 'overload' of a file that --json has written
 
         --full             more and longer measurements, for figures to publish
         --sides A,B        only these of pekko, pekko-events, dbos, dbos-50, events, loop, beam,
