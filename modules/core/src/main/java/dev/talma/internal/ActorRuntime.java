@@ -251,6 +251,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     Work work = envelope.work();
     if (work != null && work.turn != null) {
       work.turn.succeeded();
+      work.turn = null; // the work stays in memory until its commit
     }
     if (gate != null) {
       gate.steps().handled(work);

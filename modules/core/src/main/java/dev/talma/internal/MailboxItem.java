@@ -51,8 +51,9 @@ record MailboxItem(
   /// Ends the turn of a message that its actor has left unfinished.
   static void endTurn(@Nullable Envelope envelope) {
     Work work = envelope == null ? null : envelope.work();
-    if (work != null && work.turn != null) {
-      work.turn.end();
+    WorkGate.Turn turn = work == null ? null : work.turn;
+    if (turn != null) {
+      turn.end();
     }
   }
 }

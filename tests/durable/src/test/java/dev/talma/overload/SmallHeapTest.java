@@ -50,8 +50,11 @@ class SmallHeapTest {
             false,
             (_, _) -> {
               byte[] invoice = new byte[200_000];
-              supplier.await();
-              java.lang.ref.Reference.reachabilityFence(invoice);
+              try {
+                supplier.await();
+              } finally {
+                java.lang.ref.Reference.reachabilityFence(invoice);
+              }
             });
     try (var system =
         ActorSystem.create(

@@ -18,6 +18,8 @@ public record Capacity(long heap, long used, int types) {
   /// So many actors load at a time for one source. More would only delay the commits of callers.
   static final int MOST_STARTING = 500;
 
+  private static final long SLOW_NANOS = 200_000_000;
+
   /// {@return the capacity without some bytes of garbage}
   Capacity less(long garbage) {
     return new Capacity(heap, used - garbage, types);
@@ -66,13 +68,25 @@ public record Capacity(long heap, long used, int types) {
   /// {@return how many actors may be loading for one source}
   ///
   /// @param waiting how many actors have loaded, and wait for their turn
-  /// @param held the bytes of the actors that stay in memory for their unconfirmed messages
+  /// @param held the bytes of the actors that stay in memory for their unconfirmed messages. If these
+  ///   are many, further senders start one by one, and at last not at all
   /// @param hasQueue whether an actor without room leaves again, as a queued workflow does
   int starting(long size, int waiting, long held, boolean hasQueue) {
-    int least = hasQueue ? Math.min(FEW, pending(size)) : 0;
-    return held > Math.max(free() / 2, heap / 16)
-        ? 0
-        : Math.clamp(pending(size) - (long) waiting, least, MOST_STARTING);
+    if (held > Math.max(free() / 2, heap / 16)) {
+      return 0;
+    }
+    int most = held > 1_000 * messages(heap) / 4 ? 1 : MOST_STARTING;
+    return Math.min(
+        most, Math.max(pending(size) - waiting, hasQueue ? Math.min(FEW, pending(size)) : 0));
+  }
+
+  /// {@return how many actors of a source may load next, by the time of one start} A slow start has
+  /// waited for the store or a processor, where callers wait, too.
+  ///
+  /// @param width the last result
+  /// @param fastest the time of the fastest start, in nanoseconds
+  static int paced(int width, long took, long fastest) {
+    return Math.clamp(width + (took > SLOW_NANOS + 2 * fastest ? -1L : 1L), FEW, MOST_STARTING);
   }
 
   /// {@return how many kilobytes of stored messages all senders keep in memory}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.SequencedMap;
 
 /// The actors of one type that one source of work is starting. An actor counts until it has loaded
-/// its data. Loads wait behind commits, so a source starts actors as fast as the store serves them.
+/// its data. The window shrinks while loads are slow, so a backlog leaves the store to the callers.
 ///
 /// *Threading*: any thread.
 public final class StartWindow {
@@ -26,6 +26,9 @@ public final class StartWindow {
   private final SequencedMap<String, Long> starting = new LinkedHashMap<>();
   private final SequencedMap<String, Long> failed = new LinkedHashMap<>();
   private final Deque<Waiter> waiters = new ArrayDeque<>();
+
+  private int paced = Capacity.MOST_STARTING / 5;
+  private long fastest = PATIENCE_NANOS;
 
   private record Waiter(String name, Runnable start) {}
 
@@ -48,7 +51,7 @@ public final class StartWindow {
       expire(starting, now - PATIENCE_NANOS * (isSlow ? PATIENCE_FOR_SLOW_STORE : 1));
       isUsed = !starting.isEmpty();
     }
-    return Math.max(0, width.getAsInt() - starting.size());
+    return Math.max(0, Math.min(paced, width.getAsInt()) - starting.size());
   }
 
   /// {@return the actors that count now}
@@ -108,9 +111,14 @@ public final class StartWindow {
   }
 
   private synchronized boolean remove(String name) {
-    boolean had = starting.remove(name) != null;
+    Long begin = starting.remove(name);
+    if (begin != null) {
+      long took = System.nanoTime() - begin;
+      fastest = Math.min(fastest, took);
+      paced = Capacity.paced(paced, took, fastest);
+    }
     isUsed = !starting.isEmpty();
-    return had;
+    return begin != null;
   }
 
   /// {@return whether actors still wait}

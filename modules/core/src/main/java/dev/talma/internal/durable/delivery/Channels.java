@@ -362,12 +362,21 @@ final class Channels {
     }
     Channel channel = channelTo(page.receiver.get());
     withGap.remove(channel);
+    for (StoredMessage message : messages) {
+      channel.gap = message.number();
+      if (channel.weight >= budget.ofChannel()) { // many senders may have asked for the same room
+        next = message.number();
+        break;
+      } else if (isNew(message)) {
+        Channel _ = holdRead(message, couriers);
+      }
+    }
     channel.gap = next > endOfGaps() ? NONE : next;
     if (channel.gap != NONE) {
       withGap = Lazy.writable(withGap);
       withGap.add(channel); // at the end, so that the channels take turns
     }
-    messages.stream().filter(this::isNew).forEach(message -> holdRead(message, couriers));
+
     admitDeferred(channel, firstUnread(channel));
     dropIfUnused(channel);
     return List.of(channel);

@@ -24,7 +24,7 @@ class DecisionsTest {
   @Tag("OV-1")
   void blockedItemsFillHalfOfTheHeapAndNeverAll() {
     for (int round = 0; round < 500; round++) {
-      long heap = 128 * MB << random.nextInt(8);
+      long heap = (128 * MB) << random.nextInt(8);
       long other = heap / 100 * random.nextInt(5, 80);
       long each = 20_000L << random.nextInt(8);
       int running = 0;
@@ -78,6 +78,7 @@ class DecisionsTest {
   void unconfirmedMessagesKeepFurtherSendersInTheStore() {
     var half = new Capacity(100 * MB, 50 * MB, 1);
     assertEquals(Capacity.MOST_STARTING, half.starting(10_000, 0, MB, false));
+    assertEquals(1, half.starting(10_000, 0, 5 * MB, false));
     assertEquals(0, half.starting(10_000, 0, 30 * MB, false));
   }
 
