@@ -116,7 +116,7 @@ class ExportTest {
   }
 
   @Test
-  void parkedWorkMeetsTheStateOfItsReceiver() {
+  void parkedWorkMeetsTheStateOfItsReceiver() throws IOException {
     Path database = folder.resolve("shop.db");
     Path file = folder.resolve("parked.talma");
     try (var system = start(Stores.sqlite(database))) {

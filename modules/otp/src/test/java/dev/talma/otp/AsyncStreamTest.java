@@ -241,7 +241,7 @@ class AsyncStreamTest {
       var results = stream.iterator();
       assertEquals(
           Set.of(success(1), success(2), success(3)),
-          Set.of(results.next(), results.next(), results.next()));
+          Set.copyOf(Stream.generate(results::next).limit(3).toList()));
       queue.add(4);
       assertEquals(success(4), results.next());
     }
