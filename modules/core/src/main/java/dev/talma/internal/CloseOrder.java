@@ -21,7 +21,7 @@ final class CloseOrder {
   private final long begin = System.nanoTime();
   private final Deque<ActorCell<?>> left = new ArrayDeque<>();
 
-  /// The type of the named actor that is stopping alone; null if there is none.
+  /// The type of the named actors that are stopping; null if there are none.
   private @Nullable String measured;
 
   private long toldAt;
@@ -61,9 +61,9 @@ final class CloseOrder {
     if (type == null) {
       return List.of(left.removeFirst());
     }
-    List<ActorCell<?>> next = pace.isTooSlow(type, now) ? take(type) : List.of(left.removeFirst());
+    List<ActorCell<?>> next = take(type, pace.batch(type, now));
     pace.add(type, -next.size());
-    measured = next.size() == 1 ? type : null;
+    measured = type;
     return next;
   }
 
@@ -81,10 +81,10 @@ final class CloseOrder {
   }
 
   /// {@return the actors of a type, up to the next spawned actor}
-  private List<ActorCell<?>> take(String type) {
+  private List<ActorCell<?>> take(String type, int most) {
     List<ActorCell<?>> taken = new ArrayList<>();
     List<ActorCell<?>> passed = new ArrayList<>();
-    while (!left.isEmpty() && left.getFirst().isNamed) {
+    while (taken.size() < most && !left.isEmpty() && left.getFirst().isNamed) {
       ActorCell<?> cell = left.removeFirst();
       (type.equals(typeOf(cell)) ? taken : passed).add(cell);
     }

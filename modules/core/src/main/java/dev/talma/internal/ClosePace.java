@@ -22,6 +22,10 @@ final class ClosePace {
   }
 
   private final long timeout;
+
+  /// When the named actors should have ended; 0 while they fit.
+  private long goal;
+
   private final Map<String, OfType> types = new HashMap<>();
 
   ClosePace(long timeout) {
@@ -37,7 +41,7 @@ final class ClosePace {
     of(type).left += count;
   }
 
-  /// Called when an actor has stopped alone.
+  /// Called when an actor or a batch has stopped.
   void stopped(String type, long took) {
     OfType known = of(type);
     known.stopped++;
@@ -45,11 +49,12 @@ final class ClosePace {
     known.last = took;
   }
 
-  /// Whether the other actors of a type have to stop together.
-  boolean isTooSlow(String type, long elapsed) {
+  /// {@return how many actors of a type have to stop together now} A batch is no larger than the time
+  /// demands, because its actors may need each other, or one supplier.
+  int batch(String type, long elapsed) {
     OfType own = of(type);
     if (elapsed < timeout / (own.stopped >= ENOUGH ? 10 : 3)) {
-      return false;
+      return 1;
     }
     // Late in the close, a type that has not begun counts as slow as this one.
     double unknown = elapsed > timeout / 2 ? own.usual() : 0;
@@ -57,6 +62,11 @@ final class ClosePace {
         types.values().stream()
             .mapToDouble(it -> it.left * (it.stopped == 0 ? unknown : it.usual()))
             .sum();
-    return elapsed + needed > 0.9 * timeout;
+    if (goal == 0 && elapsed + needed > 0.9 * timeout) {
+      goal = elapsed + (timeout - elapsed) / 2; // the rest is for the actors that stop later
+    }
+    return goal == 0
+        ? 1
+        : Math.max(1, (int) Math.ceil(needed / Math.max(1.0, (double) (goal - elapsed))));
   }
 }

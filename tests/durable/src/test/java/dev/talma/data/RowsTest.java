@@ -186,6 +186,7 @@ class RowsTest extends Shop {
         ctx -> {
           ctx.save(new Cart(cart));
           ctx.rows(NOTES).put("order", cart);
+          ctx.rows(NOTES).put("part", cart.subList(0, 1));
         });
     change("s", _ -> cart.clear());
     List<String> text = new ArrayList<>();
@@ -205,7 +206,7 @@ class RowsTest extends Shop {
         });
     change("s", ctx -> ctx.rows(NOTES).put("2", text));
     assertFails("belongs to the keys", () -> change("s", _ -> text.clear()));
-    assertRows("s", "{} {1=[1], 2=[1, 2, 3, 4], 3=[1, 2, 3, 4], order=[tea]}");
+    assertRows("s", "{} {1=[1], 2=[1, 2, 3, 4], 3=[1, 2, 3, 4], order=[tea], part=[tea]}");
   }
 
   @Test

@@ -19,7 +19,7 @@ class ClosePaceTest {
     var pace = new ClosePace(10_000);
     pace.add("page", actors);
     int alone = 0;
-    for (long now = 0; alone < actors && !pace.isTooSlow("page", now); alone++) {
+    for (long now = 0; alone < actors && pace.batch("page", now) == 1; alone++) {
       long took = alone < 2 ? first : usual;
       pace.add("page", -1);
       pace.stopped("page", took);

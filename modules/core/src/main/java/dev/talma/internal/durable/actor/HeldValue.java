@@ -17,6 +17,9 @@ final class HeldValue implements Runnable {
     /// The value that was last written, or else first read.
     @Nullable HeldValue origin;
 
+    /// The value that has last reported a change.
+    volatile @Nullable HeldValue reported;
+
     /// Counts the changes in place.
     long version;
   }
@@ -47,8 +50,8 @@ final class HeldValue implements Runnable {
   /// Whether the program seems to keep the value in a variable.
   boolean isKept;
 
-  /// Whether the value was put with a part of a message.
-  boolean isOfSender;
+  /// Whether the value has a part of a message, or a view of another collection.
+  boolean isBorrowed;
 
   HeldValue(String key, Row row, Queue<HeldValue> reports) {
     this.row = row;
@@ -60,6 +63,7 @@ final class HeldValue implements Runnable {
   public void run() {
     if (!isReported) {
       isReported = true;
+      row.reported = this;
       reports.add(this);
     }
   }

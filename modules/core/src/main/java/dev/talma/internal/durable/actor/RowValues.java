@@ -113,7 +113,10 @@ final class RowValues<V> implements StoredMap<V> {
               .formatted(this, rows.values()));
     }
     HeldValue known = held.latest(key);
-    if (known != null && (hasOlderChange(known) || hasOlderChange(known.row.origin))) {
+    if (known != null
+        && (hasOlderChange(known)
+            || hasOlderChange(known.row.reported)
+            || hasOlderChange(known.row.origin))) {
       texts.putChangesInPlace(null); // a read sees each earlier change
       known = held.latest(key);
     }
@@ -184,9 +187,7 @@ final class RowValues<V> implements StoredMap<V> {
     hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
     if (into.snapshot != null) {
       this.written.add(into);
-      if (replaces) {
-        into.isOfSender = into.needsComparing() && texts.isOfSender(into.snapshot);
-      }
+      into.isBorrowed = into.needsComparing() && texts.isBorrowed(into.snapshot);
     }
   }
 

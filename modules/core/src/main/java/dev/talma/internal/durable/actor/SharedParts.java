@@ -29,8 +29,11 @@ final class SharedParts {
         .forEach(part -> owners.computeIfAbsent(part, _ -> new ArrayList<>(1)).add(value));
   }
 
-  private static List<Object> partsOf(HeldValue value) {
-    return value.snapshot == null ? List.of() : value.snapshot.changeableParts();
+  /// An older view may be unreadable by now, as a sublist is after a change of its list.
+  private List<Object> partsOf(HeldValue value) {
+    return value.snapshot == null || (value.isBorrowed && value.message != message)
+        ? List.of()
+        : value.snapshot.changeableParts();
   }
 
   /// Whether the change of an earlier message's value is meant for its sender, for the state, or for a
@@ -44,7 +47,7 @@ final class SharedParts {
             .flatMap(part -> owners.getOrDefault(part, List.of()).stream())
             .filter(it -> it != value)
             .toList();
-    if (value.isOfSender
+    if (value.isBorrowed
         || parts.stream().anyMatch(ofState::contains)
         || others.stream().anyMatch(it -> it.message == message)) {
       return true;

@@ -87,13 +87,25 @@ public final class StoredRows implements StepPart {
     }
   }
 
-  /// Whether a value has a part of the present message, which its sender may use again.
-  boolean isOfSender(Translator.Snapshot value) {
+  /// Whether a value has a part of the present message, which its sender may use again. A view of a
+  /// collection counts, too, because its owner is unknown.
+  boolean isBorrowed(Translator.Snapshot value) {
     if (ofSender == null) {
       ofSender = Collections.newSetFromMap(new IdentityHashMap<>(4));
       ofSender.addAll(received == null ? List.of() : state.changeablePartsOfMessage(received));
     }
-    return !ofSender.isEmpty() && value.changeableParts().stream().anyMatch(ofSender::contains);
+    List<Object> parts = value.changeableParts();
+    return parts.stream().anyMatch(ofSender::contains)
+        || parts.stream().anyMatch(StoredRows::isView);
+  }
+
+  /// The views of the JDK are nested classes.
+  private static boolean isView(Object part) {
+    String name = part.getClass().getName();
+    return name.startsWith("java.util.")
+        && (name.contains("$") || name.contains("View"))
+        && !name.contains("$Synchronized")
+        && !name.contains(".Arrays$");
   }
 
   boolean isUsed() {
