@@ -86,7 +86,6 @@ class ServicesTest extends Office {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // the mistake under test
   void transactionThatReturnsNullUndoesNothing() {
     var source = new SQLiteDataSource();
     source.setUrl("jdbc:sqlite:" + folder.resolve("own.db"));

@@ -3,7 +3,6 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.Effect.Outcome;
 import dev.talma.workflow.internal.decide.Keys.Choice;
-import dev.talma.workflow.internal.decide.Keys.Key;
 import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -63,13 +62,13 @@ record NextLineage(
               || (bases.containsKey(effect.key())
                   && (effect.isAmong(request.standing())
                       || (effect.isStart() && !each.isTakenBack())));
-      if (each.key() == Key.NEW) {
+      if (each.key() == Keys.Key.NEW) {
         keys.put(effect.firstKey(), each.nextKey());
         effects.remove(effect.key());
       } else if (effect.mayStand() && (!hasUndone || needsUndo || isMended)) {
         effects.put(effect.key(), effect.words());
       }
-      if (each.key() != Key.NEW && effect.outcome() == Outcome.SUCCEEDED) {
+      if (each.key() != Keys.Key.NEW && effect.outcome() == Outcome.SUCCEEDED) {
         succeeded.add(effect.key());
         if (effect.call().filter(it -> it.kind() == Kind.ASK).isPresent()) {
           standing
@@ -133,7 +132,7 @@ record NextLineage(
     List<Entry> journal = fork.journal();
     for (Choice each : choices) {
       Effect effect = each.effect();
-      if (each.key() == Key.NEW) {
+      if (each.key() == Keys.Key.NEW) {
         uses.remove(effect.key());
       } else if (effect.mayStand() && effect.place() < journal.size()) {
         Entry entry = journal.get(effect.place());
