@@ -87,6 +87,11 @@ record Arrivals(WorkflowState state, FunctionScheduler function, Recipients reci
       function.childHasNews();
       return;
     }
+    Recipient.Parent.startedBy(state.progress().id(), ended.key())
+        .filter(
+            _ ->
+                ended.end().result().isPresent() && (state.isOpen() || state.phase() == Phase.DONE))
+        .ifPresent(recipients::confirm);
     Remains remains = ended.end().remains().orElse(Remains.NONE);
     Optional<String> child =
         Recipient.Parent.childBefore(ended.key())

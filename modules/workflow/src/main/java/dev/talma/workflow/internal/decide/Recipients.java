@@ -129,6 +129,12 @@ final class Recipients {
   /// Asks another workflow for a [Command.Ended] with a key.
   void watch(String other, String key) {
     var parent = new Recipient.Parent(state.rules.workflow(), key);
-    state.emit(new Action.Send(other, new Command.Watch(parent)));
+    state.emit(new Action.Send(other, new Command.Watch(parent, false)));
+  }
+
+  /// Lets the retention delete a workflow whose result this one has stored, or no longer needs.
+  void confirm(String other) {
+    var holder = new Recipient.Parent(state.rules.workflow(), state.progress().id());
+    state.emit(new Action.Send(other, new Command.Watch(holder, true)));
   }
 }

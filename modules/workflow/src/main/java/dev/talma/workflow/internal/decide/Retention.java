@@ -23,21 +23,13 @@ record Retention(WorkflowState state) {
 
   /// Called at the end of the workflow.
   void begin() {
-    if (mayHaveAnotherEnd()) {
-      state.change(it -> it.with(it.ties().heldByParents()));
-    }
+
     if (state.rules.isNewStore()) {
       state.emit(new Action.MarkEnded(state.now()));
     }
     if (!state.rules.isNewStore() || isHeld()) {
       remind();
     }
-  }
-
-  /// A parent keeps only the end that it has got. After a failure, it holds this workflow until it asks
-  /// for the next end.
-  private boolean mayHaveAnotherEnd() {
-    return state.phase().isEnded() && state.phase() != Phase.DONE;
   }
 
   private boolean isOver() {
@@ -106,18 +98,11 @@ record Retention(WorkflowState state) {
     }
   }
 
-  /// Called when a workflow asks for the end. It has stored its start then.
-  void watchedBy(Recipient recipient) {
-    if (isHeld() && recipient instanceof Recipient.Parent parent) {
-      state.change(
-          it ->
-              it.with(
-                  it.ties()
-                      .releasedBy(
-                          (id, _) -> Recipient.Parent.startedBy(id, parent.key()).isPresent())));
-      if (mayHaveAnotherEnd()) {
-        state.change(it -> it.with(it.ties().heldByParents()));
-      }
+  /// Called when a workflow has stored the result. Until then, the news of a deletion could overtake
+  /// that result.
+  void confirmedBy(Recipient recipient) {
+    if (isHeld() && state.phase() == Phase.DONE && recipient instanceof Recipient.Parent holder) {
+      state.change(it -> it.with(it.ties().releasedBy((id, _) -> id.equals(holder.key()))));
       if (!isHeld() && state.progress().ended().isPresent()) {
         state.cancel(Reminder.EXPIRE);
       }

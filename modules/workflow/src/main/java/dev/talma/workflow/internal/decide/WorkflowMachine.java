@@ -138,10 +138,9 @@ public final class WorkflowMachine {
       case Command.ShowValue show -> state.reply(show, arrivals.show(show));
       case Command.ShowCancellation show -> state.reply(show, cancellations.outcome());
       // other workflows
-      case Command.Watch(Recipient parent) -> {
-        recipients.add(parent);
-        retention.watchedBy(parent);
-      }
+      case Command.Watch(Recipient parent, boolean isStored) when isStored ->
+          retention.confirmedBy(parent);
+      case Command.Watch(Recipient parent, _) -> recipients.add(parent);
       case Command.Ended ended -> arrivals.ended(ended);
       case Command.ShowPivot show -> {
         show.parent().ifPresent(_ -> cancellations.byWaitingParent());

@@ -158,7 +158,11 @@ public sealed interface Command {
 
   record Launch(Encoded input, Optional<Recipient> starter) implements Command {}
 
-  record Watch(Recipient parent) implements Command {}
+  /// Asks for the end of the workflow.
+  ///
+  /// @param isStored whether the sender has stored the result, and only confirms that. An older node
+  ///   sends the end again, under a key that no wait has
+  record Watch(Recipient parent, boolean isStored) implements Command {}
 
   /// An awaited workflow has ended.
   ///

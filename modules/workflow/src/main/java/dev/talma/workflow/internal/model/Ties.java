@@ -9,35 +9,31 @@ import java.util.stream.Stream;
 /// What a workflow knows of the workflows and actors that have started it. It outlasts restarts.
 ///
 /// @param parents the first workflows whose child this one is, by their ids
-/// @param callers the first workflows that have started it with `flow.start`, by their ids
-/// @param holders the workflows that keep this one from its deletion, by their ids. They may repeat
-///   its start, or may need a later run of it
+/// @param holders the workflows that keep this one from its deletion, by their ids. They have not
+///   stored its result, or need its name to reach its fork
 /// @param told the starters that have heard of an end
 public record Ties(
-    Map<String, String> parents,
-    Map<String, String> callers,
-    Map<String, String> holders,
-    List<Recipient.Starter> told) {
-  public static final Ties NONE = new Ties(Map.of(), Map.of(), Map.of(), List.of());
+    Map<String, String> parents, Map<String, String> holders, List<Recipient.Starter> told) {
+
+  public static final Ties NONE = new Ties(Map.of(), Map.of(), List.of());
 
   private static final int MOST_PARENTS = 10;
 
   public Ties {
     parents = Map.copyOf(parents);
-    callers = Map.copyOf(callers);
+
     holders = Map.copyOf(holders);
     told = List.copyOf(told);
   }
 
   public Ties startedBy(Command.Caller caller) {
-    Map<String, String> more = new HashMap<>(caller.isParent() ? parents : callers);
-    if (more.size() < MOST_PARENTS) {
+    Map<String, String> more = new HashMap<>(parents);
+    if (caller.isParent() && more.size() < MOST_PARENTS) {
       more.put(caller.id(), caller.workflow());
     }
     Map<String, String> moreHolders = new HashMap<>(holders);
     moreHolders.put(caller.id(), caller.workflow());
-    return new Ties(
-        caller.isParent() ? more : parents, caller.isParent() ? callers : more, moreHolders, told);
+    return new Ties(more, moreHolders, told);
   }
 
   /// {@return these ties, without some holders}
@@ -46,22 +42,22 @@ public record Ties(
   public Ties releasedBy(BiPredicate<String, String> letsGo) {
     Map<String, String> left = new HashMap<>(holders);
     left.entrySet().removeIf(it -> letsGo.test(it.getKey(), it.getValue()));
-    return new Ties(parents, callers, left, told);
+    return new Ties(parents, left, told);
   }
 
   public Ties withHolders(Map<String, String> value) {
-    return new Ties(parents, callers, value, told);
+    return new Ties(parents, value, told);
   }
 
   public Ties heldByParents() {
     Map<String, String> more = new HashMap<>(holders);
     more.putAll(parents);
-    more.putAll(callers);
+
     return withHolders(more);
   }
 
   public Ties withoutTold() {
-    return new Ties(parents, callers, holders, List.of());
+    return new Ties(parents, holders, List.of());
   }
 
   /// {@return these ties, with the starters among some recipients}
@@ -70,7 +66,6 @@ public record Ties(
         recipients.stream()
             .filter(Recipient.Starter.class::isInstance)
             .map(Recipient.Starter.class::cast);
-    return new Ties(
-        parents, callers, holders, Stream.concat(told.stream(), starters).distinct().toList());
+    return new Ties(parents, holders, Stream.concat(told.stream(), starters).distinct().toList());
   }
 }

@@ -279,6 +279,7 @@ final class Children {
       refuses(child.workflow);
     }
     if (standing.filter(it -> it.is(Phase.NOT_STARTED)).isPresent()) {
+      context.exchange(new Report.Stepped(Optional.empty())); // brings an end that has just come
       boolean _ = takeEarlierEnd(child.key);
     } else if (child.end().isEmpty()) {
       standing
