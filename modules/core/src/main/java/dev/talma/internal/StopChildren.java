@@ -165,7 +165,7 @@ final class StopChildren {
         && child.waiting() > 0
         && system.nanosForRestarts() > 0
         && system.time() == RuntimeTimers.SHARED
-        && DurableGate.of(child) == null
+        && !SystemStorage.keepsMessagesOf(child)
         && (child.life == Life.RUNNING || ((ActorRuntime<?>) child).hasServed());
   }
 

@@ -45,7 +45,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An orderly close finishes what was accepted before it, by whatever way it came.
-@Tag("CL-1")
 class OrderlyCloseTest {
   private static final TopicType<String> NEWS = TopicType.of("news", String.class);
   private static final Duration PATIENCE = Duration.ofSeconds(50);
@@ -168,6 +167,7 @@ class OrderlyCloseTest {
 
   @Test
   @Tag("long")
+  @Tag("CL-1")
   void closeAtARandomMomentLosesNoMessage() {
     for (int round = 0; round < 20 * Integer.getInteger("talma.rounds", 1); round++) {
       long seed = Long.getLong("talma.seed", 1) + round;
@@ -201,6 +201,7 @@ class OrderlyCloseTest {
 
   @Test
   @Tag("long")
+  @Tag("CL-1")
   void namedActorsThatWouldNotFitStopTogether() {
     var page =
         ActorType.of(

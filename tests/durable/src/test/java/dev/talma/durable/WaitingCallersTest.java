@@ -77,6 +77,7 @@ class WaitingCallersTest {
   }
 
   @Test
+  @Tag("RG-17")
   void crashOfADurableActorDoesNotKeepAClosedLock() {
     try (var system = ActorSystem.create("shop", s -> s.withStore(new MemoryStore()))) {
       var registry = Registry.<String, Go>unique(system, "locks");
@@ -131,6 +132,7 @@ class WaitingCallersTest {
   }
 
   @Test
+  @Tag("WF-20")
   void finishStopsAtTheReminderOfAnotherActor() {
     var order =
         WorkflowType.of(
@@ -157,6 +159,7 @@ class WaitingCallersTest {
   }
 
   @Test
+  @Tag("K-1")
   void noCallbackBeginsAfterAKill() {
     var pages = new AtomicInteger();
     final class Importer extends GenServer<String, Integer> {
@@ -195,6 +198,7 @@ class WaitingCallersTest {
   @ParameterizedTest
   @ValueSource(strings = {"-XX:+UseSerialGC", "-XX:+UseG1GC"})
   @Tag("long")
+  @Tag("TK-11")
   void resultsBehindASlowItemDoNotFillTheHeap(String collector) throws Exception {
     Process process =
         new ProcessBuilder(
