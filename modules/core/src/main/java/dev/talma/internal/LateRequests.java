@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /// Lets an actor above its capacity serve the askers that can still get their replies. Refuses the
 /// other requests at their turn, and takes abandoned requests out of the mailboxes of blocked actors.
@@ -18,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LateRequests {
   /// An actor without a late request for this time has caught up.
   private static final long FORGET_NANOS = 10_000_000_000L;
+
+  private static final int MOST_LOOKS = 1_000;
 
   private final LocalSystem system;
   private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
@@ -102,13 +105,30 @@ final class LateRequests {
       ticker.start();
     }
     Pace pace = ask.needsMargin ? meter.pace.overloaded() : meter.pace;
-    if (left <= 0 || pace.refuses(ask.timeoutNanos, left)) {
+    if (left <= 0
+        || (pace.refuses(ask.timeoutNanos, left)
+            && (ask.needsMargin || isRefusalOfUse(cell, ask)))) {
 
       report(cell);
       return false;
     }
     ask.sample = new Sample(meter, left);
     return true;
+  }
+
+  /// Whether a request with clearly more time waits. Otherwise, the late request may as well try.
+  private static boolean isRefusalOfUse(ActorRuntime<?> cell, PendingAsk late) {
+    Predicate<Envelope> gains =
+        each ->
+            each instanceof AskEnvelope later
+                && later.pending.deadline - late.deadline > late.timeoutNanos / 8;
+    int looks = 0;
+    for (Envelope each = cell.front; each != null; each = each.next) {
+      if (++looks > MOST_LOOKS || gains.test(each)) {
+        return true;
+      }
+    }
+    return cell.inbox.count(MOST_LOOKS) == MOST_LOOKS || cell.inbox.has(gains);
   }
 
   private void report(ActorCell<?> cell) {

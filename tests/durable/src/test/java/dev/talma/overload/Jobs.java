@@ -91,7 +91,7 @@ final class Jobs {
     ActorSystem system = flow.system();
     flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> undone.add(name)));
     return source == Source.STEP
-        ? flow.step("run", Done.class, _ -> run(name, system))
+        ? flow.step("run " + name, Done.class, _ -> run(name, system))
         : flow.async("run", Done.class, _ -> run(name, system)).get();
   }
 

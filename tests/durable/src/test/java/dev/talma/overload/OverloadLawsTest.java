@@ -312,11 +312,11 @@ class OverloadLawsTest {
     start(1, jobs.workflows.actors());
     jobs.submit(nodes.getFirst(), Jobs.names(50));
     IntStream.range(0, 14).forEach(_ -> clock.step(Duration.ofSeconds(1)));
-    var late = jobs.workflows.on(nodes.getFirst(), "late").start("late");
+    var late = jobs.workflows.on(nodes.getFirst(), "n50").start("n50");
     clock.awaitRest();
     late.cancel();
-    Await.until("it is undone while the clock stands still", () -> jobs.undone.contains("late"));
-    assertFalse(jobs.done.contains("late"));
+    Await.until("it is undone while the clock stands still", () -> jobs.undone.contains("n50"));
+    assertFalse(jobs.done.contains("n50"));
   }
 
   @Test
@@ -351,5 +351,22 @@ class OverloadLawsTest {
     if (turn - now >= 10) {
       throw new TimeoutException("The pool has no connection");
     }
+  }
+
+  @Test
+  @Tag("D-6")
+  void burstThatFitsIsServedWholeAlsoAfterAnOverload() {
+    ActorType<Take> stock = stock(Restart.always());
+    start(1, tariff, stock);
+    for (int step = 0; step < 160; step++) {
+      if (step < 100) {
+        call(stock, 1);
+      }
+      clock.step();
+    }
+    assertTrue(answered.getAndSet(0) < 100, "there was no overload");
+    IntStream.range(0, 24).forEach(_ -> call(stock, 1));
+    IntStream.range(0, 5).forEach(_ -> second());
+    assertEquals(24, answered.get());
   }
 }

@@ -68,14 +68,15 @@ public record Capacity(long heap, long used, int types) {
   /// {@return how many actors may be loading for one source}
   ///
   /// @param waiting how many actors have loaded, and wait for their turn
-  /// @param held the bytes of the actors that stay in memory for their unconfirmed messages. If these
-  ///   are many, further senders start one by one, and at last not at all
+  /// @param held the bytes of the actors that stay in memory for their unconfirmed messages. The more
+  ///   these are, the fewer senders start, and at last none
   /// @param hasQueue whether an actor without room leaves again, as a queued workflow does
   int starting(long size, int waiting, long held, boolean hasQueue) {
-    if (held > Math.max(free() / 2, heap / 16)) {
+    if (held > heap / 4 && free() < heap / 4) {
       return 0;
     }
-    int most = held > 1_000 * messages(heap) / 4 ? 1 : MOST_STARTING;
+    double share = 1_000.0 * messages(heap) / Math.max(1, held);
+    int most = Math.clamp(Math.round(FEW * share * share), 1, MOST_STARTING);
     return Math.min(
         most, Math.max(pending(size) - waiting, hasQueue ? Math.min(FEW, pending(size)) : 0));
   }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Counts the stored work of one type, and lets items wait for which the [Capacity] or their
@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: any thread.
 public final class TypeGate implements WorkGate {
-  /// After this time in its code, an item is taken to have its memory.
-  private static final long SETTLE_NANOS = 250_000_000;
 
   /// What an actor takes on its way to its turn, with its thread, and without its data.
   private static final long STARTING_BYTES = 12_000;
@@ -35,7 +33,7 @@ public final class TypeGate implements WorkGate {
   final Admission admission;
   final CrashLoop crashes;
 
-  private final AtomicInteger inCode = new AtomicInteger();
+  private final Headcount all = new Headcount();
   private final AtomicLong held = new AtomicLong();
 
   /// The average bytes of the last actors. A lost update only loses one measurement.
@@ -49,26 +47,13 @@ public final class TypeGate implements WorkGate {
   // The lock of this object guards the fields below.
   private final Map<String, Line> lines = new HashMap<>();
   private final SequencedSet<Place> queue = new LinkedHashSet<>();
-  private int turns;
+
   private int ticks;
 
-  // Two earlier values of inCode, and the time of the later one.
-  private int before;
-  private int latest;
-  private long sampled = System.nanoTime();
-
-  // The last collection, and the items that it has measured.
-  private long collection;
-  private int atCollection;
-
-  // What the heap held before the present items: alive, and since the last collection.
-  private long base;
-  private long garbage;
-
-  /// The items of one kind.
+  /// The items of one kind. They are measured apart, because a small step says nothing about the next one.
   ///
   /// @param congested the places that wait for the limit of this kind, and so have left the queue
-  private record Line(Congestion congestion, SequencedSet<Place> congested) {
+  private record Line(Headcount count, Congestion congestion, SequencedSet<Place> congested) {
     boolean isUnused(long now) {
       return congestion.isUnused(now) && congested.isEmpty();
     }
@@ -90,7 +75,7 @@ public final class TypeGate implements WorkGate {
     return admission
         .reading()
         .likely()
-        .starting(size, factor * Math.max(waiting, runs - inCode.get()), heldBytes, runs >= 0);
+        .starting(size, factor * Math.max(waiting, runs - all.inCode.get()), heldBytes, runs >= 0);
   }
 
   /// Whether there is memory for actors whose time has not come.
@@ -101,7 +86,7 @@ public final class TypeGate implements WorkGate {
   @Override
   public boolean hasRoomBeside(int present) {
     runs = present;
-    return present - inCode.get() < admission.reading().likely().pending(size);
+    return present - all.inCode.get() < admission.reading().likely().pending(size);
   }
 
   @Override
@@ -122,7 +107,7 @@ public final class TypeGate implements WorkGate {
   }
 
   boolean isRunning() {
-    return inCode.get() > 0;
+    return all.inCode.get() > 0;
   }
 
   boolean isActive() {
@@ -167,49 +152,38 @@ public final class TypeGate implements WorkGate {
     waiting += more;
   }
 
-  private int limit() {
-    Admission.Reading reading = admission.reading();
-    if (reading.time() - sampled > SETTLE_NANOS) {
-      before = reading.time() - sampled > 4 * SETTLE_NANOS ? 0 : latest;
-      latest = inCode.get();
-      sampled = reading.time();
-    }
-    int measured = Math.min(before, inCode.get());
-    if (reading.collections() != collection) {
-      collection = reading.collections();
-      atCollection = measured;
-      garbage = 0;
-    }
-    long alive = reading.collected().used();
-    base = Math.clamp(base, alive - turns * Capacity.UNKNOWN_BYTES, alive);
-    garbage = turns == 0 && reading.now().types() == 1 ? reading.now().used() - alive : garbage;
-    return Math.max(
-        reading.now().less(garbage).running(measured, base),
-        reading.collected().running(atCollection, base));
+  private int limit(Headcount count) {
+    return count.limit(admission.reading());
   }
 
   private boolean hasRoom() {
-    return !admission.isExclusive() && turns < limit();
+    return !admission.isExclusive() && all.turns < limit(all);
+  }
+
+  private boolean hasRoom(Line line) {
+    return line.congestion.hasRoom() && line.count.turns < limit(line.count);
   }
 
   /// Callers have some further turns, so that long items cannot keep them all waiting.
   private boolean hasRoomForCaller(Line line) {
     return !admission.isExclusive()
         && line.congestion.hasRoom()
-        && turns - turns / 8 - Capacity.FEW < limit();
+        && Stream.of(all, line.count)
+            .allMatch(it -> it.turns - it.turns / 8 - Capacity.FEW < limit(it));
   }
 
   private Line lineOf(Place place) {
     return lines.computeIfAbsent(
-        place.kind, _ -> new Line(new Congestion(), new LinkedHashSet<>()));
+        place.kind, _ -> new Line(new Headcount(), new Congestion(), new LinkedHashSet<>()));
   }
 
   private void admitWaiting(long now) {
     while (!queue.isEmpty() && hasRoom()) {
       Place next = queue.removeFirst();
       Line line = lineOf(next);
-      if (line.congestion.hasRoom()) {
+      if (hasRoom(line)) {
         next.decide(true, now);
+        recall(line);
       } else {
         line.congested.add(next);
       }
@@ -236,14 +210,14 @@ public final class TypeGate implements WorkGate {
           type,
           () ->
               "%d messages, reminders or steps run, and the others wait for their turn"
-                  .formatted(inCode.get()));
+                  .formatted(all.inCode.get()));
     }
     boolean hasDeliveries = deliveries.admitWaiting();
     return crashes.tick() || hasDeliveries || waiting > 0;
   }
 
   private void recall(Line line) {
-    if (line.congestion.hasRoom() && !line.congested.isEmpty()) {
+    if (!line.congested.isEmpty() && hasRoom(line)) {
       queue.addFirst(line.congested.removeFirst());
     }
   }
@@ -273,12 +247,14 @@ public final class TypeGate implements WorkGate {
         addWaiting(1);
         lines.computeIfPresent(kind, (_, old) -> old.isUnused(now) ? null : old);
         Line line = lineOf(this);
-        if ((queue.isEmpty() && hasRoom() && line.congestion.hasRoom())
+        if ((queue.isEmpty() && line.congested.isEmpty() && hasRoom() && hasRoom(line))
             || (trial != null && trial.isAlone())) {
           decide(true, now);
           return enterCode();
         }
         queue.add(this);
+        recall(line);
+        admitWaiting(now);
       }
       admission.ticker.start();
       follow(now);
@@ -297,15 +273,22 @@ public final class TypeGate implements WorkGate {
       }
     }
 
+    private void count(int turns, int begun) {
+      for (Headcount each : List.of(all, lineOf(this).count)) {
+        each.turns += turns;
+        each.inCode.addAndGet(begun);
+      }
+    }
+
     private boolean enterCode() {
       isInCode = begin != null;
-      inCode.addAndGet(isInCode ? 1 : 0);
+      count(0, isInCode ? 1 : 0);
       return isInCode;
     }
 
     void decide(boolean runsNow, long now) {
       if (runsNow) {
-        turns++;
+        count(1, 0);
         begin = lineOf(this).congestion.begin(now);
       }
       addWaiting(-1);
@@ -361,8 +344,7 @@ public final class TypeGate implements WorkGate {
           return false;
         }
         begin = null;
-        turns--;
-        inCode.addAndGet(isInCode ? -1 : 0);
+        count(-1, isInCode ? -1 : 0);
         Line line = lineOf(this);
         boolean hasQueued = isTimeout && line.congestion.timedOut(first, now);
         if (hasSucceeded) {

@@ -5,6 +5,7 @@ import dev.talma.admission.WorkGate.Demand;
 import dev.talma.admission.WorkGate.Past;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.tx.OuterTransaction;
+import java.util.regex.Pattern;
 
 /// An attempt that waits for room in its system. That wait is no part of its time limit.
 ///
@@ -22,6 +23,8 @@ record StepTurn(
   /// One interruption is a move, a deploy or any crash.
   private static final int SUSPICIOUS = 2;
 
+  private static final Pattern ID = Pattern.compile("\\b[\\w-]*\\d[\\w-]*");
+
   /// {@return the turn of an attempt} Ends the run if it must not begin.
   static WorkGate.Turn await(Calls calls, Call call, String key) {
     RunContext context = calls.context;
@@ -31,7 +34,7 @@ record StepTurn(
             context,
             calls.self.name(),
             key,
-            call.toString(),
+            kindOf(call),
             context.interruptions >= SUSPICIOUS ? Past.INTERRUPTED : Past.RESTED,
             OuterTransaction.isActive(),
             context.run.isCancelled());
@@ -39,6 +42,12 @@ record StepTurn(
         context.converted(() -> context.runs.gate.enter(item)).orElseThrow(context::stop);
     context.runs.stepBegan.run();
     return turn;
+  }
+
+  /// Steps such as `reserve item 4711` and `reserve item 4712` have the same code.
+  private static String kindOf(Call call) {
+    String text = call.toString();
+    return text.chars().anyMatch(Character::isDigit) ? ID.matcher(text).replaceAll("…") : text;
   }
 
   @Override

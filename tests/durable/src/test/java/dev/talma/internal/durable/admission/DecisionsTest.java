@@ -77,9 +77,10 @@ class DecisionsTest {
   @Test
   void unconfirmedMessagesKeepFurtherSendersInTheStore() {
     var half = new Capacity(100 * MB, 50 * MB, 1);
-    assertEquals(Capacity.MOST_STARTING, half.starting(10_000, 0, MB, false));
-    assertEquals(1, half.starting(10_000, 0, 5 * MB, false));
-    assertEquals(0, half.starting(10_000, 0, 30 * MB, false));
+    assertEquals(Capacity.MOST_STARTING, half.starting(10_000, 0, MB / 4, false));
+    assertEquals(1, half.starting(10_000, 0, 15 * MB, false));
+    assertEquals(1, half.starting(10_000, 0, 45 * MB, false));
+    assertEquals(0, new Capacity(100 * MB, 80 * MB, 1).starting(10_000, 0, 70 * MB, false));
   }
 
   /// {@return whether the last of 1,000 items has queued, if it times out at 300}

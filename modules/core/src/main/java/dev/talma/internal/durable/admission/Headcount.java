@@ -1,0 +1,51 @@
+package dev.talma.internal.durable.admission;
+
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Counts a group of running items, and remembers how many of them a reading of the heap has measured.
+///
+/// *Threading*: under the lock of the [TypeGate]; any thread may read [#inCode].
+final class Headcount {
+  /// After this time in its code, an item is taken to have its memory.
+  private static final long SETTLE_NANOS = 250_000_000;
+
+  /// How many items have a turn.
+  int turns;
+
+  /// How many of these have woken, and so have begun their code.
+  final AtomicInteger inCode = new AtomicInteger();
+
+  // Two earlier values of inCode, and the time of the later one.
+  private int before;
+  private int latest;
+  private long sampled;
+
+  // The last collection, and the items that it has measured.
+  private long collection;
+  private int atCollection;
+
+  // What the heap held before the present items: alive, and since the last collection.
+  private long base;
+  private long garbage;
+
+  /// {@return how many items of the group may have a turn}
+  int limit(Admission.Reading reading) {
+    if (sampled == 0 || reading.time() - sampled > SETTLE_NANOS) {
+      before = reading.time() - sampled > 4 * SETTLE_NANOS ? 0 : latest;
+      latest = inCode.get();
+      sampled = reading.time();
+    }
+    int measured = Math.min(before, inCode.get());
+    if (reading.collections() != collection) {
+      collection = reading.collections();
+      atCollection = measured;
+      garbage = 0;
+    }
+    long alive = reading.collected().used();
+    base = Math.clamp(base, alive - turns * Capacity.UNKNOWN_BYTES, alive);
+    garbage = turns == 0 && reading.now().types() == 1 ? reading.now().used() - alive : garbage;
+    return Math.max(
+        reading.now().less(garbage).running(measured, base),
+        reading.collected().running(atCollection, base));
+  }
+}
