@@ -165,7 +165,7 @@ public interface Store extends AutoCloseable {
 
   /// {@return the actors that have marked their end; empty by default} Without them, each ended
   /// workflow has a reminder for its deletion. With them, the store also implements [#commit(List,
-  /// List, List)], and a workflow writes longer tags, which no node of `a6cd283a` may get to read.
+  /// List, List)], and a workflow writes longer tags, which no node of release 3 may get to read.
   /// This method must not wait.
   default Optional<EndedActors> ended() {
     return Optional.empty();

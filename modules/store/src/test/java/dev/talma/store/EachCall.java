@@ -9,6 +9,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
+import dev.talma.durable.CrashMarks;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
@@ -143,6 +144,13 @@ final class EachCall implements References {
       }
     }
     assertEquals(actors.size(), inbox.waiting(100).size());
+    assertEquals(actors, inbox.oldest(100).stream().map(StoredMessage::target).toList());
+    assertEquals(
+        actors.stream().map(ActorId::name).sorted().toList(), inbox.names("account", "", 100));
+    CrashMarks marks = store.crashMarks().orElseThrow();
+    marks.write("account", Map.of("kept", 2L, "deleted", 1L));
+    marks.write("account", Map.of("deleted", 0L));
+    assertEquals(Map.of("kept", 2L), marks.read("account"));
     List<Loaded> loaded = store.load(actors, NOW, PAGE);
     List<Loaded> running = store.load(flows, NOW, PAGE);
     for (int step = 1; step <= 3; step++) {
@@ -297,6 +305,8 @@ final class EachCall implements References {
 
   /// Reads the inbox while one actor has nearly all of it.
   void readBacklog() {
+    assertEquals(5, inbox.oldest(5).size());
+    assertEquals(List.of("large", "late"), inbox.names("account", "l", 2));
     var _ = inbox.messages(new ActorId("account", "large"), PAGE);
     var _ = inbox.messages(new ActorId("account", "late"), PAGE);
     var _ = inbox.messages(new ActorId("account", "none"), PAGE);

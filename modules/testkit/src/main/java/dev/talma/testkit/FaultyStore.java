@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The connection of one system to the store of a trial.
@@ -114,11 +115,23 @@ final class FaultyStore implements InvocationHandler {
     return result;
   }
 
+  /// Keeps the further interfaces of a part, such as the one that tells SQL of the types.
   private Object part(Class<?> type, Object part) {
-    return Proxies.of(
-        type,
+    Class<?>[] all =
+        Stream.<Class<?>>concat(
+                Stream.of(type),
+                Stream.of(part.getClass().getInterfaces())
+                    .filter(
+                        it ->
+                            it.getPackageName().equals("dev.talma.jdbc")
+                                && it.getModule().isExported(it.getPackageName())))
+            .distinct()
+            .toArray(Class<?>[]::new);
+    return Proxy.newProxyInstance(
+        type.getClassLoader(),
+        all,
         (proxy, method, arguments) -> {
-          if (method.getDeclaringClass() != Object.class) {
+          if (method.getDeclaringClass() == type) {
             requireUp();
           }
           return Proxies.forward(proxy, part, method, arguments);

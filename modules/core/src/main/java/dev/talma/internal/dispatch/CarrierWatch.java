@@ -53,6 +53,14 @@ final class CarrierWatch {
     return isLate;
   }
 
+  /// Lets the waiting actors go on, because the monitor ends.
+  void release() {
+    CountDownLatch awaited = late;
+    if (awaited != null) {
+      awaited.countDown();
+    }
+  }
+
   void stepAside() {
     CountDownLatch awaited = late;
     if (awaited != null) {

@@ -103,6 +103,7 @@ final class LaneMonitor implements Runnable {
         failure = again;
       }
     }
+    dispatcher.carriers.release();
     dispatcher.dismissSpares();
   }
 

@@ -340,6 +340,9 @@ public final class TypeGate implements WorkGate {
       long now = admission.host.time().nanoTime();
       synchronized (TypeGate.this) {
         Congestion.Begin first = begin;
+        if (!isDecided && (queue.remove(this) || lineOf(this).congested.remove(this))) {
+          decide(false, now); // an error has ended its wait
+        }
         if (first == null) {
           return false;
         }
