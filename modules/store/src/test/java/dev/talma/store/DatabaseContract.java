@@ -192,6 +192,9 @@ abstract class DatabaseContract extends StoreFixture {
     execute("drop table talma_failure");
     execute("drop table talma_migration");
     execute("drop table talma_entry");
+    execute(
+        "drop trigger talma_delete_rows"
+            + (this instanceof SqliteStoreTest ? "" : " on talma_state"));
     execute("drop table talma_row");
     execute("drop table talma_ended");
     execute("alter table talma_state drop column rows_epoch");
