@@ -7,6 +7,7 @@ import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.support.Threads;
+import dev.talma.internal.work.Steps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +166,7 @@ final class StopChildren {
         && child.waiting() > 0
         && system.nanosForRestarts() > 0
         && system.time() == RuntimeTimers.SHARED
-        && !SystemStorage.keepsMessagesOf(child)
+        && child.steps() == Steps.NONE
         && (child.life == Life.RUNNING || ((ActorRuntime<?>) child).hasServed());
   }
 

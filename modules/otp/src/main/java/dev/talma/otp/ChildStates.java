@@ -37,7 +37,7 @@ final class ChildStates {
   }
 
   /// {@return the state of a child, whatever happens to its siblings}
-  private static State ownState(Child child, BehaviourContext<?> ctx) {
+  static State ownState(Child child, BehaviourContext<?> ctx) {
     ActorRef<?> ref = child.ref();
     if (ref == null) {
       return child.isWaiting() ? State.RESTARTING : State.STOPPED;

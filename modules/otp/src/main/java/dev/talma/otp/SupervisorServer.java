@@ -5,6 +5,7 @@ import dev.talma.Down;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.otp.Supervisor.Message;
+import dev.talma.spi.BehaviourContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -91,6 +92,12 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
     return children.states(spec.strategy());
   }
 
+  private ChildInfo.State stateOf(Child child, ChildTable<Message> children) {
+    return spec.strategy() == Strategy.ONE_FOR_ONE
+        ? ChildStates.ownState(child, BehaviourContext.of(ctx()))
+        : states(children).of(child);
+  }
+
   private SupervisorReply find(String id, ChildTable<Message> children) {
     Child child = children.byId(id);
     return child == null
@@ -107,7 +114,7 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
     }
     Child present = children.byId(wanted.id());
     if (present != null) {
-      ChildInfo.State state = states(children).of(present);
+      ChildInfo.State state = stateOf(present, children);
       return refused(
           present,
           state,
@@ -157,7 +164,7 @@ final class SupervisorServer extends GenServer<Message, ChildTable<Message>> {
     if (child == null) {
       return reply(request, SupervisorReply.unknown(self(), id), children);
     }
-    ChildInfo.State state = states(children).of(child);
+    ChildInfo.State state = stateOf(child, children);
     if (state != ChildInfo.State.STOPPED) {
       ChildException.Problem problem =
           state == ChildInfo.State.RUNNING
