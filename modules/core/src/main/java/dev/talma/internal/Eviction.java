@@ -44,7 +44,7 @@ final class Eviction {
   private boolean isLogged;
 
   /// How many actors could have left after the last round.
-  private int staying;
+  private long staying = Integer.MAX_VALUE;
 
   private record Candidate(ActorCell<?> cell, long lastUse) {}
 

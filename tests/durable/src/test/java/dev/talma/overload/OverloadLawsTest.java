@@ -30,6 +30,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -368,5 +370,57 @@ class OverloadLawsTest {
     IntStream.range(0, 24).forEach(_ -> call(stock, 1));
     IntStream.range(0, 5).forEach(_ -> second());
     assertEquals(24, answered.get());
+  }
+
+  @Test
+  @Tag("OV-2")
+  void poolThatGivesUpSoonerThanItServesRefundsNothing() {
+    var pool = new Semaphore(4);
+    var jobs =
+        new Jobs(
+            Source.STEP,
+            false,
+            (_, _) -> {
+              boolean isServed = pool.tryAcquire();
+              clock.pass(Duration.ofSeconds(isServed ? 3 : 1));
+              if (!isServed) {
+                throw new TimeoutException("The pool has no connection");
+              }
+              pool.release();
+            });
+    start(1, jobs.workflows.actors());
+    jobs.submit(nodes.getFirst(), Jobs.names(80));
+    while (jobs.done.size() < 80 && clock.seconds() < 200) {
+      clock.step(Duration.ofMillis(500));
+    }
+    assertEquals(List.of(80, 0), List.of(jobs.done.size(), jobs.undone.size()));
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("DU-39")
+  void blockedActorsHoldBackNoCallForAnotherName() {
+    var supplier = new CountDownLatch(1);
+    var blocked = new AtomicInteger();
+    var jobs =
+        new Jobs(
+            Source.TRANSACTION,
+            false,
+            (name, _) -> {
+              if (!name.equals("well")) {
+                blocked.incrementAndGet();
+                supplier.await();
+              }
+            });
+    start(1, jobs.actors);
+    try {
+      jobs.submit(nodes.getFirst(), Jobs.names(700));
+      Await.until("all are blocked", () -> blocked.get() == 700);
+      jobs.submit(nodes.getFirst(), Jobs.names(700));
+      jobs.submit(nodes.getFirst(), List.of("well"));
+      Await.until("the other name is served", () -> jobs.done.contains("well"));
+    } finally {
+      supplier.countDown();
+    }
   }
 }

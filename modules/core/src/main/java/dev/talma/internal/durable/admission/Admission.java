@@ -102,7 +102,7 @@ public final class Admission {
       int types = Math.max(1, (int) gates.values().stream().filter(TypeGate::isActive).count());
       var now = new Capacity(heap, used, types);
       known =
-          used < heap / 4
+          used < heap / 16
               ? new Reading(time, now, now, time)
               : new Reading(
                   time,

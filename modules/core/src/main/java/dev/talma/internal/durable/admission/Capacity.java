@@ -37,7 +37,8 @@ public record Capacity(long heap, long used, int types) {
   /// {@return how many items may be in the code of the program}
   ///
   /// The work may take 60 % of what was free when it began. For example, 100 items run, and the heap has
-  /// grown by 20 MB. So an item takes at most 200 kB, and 100 MB of room hold 500 more. Beyond that
+  /// grown by 20 MB. So an item takes at most 200 kB, and 100 MB of room hold 500 more. Half of them begin before the next
+  /// measurement. Beyond that
   /// share, the number grows only slowly, and only while it is small: other data may have grown.
   ///
   /// @param measured how many items were in that code for a while when `used` was measured
@@ -47,7 +48,12 @@ public record Capacity(long heap, long used, int types) {
         measured == 0
             ? UNKNOWN_BYTES
             : Math.clamp((used - base) / measured, SMALLEST_BYTES, UNKNOWN_BYTES);
-    long roomy = measured + (free() - Math.max((heap - base) / 5 * 2, heap / 25)) / types / each;
+    long roomy =
+        measured
+            + (free() - Math.max((heap - base) / 5 * 2, heap / 25))
+                / types
+                / each
+                / (measured == 0 ? 1 : 2);
     long tight =
         Math.min(
             free() / (4 * SMALLEST_BYTES),

@@ -7,6 +7,9 @@ package dev.talma.internal.durable.admission;
 /// and 150 steps at a time would wait for half of its timeout. If the pool hangs, no step succeeds.
 /// If single steps hang, the others take as long as ever. The limit rises again with the successes.
 ///
+/// A pool may also give up sooner than it serves a call. Then most items fail quickly while some
+/// succeed, and the limit falls until that ends.
+///
 /// *Threading*: one call at a time. The same calls give the same results.
 final class Congestion {
   /// The limit ends when no item runs, so many timeouts after the last one.
@@ -20,6 +23,11 @@ final class Congestion {
 
   /// The shortest time of a success, which has met no queue.
   private long fastest = Long.MAX_VALUE;
+
+  private long succeededAt;
+
+  /// The timeouts, less the successes since; not negative.
+  private int surplus;
 
   private int limit = Integer.MAX_VALUE;
 
@@ -47,6 +55,8 @@ final class Congestion {
     long took = now - begin.time;
     lately += (took - lately) / (successes++ == 0 ? 1 : 2);
     fastest = Math.min(fastest, took);
+    succeededAt = now;
+    surplus = Math.max(0, surplus - 1);
     if (running >= limit && (took < timeout / 4 || successes % 4 == 0)) {
       limit++;
     }
@@ -55,6 +65,9 @@ final class Congestion {
   /// {@return whether an item has timed out because too many were ahead of it}
   boolean timedOut(Begin begin, long now) {
     long took = now - begin.time;
+    if (isTurnedAway(begin, now)) {
+      return true;
+    }
     long served = successes - begin.successes;
     boolean isQueue =
         served > 0
@@ -69,6 +82,22 @@ final class Congestion {
       timedOutAt = now;
     }
     return isQueue || (served > 0 && begin.ahead > fitted / 2 && begin.time - timedOutAt < 0);
+  }
+
+  private boolean isTurnedAway(Begin begin, long now) {
+    long took = now - begin.time;
+    boolean isCrowded = ++surplus > 2 * Capacity.FEW || timeout > 0;
+    if (!isCrowded
+        || successes == 0
+        || took > fastest
+        || now - succeededAt > 2 * lately
+        || begin.ahead == 0) {
+      return false;
+    }
+    limit = Math.min(limit, begin.ahead);
+    timeout = lately;
+    timedOutAt = now;
+    return true;
   }
 
   /// Called for each item, after its outcome.

@@ -15,7 +15,7 @@ final class Headcount {
   /// How many of these have woken, and so have begun their code.
   final AtomicInteger inCode = new AtomicInteger();
 
-  // Two earlier values of inCode, and the time of the later one.
+  // The lowest values of inCode in the last period and in the present one, and the begin of that.
   private int before;
   private int latest;
   private long sampled;
@@ -28,6 +28,11 @@ final class Headcount {
   private long base;
   private long garbage;
 
+  void add(int moreTurns, int begun) {
+    turns += moreTurns;
+    latest = Math.min(latest, inCode.addAndGet(begun));
+  }
+
   /// {@return how many items of the group may have a turn}
   int limit(Admission.Reading reading) {
     if (sampled == 0 || reading.time() - sampled > SETTLE_NANOS) {
@@ -35,7 +40,7 @@ final class Headcount {
       latest = inCode.get();
       sampled = reading.time();
     }
-    int measured = Math.min(before, inCode.get());
+    int measured = Math.min(before, latest);
     if (reading.collections() != collection) {
       collection = reading.collections();
       atCollection = measured;

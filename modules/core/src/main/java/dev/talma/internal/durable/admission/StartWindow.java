@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /// The actors of one type that one source of work is starting. An actor counts until it has loaded
 /// its data. The window shrinks while loads are slow, so a backlog leaves the store to the callers.
@@ -24,7 +25,7 @@ public final class StartWindow {
 
   // The lock of this object guards these fields. The maps have the times, the oldest first.
   private final SequencedMap<String, Long> starting = new LinkedHashMap<>();
-  private final SequencedMap<String, Long> failed = new LinkedHashMap<>();
+  private final SequencedMap<String, Long> uncounted = new LinkedHashMap<>();
   private final Deque<Waiter> waiters = new ArrayDeque<>();
 
   private int paced = Capacity.MOST_STARTING / 5;
@@ -44,7 +45,7 @@ public final class StartWindow {
   /// {@return how many further actors may start now}
   public synchronized int room() {
     long now = System.nanoTime();
-    expire(failed, now - PATIENCE_NANOS);
+    expire(uncounted, now - PATIENCE_NANOS);
     if (!starting.isEmpty() && now - starting.firstEntry().getValue() > PATIENCE_NANOS) {
       StoreWriter writer = gate.admission.writer;
       boolean isSlow = writer.isBehind() || writer.health().isEmpty();
@@ -54,9 +55,9 @@ public final class StartWindow {
     return Math.max(0, Math.min(paced, width.getAsInt()) - starting.size());
   }
 
-  /// {@return the actors that count now}
+  /// {@return the actors that were started just now}
   public synchronized List<String> names() {
-    return List.copyOf(starting.keySet());
+    return Stream.concat(starting.keySet().stream(), uncounted.keySet().stream()).toList();
   }
 
   private static void expire(SequencedMap<String, Long> times, long before) {
@@ -66,11 +67,17 @@ public final class StartWindow {
   }
 
   /// Counts an actor. {@return false if there is no room, or the actor was started just now}
-  public synchronized boolean open(String name) {
-    if (room() == 0 || failed.containsKey(name) || starting.containsKey(name)) {
+  ///
+  /// @param counts false for an actor in memory, which needs no load, and may be blocked for long
+  public synchronized boolean open(String name, boolean counts) {
+    if (room() == 0 || uncounted.containsKey(name) || starting.containsKey(name)) {
       return false;
     }
-    add(name);
+    if (counts) {
+      add(name);
+    } else {
+      uncounted.put(name, System.nanoTime());
+    }
     return true;
   }
 
@@ -99,12 +106,20 @@ public final class StartWindow {
     }
   }
 
+  /// As [#close], also for an actor that has not counted. [#open] takes it again at once.
+  public void finish(String name) {
+    close(name);
+    synchronized (this) {
+      uncounted.remove(name);
+    }
+  }
+
   /// As [#close], for an actor that has ended too early. [#open] refuses it for a while.
   public void fail(String name) {
     if (isUsed) {
       synchronized (this) {
         if (remove(name)) {
-          failed.put(name, System.nanoTime());
+          uncounted.put(name, System.nanoTime());
         }
       }
     }

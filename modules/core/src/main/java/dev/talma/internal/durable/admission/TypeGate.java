@@ -274,10 +274,8 @@ public final class TypeGate implements WorkGate {
     }
 
     private void count(int turns, int begun) {
-      for (Headcount each : List.of(all, lineOf(this).count)) {
-        each.turns += turns;
-        each.inCode.addAndGet(begun);
-      }
+      all.add(turns, begun);
+      lineOf(this).count.add(turns, begun);
     }
 
     private boolean enterCode() {

@@ -201,7 +201,7 @@ public final class OutputBuffer {
       return; // the messages stay in the inbox
     }
     if (page.isEmpty()) {
-      gate.inbox.close(id.name());
+      gate.inbox.finish(id.name());
     } else {
       gate.loaded(page.stream().mapToLong(each -> 4_000L * OutboxEntry.weight(each)).sum());
       Step internal = new Step();
@@ -212,7 +212,7 @@ public final class OutputBuffer {
         var message = new StoredMessage(MessageNumbers.next(false), id, now, each.message());
         store(new OutboxEntry.Stored(message, actor.courier(id), null), internal);
       }
-      internal.outputs.add(() -> gate.inbox.close(id.name()));
+      internal.outputs.add(() -> gate.inbox.finish(id.name()));
       committer.addInternal(internal);
     }
   }

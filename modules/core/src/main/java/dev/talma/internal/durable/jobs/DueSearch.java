@@ -131,7 +131,7 @@ final class DueSearch {
         host.behind(type.name(), () -> "due work waits in the store, next that of " + actor);
         LockSupport.parkNanos(pause);
       }
-      boolean _ = gate.due.open(actor.name());
+      boolean _ = gate.due.open(actor.name(), true);
     }
     if (!host.wake(actor)) {
       gate.due.close(actor.name());

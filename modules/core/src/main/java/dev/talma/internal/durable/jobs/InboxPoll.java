@@ -157,7 +157,7 @@ final class InboxPoll {
     if (window.room() == 0
         || !host.isLocal(actor)
         || !told.add(actor)
-        || !window.open(actor.name())) {
+        || !window.open(actor.name(), !host.isRunning(actor))) {
       return false;
     }
     if (!host.tellOfInbox(actor)) {

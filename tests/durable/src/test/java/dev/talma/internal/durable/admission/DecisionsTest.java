@@ -43,7 +43,7 @@ class DecisionsTest {
   @Test
   void smallItemsFitBesideALargeCache() {
     int running = 0;
-    for (int look = 0; look < 5; look++) {
+    for (int look = 0; look < 8; look++) {
       running = new Capacity(256 * MB, 225 * MB + running * 20_000L, 1).running(running, 225 * MB);
     }
     assertTrue(running > 500, running + " items");
