@@ -254,7 +254,7 @@ final class Compatibility {
 
   /// {@return whether the version of the protocol allows null in a field}
   boolean hasNulls() {
-    return writer.version >= Schema.VERSION_WITH_NULLS;
+    return writer.version >= Table.VERSION_WITH_NULLS;
   }
 
   /// {@return why the reader cannot read null in a field of a record; null if it can}

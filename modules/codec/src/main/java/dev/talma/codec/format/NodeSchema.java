@@ -24,7 +24,7 @@ record NodeSchema(String protocol, String state, Table table) {
   static NodeSchema of(ActorType<?> type) {
     List<Type> roots = new ArrayList<>(List.of(type.protocol()));
     type.stateType().ifPresent(roots::add);
-    Table table = Schema.of(roots).shapes(Schema.VERSION_WITH_NULLS);
+    Table table = Schema.of(roots).shapes(Table.VERSION_WITH_NULLS);
     return new NodeSchema(
         Schema.nameOf(type.protocol()),
         type.state().filter(_ -> !type.isDurable()).map(Schema::nameOf).orElse("none"),

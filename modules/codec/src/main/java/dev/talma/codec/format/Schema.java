@@ -18,10 +18,6 @@ import java.util.function.UnaryOperator;
 ///
 /// *Threading*: immutable; every thread may call every method.
 public final class Schema {
-  /// The first version of the protocol between nodes in which a field can be null. From this
-  /// version on, the table of types also names converted classes, removed fields and guessed
-  /// constructors.
-  public static final int VERSION_WITH_NULLS = 3;
 
   private static final List<Class<?>> ALWAYS = List.of(ExitReason.class, Throwable.class);
 
@@ -43,10 +39,11 @@ public final class Schema {
     }
     this.table =
         new Table(
-            walk.shapes().values().stream().map(LocalShape::shape).toList(), VERSION_WITH_NULLS);
-    byte[] _ = table(VERSION_WITH_NULLS); // refuses a table that is too large
+            walk.shapes().values().stream().map(LocalShape::shape).toList(),
+            Table.VERSION_WITH_NULLS);
+    byte[] _ = table(Table.VERSION_WITH_NULLS); // refuses a table that is too large
     this.tableWithoutNulls =
-        TableFormat.read(table(VERSION_WITH_NULLS - 1), VERSION_WITH_NULLS - 1);
+        TableFormat.read(table(Table.VERSION_WITH_NULLS - 1), Table.VERSION_WITH_NULLS - 1);
   }
 
   /// {@return a schema with the given roots and all types within them}
@@ -102,7 +99,7 @@ public final class Schema {
 
   /// {@return the table of types in the newest version of the protocol}
   public byte[] table() {
-    return table(VERSION_WITH_NULLS);
+    return table(Table.VERSION_WITH_NULLS);
   }
 
   /// {@return whether [Peer#write(Object, Output, RefCodec)] can write values of a class}
@@ -117,7 +114,7 @@ public final class Schema {
   /// @param peerTable the table of types that the peer has sent
   /// @param peerName the name of the peer, for error messages
   public Peer peer(byte[] peerTable, String peerName) {
-    return peer(peerTable, peerName, VERSION_WITH_NULLS);
+    return peer(peerTable, peerName, Table.VERSION_WITH_NULLS);
   }
 
   /// {@return the object that writes values for a peer, and reads the values that the peer sends}
@@ -156,7 +153,7 @@ public final class Schema {
 
   /// {@return the table as a peer with this version of the protocol gets it}
   Table shapes(int version) {
-    return version >= VERSION_WITH_NULLS ? table : tableWithoutNulls;
+    return version >= Table.VERSION_WITH_NULLS ? table : tableWithoutNulls;
   }
 
   Map<String, LocalShape> byName() {

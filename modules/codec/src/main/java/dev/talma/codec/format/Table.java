@@ -7,6 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /// The table of types of one node. The number of a type on the wire is its index in the table.
 final class Table {
+  /// The first version of the protocol between nodes in which a field can be null. From this
+  /// version on, the table of types also names converted classes, removed fields and guessed
+  /// constructors.
+  static final int VERSION_WITH_NULLS = 3;
+
   /// The version of the protocol between nodes in whose format the table was written.
   final int version;
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Converts tables of types to bytes and back. The format depends on the version of the protocol:
-/// see [Schema#VERSION_WITH_NULLS]. A received table can be wrong, or an attacker can have made it.
+/// see [Table#VERSION_WITH_NULLS]. A received table can be wrong, or an attacker can have made it.
 /// So the reader checks each number before it uses the number, and allocates memory only for data
 /// that have arrived.
 final class TableFormat {
@@ -35,11 +35,11 @@ final class TableFormat {
   private static final int NAMED = 105;
   private static final int CONVERTED = 106;
 
-  /// Whether the format has the additions of [Schema#VERSION_WITH_NULLS].
+  /// Whether the format has the additions of [Table#VERSION_WITH_NULLS].
   private final boolean isExtended;
 
   private TableFormat(int version) {
-    this.isExtended = version >= Schema.VERSION_WITH_NULLS;
+    this.isExtended = version >= Table.VERSION_WITH_NULLS;
   }
 
   static byte[] write(Table table, int version) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests peers that send wrong tables or wrong lengths.
 class HostileTest {
-  private static final int VERSION = Schema.VERSION_WITH_NULLS;
+  private static final int VERSION = Table.VERSION_WITH_NULLS;
 
   record Open(List<Nothing> list) {}
 

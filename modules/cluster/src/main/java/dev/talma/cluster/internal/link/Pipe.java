@@ -175,17 +175,6 @@ public final class Pipe {
     return lost;
   }
 
-  /// Returns whether there is an open session with the other node.
-  public boolean isConnected() {
-    Session open = direct;
-    if (open != null) {
-      return open.isOpen();
-    }
-    synchronized (this) {
-      return session != null && session.isOpen();
-    }
-  }
-
   /// Returns whether the pipe is closed.
   public synchronized boolean isOver() {
     return over;

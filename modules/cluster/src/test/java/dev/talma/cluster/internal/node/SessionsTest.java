@@ -97,7 +97,7 @@ class SessionsTest {
 
     @Override
     public int version() {
-      return Schema.VERSION_WITH_NULLS;
+      return 3; // the first version with nulls
     }
 
     @Override

@@ -113,7 +113,7 @@ public final class JdbcAdmin implements StoreAdmin {
         false,
         session ->
             ErasedRows.hasData(session, actor)
-                || (MapRows.hasTable(session) && MapRows.hasAny(session, actor)));
+                || (MapRows.hasTable(session) && MapMarks.hasAny(session, actor)));
   }
 
   @Override

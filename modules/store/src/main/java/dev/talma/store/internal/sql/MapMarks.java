@@ -151,7 +151,7 @@ final class MapMarks {
   /// Locks an actor, and deletes its rows. {@return whether it had any}
   static boolean erase(Session session, ActorId actor) throws SQLException {
     session.read(OPEN, ActorRows.names(List.of(actor)), _ -> {});
-    boolean hadRows = MapRows.hasAny(session, actor);
+    boolean hadRows = hasAny(session, actor);
     deleteRows(session, List.of(actor));
     return hadRows;
   }
@@ -174,5 +174,12 @@ final class MapMarks {
     session.read(DELETE_SOME, ActorRows.names(expired), _ -> deleted[0]++);
     unmark(session, expired);
     return deleted[0] >= OldRows.MOST;
+  }
+
+  static boolean hasAny(Session session, ActorId actor) throws SQLException {
+    return session.finds(
+        "select 1 from talma_row where type = ? and name = ? limit 1",
+        actor.type(),
+        Texts.write(actor.name()));
   }
 }

@@ -63,13 +63,6 @@ final class MapRows {
     return session.finds("$exists", "talma_row");
   }
 
-  static boolean hasAny(Session session, ActorId actor) throws SQLException {
-    return session.finds(
-        "select 1 from talma_row where type = ? and name = ? limit 1",
-        actor.type(),
-        Texts.write(actor.name()));
-  }
-
   static boolean puts(ChangeRows.Entry entry) {
     return entry.rows().stream().anyMatch(update -> !update.put().isEmpty());
   }

@@ -5,6 +5,7 @@ import dev.talma.workflow.WorkflowStatus;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// The parts of a workflow's state that most workflows lack.
@@ -55,169 +56,48 @@ public record Extras(
   }
 
   public Extras withOwn(Optional<WorkflowStatus> value) {
-    return new Extras(
-        value,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        lineage,
-        wanted,
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.own = value);
   }
 
   public Extras withBranches(Map<String, Branch.Stored> value) {
-    return new Extras(
-        own,
-        value,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        lineage,
-        wanted,
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.branches = value);
   }
 
   public Extras withPublished(Optional<Encoded> value) {
-    return new Extras(
-        own,
-        branches,
-        value,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        lineage,
-        wanted,
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.published = value);
   }
 
   public Extras withCheckpoints(Map<String, Encoded> value) {
-    return new Extras(
-        own, branches, published, value, ticket, permit, bug, lineage, wanted, cancels, deadlock,
-        child);
+    return copy(next -> next.checkpoints = value);
   }
 
   public Extras withTicket(Optional<Permit.Queue> value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        value.map(Permit.Queue::ticket),
-        permit,
-        bug,
-        lineage,
-        value.map(Permit.Queue::wanted),
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.ticket = value.map(Permit.Queue::ticket))
+        .copy(next -> next.wanted = value.map(Permit.Queue::wanted));
   }
 
   public Extras withPermit(Optional<Permit> value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        value,
-        bug,
-        lineage,
-        wanted,
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.permit = value);
   }
 
   public Extras withBug(Optional<Failure> value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        value,
-        lineage,
-        wanted,
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.bug = value);
   }
 
   public Extras withLineage(Lineage value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        value,
-        wanted,
-        cancels,
-        deadlock,
-        child);
+    return copy(next -> next.lineage = value);
   }
 
   public Extras withCancels(Optional<Cancels> value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        lineage,
-        wanted,
-        value,
-        deadlock,
-        child);
+    return copy(next -> next.cancels = value);
   }
 
   public Extras withDeadlock(Optional<String> value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        lineage,
-        wanted,
-        cancels,
-        value,
-        child);
+    return copy(next -> next.deadlock = value);
   }
 
   public Extras withChild(Optional<String> value) {
-    return new Extras(
-        own,
-        branches,
-        published,
-        checkpoints,
-        ticket,
-        permit,
-        bug,
-        lineage,
-        wanted,
-        cancels,
-        deadlock,
-        value);
+    return copy(next -> next.child = value);
   }
 
   /// {@return these parts, for a function that has gone on}
@@ -231,5 +111,39 @@ public record Extras(
   public Extras withoutCheckpoints(Predicate<String> hasEnded) {
     Map<String, Encoded> left = new HashMap<>(checkpoints);
     return left.keySet().removeIf(hasEnded) ? withCheckpoints(left) : this;
+  }
+
+  private Extras copy(Consumer<Copy> change) {
+    var next = new Copy();
+    change.accept(next);
+    return new Extras(
+        next.own,
+        next.branches,
+        next.published,
+        next.checkpoints,
+        next.ticket,
+        next.permit,
+        next.bug,
+        next.lineage,
+        next.wanted,
+        next.cancels,
+        next.deadlock,
+        next.child);
+  }
+
+  /// The components that a copy can change.
+  private final class Copy {
+    Optional<WorkflowStatus> own = own();
+    Map<String, Branch.Stored> branches = branches();
+    Optional<Encoded> published = published();
+    Map<String, Encoded> checkpoints = checkpoints();
+    Optional<String> ticket = ticket();
+    Optional<Permit> permit = permit();
+    Optional<Failure> bug = bug();
+    Lineage lineage = lineage();
+    Optional<Permit.Wanted> wanted = wanted();
+    Optional<Cancels> cancels = cancels();
+    Optional<String> deadlock = deadlock();
+    Optional<String> child = child();
   }
 }

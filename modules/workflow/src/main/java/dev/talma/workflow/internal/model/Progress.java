@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /// The stored state of a workflow.
 ///
@@ -145,111 +146,27 @@ public record Progress(
   }
 
   public Progress with(WorkflowStatus value) {
-    return new Progress(
-        id,
-        trace,
-        value,
-        pending,
-        isCancelled,
-        restarts,
-        recipients,
-        result,
-        frontier,
-        extras,
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.status = value);
   }
 
   public Progress with(Restarts value) {
-    return new Progress(
-        id,
-        trace,
-        status,
-        pending,
-        isCancelled,
-        value,
-        recipients,
-        result,
-        frontier,
-        extras,
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.restarts = value);
   }
 
   public Progress with(List<Recipient> value) {
-    return new Progress(
-        id,
-        trace,
-        status,
-        pending,
-        isCancelled,
-        restarts,
-        value,
-        result,
-        frontier,
-        extras,
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.recipients = value);
   }
 
   public Progress with(Frontier value) {
-    return new Progress(
-        id,
-        trace,
-        status,
-        pending,
-        isCancelled,
-        restarts,
-        recipients,
-        result,
-        Optional.of(value),
-        extras,
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.frontier = Optional.of(value));
   }
 
   public Progress withPending(Optional<Pending> value) {
-    return new Progress(
-        id,
-        trace,
-        status,
-        value,
-        isCancelled,
-        restarts,
-        recipients,
-        result,
-        frontier,
-        extras,
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.pending = value);
   }
 
   public Progress with(Extras value) {
-    return new Progress(
-        id,
-        trace,
-        status,
-        pending,
-        isCancelled,
-        restarts,
-        recipients,
-        result,
-        frontier,
-        Optional.of(value).filter(it -> !it.equals(Extras.NONE)),
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.extras = Optional.of(value).filter(it -> !it.equals(Extras.NONE)));
   }
 
   public Ties ties() {
@@ -257,39 +174,11 @@ public record Progress(
   }
 
   public Progress with(Ties value) {
-    return new Progress(
-        id,
-        trace,
-        status,
-        pending,
-        isCancelled,
-        restarts,
-        recipients,
-        result,
-        frontier,
-        extras,
-        ended,
-        tied,
-        Optional.of(value).filter(it -> !it.equals(Ties.NONE)),
-        remains);
+    return copy(next -> next.starters = Optional.of(value).filter(it -> !it.equals(Ties.NONE)));
   }
 
   public Progress cancelled() {
-    return new Progress(
-        id,
-        trace,
-        status,
-        pending,
-        true,
-        restarts,
-        recipients,
-        result,
-        frontier,
-        extras,
-        ended,
-        tied,
-        starters,
-        remains);
+    return copy(next -> next.isCancelled = true);
   }
 
   /// {@return the state of the ended workflow} It keeps only what a caller or a rerun needs.
@@ -324,20 +213,39 @@ public record Progress(
     BitSet all = tiedUndos();
     calls.forEach(all::set);
     Optional<String> text = Optional.of(Base64.getEncoder().encodeToString(all.toByteArray()));
+    return copy(next -> next.tied = text);
+  }
+
+  private Progress copy(Consumer<Copy> change) {
+    var next = new Copy();
+    change.accept(next);
     return new Progress(
         id,
         trace,
-        status,
-        pending,
-        isCancelled,
-        restarts,
-        recipients,
+        next.status,
+        next.pending,
+        next.isCancelled,
+        next.restarts,
+        next.recipients,
         result,
-        frontier,
-        extras,
+        next.frontier,
+        next.extras,
         ended,
-        text,
-        starters,
+        next.tied,
+        next.starters,
         remains);
+  }
+
+  /// The components that a copy can change.
+  private final class Copy {
+    WorkflowStatus status = status();
+    Optional<Pending> pending = pending();
+    boolean isCancelled = isCancelled();
+    Restarts restarts = restarts();
+    List<Recipient> recipients = recipients();
+    Optional<Frontier> frontier = frontier();
+    Optional<Extras> extras = extras();
+    Optional<String> tied = tied();
+    Optional<Ties> starters = starters();
   }
 }
