@@ -2,6 +2,7 @@ package dev.talma.benchmarks.durable;
 
 import static dev.talma.benchmarks.durable.DurableProbe.print;
 
+import dev.talma.postgres.TcpProxy;
 import dev.talma.store.Stores;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ public final class DistanceProbe {
     try (var database = new PostgresDatabase()) {
       var source = new PGSimpleDataSource();
       source.setUrl(database.url());
-      try (var link = new SlowLink(source.getPortNumbers()[0], Duration.ofMillis(3))) {
+      try (var link = new TcpProxy(source.getPortNumbers()[0], Duration.ofMillis(3))) {
         source.setPortNumbers(new int[] {link.port()});
         measure(source, Integer.parseInt(args[0]));
       }

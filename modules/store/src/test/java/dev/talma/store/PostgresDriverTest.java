@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
-import dev.talma.postgres.SilentProxy;
+import dev.talma.postgres.TcpProxy;
 import dev.talma.support.TestPostgres;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -33,7 +33,7 @@ class PostgresDriverTest extends StoreFixture {
   @Test
   @Tag("long")
   void largeCommitOnSilentConnectionRunsAgain() throws Exception {
-    try (var proxy = new SilentProxy(source.getPortNumbers()[0])) {
+    try (var proxy = new TcpProxy(source.getPortNumbers()[0])) {
       source.setPortNumbers(new int[] {proxy.port()});
       source.setSocketTimeout(3);
       source.setSendBufferSize(16 * 1024);

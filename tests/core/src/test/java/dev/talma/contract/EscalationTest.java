@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
@@ -16,6 +17,7 @@ import dev.talma.Restart;
 import dev.talma.Supervision;
 import dev.talma.observation.DeadLetter.Reason;
 import dev.talma.observation.SystemEvent;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -255,7 +257,7 @@ class EscalationTest extends StyledContract {
     ActorRef<Cue> other = start("other");
     ActorRef<Cue> owner = start("owner", escalating("owner"));
     ActorRef<Cue> child = startChild(owner, "child", escalating("child"));
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       child.send(CRASH);
       assertTrue(system.awaitTermination(PATIENCE));
       log.awaitLine("ERROR contract:/owner escalated its crash to the system contract");
@@ -274,7 +276,7 @@ class EscalationTest extends StyledContract {
     for (int i = 0; i < levels; i++) {
       bottom = startChild(bottom, "level", escalating("level"));
     }
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       bottom.send(CRASH);
       awaitEnd(top);
       Throwable cause = top.exitReason().orElseThrow().failure().orElseThrow();

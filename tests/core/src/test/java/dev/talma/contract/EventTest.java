@@ -3,6 +3,7 @@ package dev.talma.contract;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.Backoff;
@@ -15,6 +16,7 @@ import dev.talma.observation.SystemEvent;
 import dev.talma.observation.SystemEvent.DeadLettered;
 import dev.talma.observation.SystemEvent.Started;
 import dev.talma.observation.SystemEvent.Stopped;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
@@ -157,7 +159,7 @@ class EventTest extends StyledContract {
           }
           throw new AssertionError("listener failed on purpose");
         });
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       ActorRef<Cue> first = start("first");
       ActorRef<Cue> second = start("second");
       ActorRef<Cue> third = start("third");

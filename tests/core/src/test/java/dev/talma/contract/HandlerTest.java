@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.AskTimeoutException;
@@ -14,6 +15,7 @@ import dev.talma.Request;
 import dev.talma.Restart;
 import dev.talma.TargetStoppedException;
 import dev.talma.observation.SystemEvent;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,7 +153,7 @@ class HandlerTest extends Contract {
             _ -> {
               throw new IllegalStateException("in the clean-up");
             });
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.stop();
       assertEquals(
           ExitReason.shutdown(), stopped.expect("it", e -> e.ref().equals(actor)).reason());

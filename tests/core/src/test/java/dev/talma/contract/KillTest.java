@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
@@ -14,6 +15,7 @@ import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.Restart;
 import dev.talma.observation.SystemEvent;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.EventLog;
 import dev.talma.testkit.Gate;
 import java.util.ArrayList;
@@ -212,7 +214,7 @@ class KillTest extends StyledContract {
             }));
     await(begun);
     long before = System.nanoTime();
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.kill();
       assertKilled(stopped, actor);
       long millis = (System.nanoTime() - before) / 1_000_000;

@@ -12,6 +12,7 @@ import dev.talma.Context;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ class LogTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     tell(linked, ctx -> ctx.link(actor));
     IllegalStateException cause = new IllegalStateException("on purpose");
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(
           Cue.act(
               ctx -> {
@@ -64,7 +65,7 @@ class LogTest extends StyledContract {
     }
     Throwable last = cause;
     ActorRef<Cue> actor = start("actor");
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(
           Cue.act(
               _ -> {
@@ -85,7 +86,7 @@ class LogTest extends StyledContract {
   @Test
   @Tag("V-7")
   void orderlyEndIsNoError() {
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       for (ExitReason reason : List.of(ExitReason.normal(), ExitReason.shutdown("tired"))) {
         ActorRef<Cue> actor = start("actor");
         actor.stop(reason);
@@ -103,7 +104,7 @@ class LogTest extends StyledContract {
   @Tag("V-7")
   void unreadableStateIsLoggedWithoutStackTrace() {
     ActorRef<Cue> actor = start("actor");
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(
           Cue.act(
               ctx -> {
@@ -119,7 +120,7 @@ class LogTest extends StyledContract {
   @Tag("V-8")
   void restartAndEndOfRestartsAreLogged() {
     ActorRef<Cue> actor = start("actor", puppet("actor").supervised(Restart.upTo(1)));
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       actor.send(Cue.crash("first"));
       actor.send(Cue.crash("second"));
       awaitEnd(actor);
@@ -134,7 +135,7 @@ class LogTest extends StyledContract {
   void childThatHadToBeKilledIsLogged() {
     ActorRef<Cue> parent = start("parent");
     ActorRef<Cue> slow = startChild(parent, "slow");
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       hold(slow);
       parent.stop();
       system.time().awaitTimers(1);
@@ -153,7 +154,7 @@ class LogTest extends StyledContract {
     ActorRef<Cue> actor = start("actor");
     actor.stop();
     awaitEnd(actor);
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       for (int i = 0; i < 10_000; i++) {
         actor.send(Cue.note("late"));
       }
@@ -165,7 +166,7 @@ class LogTest extends StyledContract {
   @Test
   @Tag("V-9")
   void eachSystemLogsItsFirstDeadLettersAndTheirNumberAtItsEnd() {
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       for (String name : List.of("one", "two")) {
         try (var other = ActorSystem.create(name)) {
           ActorRef<Cue> actor = other.spawn("actor", puppet("actor"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.ExitReason;
@@ -14,6 +15,7 @@ import dev.talma.Restart;
 import dev.talma.observation.DeadLetter;
 import dev.talma.observation.SystemEvent;
 import dev.talma.spi.BehaviourContext;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
@@ -282,7 +284,7 @@ class ReceiveEventsTest extends ReceiveContract {
   @Test
   @Tag("B-9")
   void receiveThatNoMessageCanReachIsLoggedAsWarning() {
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       ActorRef<Line> reader =
           script(
               reader().bounded(1, Overflow.BLOCK), (mailbox, _) -> mailbox.receive(is("no")), "1");

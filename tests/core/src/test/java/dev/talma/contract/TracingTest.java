@@ -11,6 +11,7 @@ import dev.talma.Request;
 import dev.talma.Selection;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
+import dev.talma.support.LoggedErrors;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,7 +257,7 @@ class TracingTest {
   @Test
   @Tag("V-13")
   void crashIsLoggedWithinTraceOfItsMessage() {
-    try (LogTap log = LogTap.open()) {
+    try (LoggedErrors log = new LoggedErrors(Level.INFO)) {
       sendTraced(
           start("a"),
           new Step.Then(

@@ -15,10 +15,13 @@ import ch.qos.logback.classic.Level;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.cluster.Cluster;
+import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.internal.node.WrongSuspicions;
 import dev.talma.observation.Problem;
 import dev.talma.observation.Problem.Kind;
+import dev.talma.postgres.FreePort;
 import dev.talma.postgres.PostgresServer;
+import dev.talma.postgres.TcpProxy;
 import dev.talma.store.Stores;
 import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
@@ -116,12 +119,12 @@ class PostgresBadDaysTest {
   @Test
   @Tag("C-61")
   void olderMemberServesDurableActorsInPartition() throws Exception {
-    try (Door first = new Door();
-        Door second = new Door();
+    try (TcpProxy first = new TcpProxy(FreePort.find());
+        TcpProxy second = new TcpProxy(FreePort.find());
         Nodes nodes = durableOn(TestPostgres.newSchema())) {
-      Cluster older = nodes.join(first::before);
+      Cluster older = nodes.join(it -> behind(first, it));
       nodes.awaitMembers();
-      Cluster younger = nodes.join(second::before);
+      Cluster younger = nodes.join(it -> behind(second, it));
       nodes.awaitMembers();
       assertEquals(names(nodes.all()), expect(1, older, DURABLE));
       assertEquals(names(nodes.all()), expect(1, older, IN_MEMORY));
@@ -146,10 +149,10 @@ class PostgresBadDaysTest {
   @Test
   @Tag("C-61")
   void nodeJoinsOnlyWhenItsAdvertisedAddressLeadsToIt() throws Exception {
-    try (Door door = new Door();
+    try (TcpProxy door = new TcpProxy(FreePort.find());
         Nodes nodes = on(TestPostgres.newSchema(), UnaryOperator.identity()).start(1)) {
       door.shut();
-      Cluster newcomer = nodes.join(door::before);
+      Cluster newcomer = nodes.join(it -> behind(door, it));
       awaitProblem(nodes.get(0), Kind.UNREACHABLE_NODE, newcomer);
       assertFalse(newcomer.isReady());
       assertEquals(Set.of(nodes.get(0).name()), expect(1, nodes.get(0), IN_MEMORY));
@@ -244,5 +247,9 @@ class PostgresBadDaysTest {
         }
       }
     }
+  }
+
+  private static ClusterSettings behind(TcpProxy proxy, ClusterSettings node) {
+    return node.withBind("127.0.0.1", proxy.target()).withAdvertised("127.0.0.1", proxy.port());
   }
 }

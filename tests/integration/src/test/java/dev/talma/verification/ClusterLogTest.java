@@ -3,6 +3,7 @@ package dev.talma.verification;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.cluster.Address;
@@ -10,6 +11,7 @@ import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.Timing;
+import dev.talma.support.LoggedErrors;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -53,7 +55,7 @@ class ClusterLogTest {
   @Test
   @Tag("C-32")
   void bothNodesLogDifferentProtocolsOfOneActorType() throws InterruptedException {
-    try (var log = new ClusterLog();
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
         var good = node("good", s -> s.withTypes(type(Account.class)));
         var bad = node("bad", s -> seeds(good.address()).apply(s.withTypes(type(Other.class))))) {
       assertTrue(bad.awaitTermination(LONG));
@@ -78,7 +80,7 @@ class ClusterLogTest {
 
   @Test
   void nodeWithTakenNameLogsItsEndOnce() throws InterruptedException {
-    try (var log = new ClusterLog();
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
         var first = node("first", s -> s);
         var namesake = node("first", seeds(first.address()))) {
       assertTrue(namesake.awaitTermination(LONG));
@@ -91,7 +93,7 @@ class ClusterLogTest {
 
   @Test
   void nodeLogsItsSettingsAtStart() throws InterruptedException {
-    try (var log = new ClusterLog();
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
         var node =
             node(
                 "one",
@@ -111,7 +113,7 @@ class ClusterLogTest {
 
   @Test
   void tooFewMembersAreLoggedAsWarningWhenNamedActorsStop() throws InterruptedException {
-    try (var log = new ClusterLog();
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
         var one = node("one", s -> s.withMinMembers(2))) {
       assertEquals(
           "INFO Named actors need 2 members of the cluster, but this node sees 1. Named actors"
@@ -130,7 +132,7 @@ class ClusterLogTest {
 
   @Test
   void closeOfDevelopmentClusterDoesNotLogMissingMembers() throws InterruptedException {
-    try (var log = new ClusterLog()) {
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO)) {
       DevelopmentCluster.start(2, s -> s.withMinMembers(2)).close();
       assertStarts("INFO", log.next("Named actors need"));
       assertEquals(List.of(), log.all("Named actors need"));
@@ -140,7 +142,7 @@ class ClusterLogTest {
   @Test
   void nodeWithoutSeedLogsThatNamedActorsWaitForMembers() throws Exception {
     try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var log = new ClusterLog();
+        var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
         var _ =
             node(
                 "waits",
@@ -167,7 +169,7 @@ class ClusterLogTest {
     ActorType<Account> type = ActorType.of("busy", Account.class, () -> works);
     UnaryOperator<ClusterSettings> settings =
         s -> s.withTypes(type).withLeaveTimeout(Duration.ofMillis(200));
-    try (var log = new ClusterLog();
+    try (var log = new LoggedErrors("dev.talma.cluster", Level.INFO);
         var first = node("first", settings)) {
       try {
         for (int i = 0; i < COUNT; i++) {
