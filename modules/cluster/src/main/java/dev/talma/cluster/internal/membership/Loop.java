@@ -58,7 +58,7 @@ final class Loop {
     return () -> {
       try {
         task.run();
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | Error e) { // the executor would hide it in a future
         LOG.error("A task of the membership has failed. Later tasks run nevertheless", e);
       }
     };

@@ -12,7 +12,8 @@ import java.util.function.Consumer;
 ///
 /// After an unanswered probe, the member gets one more ping before it is suspected, because this
 /// node itself may have paused. After that, it gets pings until it answers. In a large cluster, its
-/// next regular probe would come much later.
+/// next regular probe would come much later. In a cluster of two, no other member can probe it, so a
+/// further ping takes the place of that step.
 ///
 /// *Threading*: only the thread of [Loop] calls the methods.
 final class Silences {
@@ -53,7 +54,12 @@ final class Silences {
   void unanswered(NodeId member) {
     Long from = members.get(member);
     if (from != null && System.nanoTime() - from >= 0 && !waits.containsKey(member)) {
-      pingAgain(member);
+      if (members.size() == 1) {
+        ping.accept(member);
+        waits.put(member, loop.after(patience, () -> pingAgain(member)));
+      } else {
+        pingAgain(member);
+      }
     }
   }
 

@@ -81,6 +81,7 @@ final class Connector {
 
   private void run(Way way, CompletableFuture<Session> result) {
     try {
+      scope.tls().ifPresent(tls -> tls.refresh().join());
       TcpSession session = open(way);
       attempts.remove(way, result);
       result.complete(session);

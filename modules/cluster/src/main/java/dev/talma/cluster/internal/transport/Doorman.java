@@ -18,6 +18,12 @@ final class Doorman extends ChannelInboundHandlerAdapter {
   }
 
   @Override
+  public void handlerAdded(ChannelHandlerContext context) {
+    var config = context.channel().config().setAutoRead(false);
+    var _ = source.refresh().thenRunAsync(() -> config.setAutoRead(true), context.executor());
+  }
+
+  @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     if (!(message instanceof ByteBuf in) || !in.isReadable()) {
       context.fireChannelRead(message);

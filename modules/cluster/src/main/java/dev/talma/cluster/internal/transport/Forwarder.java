@@ -10,6 +10,8 @@ import java.util.concurrent.TimeUnit;
 /// Reads the bytes of one connection, and writes them to another connection. Both connections have
 /// the same event loop. While the other connection has no room, nothing is read. If one connection
 /// ends, the other connection is closed, too.
+///
+/// A TLS handler reads in spite of that, but only until one record is complete.
 final class Forwarder extends ChannelInboundHandlerAdapter {
   /// How long the last bytes may take after one connection has ended.
   private static final long LAST_MILLIS = 500;

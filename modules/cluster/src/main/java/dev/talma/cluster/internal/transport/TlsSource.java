@@ -8,6 +8,8 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslProvider;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 
 /// Creates the TLS handlers of new connections. If the certificate files have changed, this class
@@ -16,7 +18,11 @@ final class TlsSource {
   private final Tls tls;
   private final NetworkSettings settings;
   private final Complaints complaints = new Complaints();
-  private Contexts contexts;
+  private volatile Contexts contexts;
+
+  // The lock of this object guards these fields.
+  private boolean isReading;
+  private CompletableFuture<Boolean> refreshed = CompletableFuture.completedFuture(true);
 
   /// @param files the contents of the files from which the contexts were made
   private record Contexts(SslContext server, SslContext client, PemFiles files) {}
@@ -28,11 +34,11 @@ final class TlsSource {
   }
 
   SslHandler server() {
-    return handler(current().server().newHandler(ByteBufAllocator.DEFAULT));
+    return handler(contexts.server().newHandler(ByteBufAllocator.DEFAULT));
   }
 
   SslHandler client(Address to) {
-    SslContext context = current().client();
+    SslContext context = contexts.client();
     return handler(context.newHandler(ByteBufAllocator.DEFAULT, to.host(), to.port()));
   }
 
@@ -42,9 +48,28 @@ final class TlsSource {
     return handler;
   }
 
-  private synchronized Contexts current() {
+  /// Reads the files on a thread of its own, because a slow disk must not stop an event loop.
+  /// {@return completes when a new connection can begin, with the former certificates if the disk hangs}
+  synchronized CompletableFuture<Boolean> refresh() {
+    if (!isReading) {
+      var disk = new CompletableFuture<Boolean>();
+      var done = new CompletableFuture<Boolean>();
+      Thread _ =
+          Thread.ofPlatform().daemon().name("talma-certificates").start(() -> read(disk, done));
+      isReading = true;
+      refreshed =
+          disk.completeOnTimeout(
+                  false, settings.times().handshake().toMillis() / 4, TimeUnit.MILLISECONDS)
+              .thenCompose(hasAnswered -> hasAnswered ? done : disk);
+    }
+    return refreshed;
+  }
+
+  /// @param disk completes when the files are read; their checks have no time limit
+  private void read(CompletableFuture<Boolean> disk, CompletableFuture<Boolean> done) {
     try {
       PemFiles now = PemFiles.read(tls);
+      disk.complete(true);
       if (!now.equals(contexts.files())) {
         now.check(tls);
         contexts = contexts(tls, now);
@@ -58,8 +83,13 @@ final class TlsSource {
           "The certificate files have changed, but cannot be used, so this node still uses the"
               + " former certificates: "
               + e.getMessage());
+    } finally {
+      synchronized (this) {
+        isReading = false;
+      }
+      disk.complete(true);
+      done.complete(true);
     }
-    return contexts;
   }
 
   private static Contexts contexts(Tls tls, PemFiles files) {

@@ -4,20 +4,30 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import dev.talma.cluster.NodeId;
 import dev.talma.cluster.Timing;
 import dev.talma.cluster.internal.agreement.Suspicion;
 import dev.talma.cluster.internal.membership.MemberFrame.Step;
 import dev.talma.cluster.internal.membership.MemoryFabric.Sent;
 import dev.talma.cluster.internal.membership.TestNodes.TestNode;
 import dev.talma.cluster.internal.transport.Session;
+import dev.talma.testkit.Await;
 import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /// Tests probes and gossip on a network that loses chosen frames. A busy machine can cause further
 /// suspicions for a moment, so the tests wait for the right state.
@@ -127,5 +137,56 @@ class SwimTest {
         Unpooled.wrappedBuffer(MemberFormat.write(late)));
     nodes.awaitHandled(a);
     assertEquals(Map.of(), a.membership.values(gone.id()));
+  }
+
+  @Test
+  @Tag("C-53")
+  void onlyOtherMemberGetsAPingInPlaceOfTheIndirectProbe() {
+    NodeId other = form(1).getFirst().id();
+    var loop = new Loop("a");
+    var pings = new AtomicInteger();
+    var pingsAtSuspicion = new CompletableFuture<Integer>();
+    var suspicions = new Suspicions();
+    suspicions.listen(_ -> pingsAtSuspicion.complete(pings.get()));
+    var silences =
+        new Silences(
+            loop, Duration.ofMillis(1), Duration.ZERO, _ -> pings.incrementAndGet(), suspicions);
+    loop.execute(
+        () -> {
+          silences.add(other);
+          silences.unanswered(other);
+        });
+    int sent = pingsAtSuspicion.join();
+    loop.end();
+    assertEquals(3, sent, "two unanswered pings, and the one that goes with the suspicion");
+  }
+
+  @Test
+  void errorOfATaskIsLogged() {
+    var loop = new Loop("a");
+    var logger = (Logger) LoggerFactory.getLogger("dev.talma.cluster");
+    var lines = new ConcurrentLinkedQueue<String>();
+    var appender =
+        new AppenderBase<ILoggingEvent>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            lines.add(event.getMessage());
+          }
+        };
+    appender.start();
+    logger.setLevel(Level.ERROR);
+    logger.addAppender(appender);
+    try {
+      loop.execute(
+          () -> {
+            throw new StackOverflowError();
+          });
+      Await.until(
+          "the line", () -> lines.toString().contains("A task of the membership has failed"));
+    } finally {
+      loop.end();
+      logger.detachAppender(appender);
+      logger.setLevel(null);
+    }
   }
 }

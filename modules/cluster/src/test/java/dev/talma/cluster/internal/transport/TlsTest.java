@@ -10,6 +10,11 @@ import dev.talma.cluster.Tls;
 import dev.talma.cluster.internal.transport.Ears.Heard;
 import dev.talma.cluster.internal.transport.Session.Lane;
 import dev.talma.cluster.internal.transport.Session.Offer;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +25,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
@@ -30,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests connections with valid and invalid certificates.
@@ -316,5 +324,52 @@ final class TlsTest {
   @Tag("C-8")
   void lostTlsConnectionReportsEveryLostFrame() throws Exception {
     ConservationTest.run(with(a));
+  }
+
+  @Test
+  @Tag("long")
+  @DisabledOnOs(OS.WINDOWS)
+  void hangingFileStopsNoConnection() throws Exception {
+    Path own = Files.copy(a.authority(), folder.resolve("hanging.pem"));
+    var slow = nodes.start("slow", with(Tls.pem(a.certificate(), a.key(), own)));
+    Files.delete(own);
+    assertEquals(0, new ProcessBuilder("mkfifo", own.toString()).start().waitFor());
+    try {
+      assertEquals("slow", nodes.start("a", with(a)).connect(slow).peer().name());
+    } finally {
+      Files.write(own, new byte[0]); // returns only if the node waits for this file
+    }
+  }
+
+  @Test
+  void forwarderWithoutRoomReadsOnlyToTheEndOfARecord() {
+    var source = new TlsSource(a, with(a));
+    var reads = new AtomicInteger();
+    var counter =
+        new ChannelOutboundHandlerAdapter() {
+          @Override
+          public void read(ChannelHandlerContext context) {
+            reads.incrementAndGet();
+          }
+        };
+    var full = new EmbeddedChannel();
+    full.unsafe().outboundBuffer().setUserDefinedWritability(1, false);
+    var relay = new EmbeddedChannel(counter, source.server(), new Forwarder(full));
+    var sender = new EmbeddedChannel(source.client(new Address("localhost", 1)));
+    while (!sender.outboundMessages().isEmpty()) {
+      relay.writeInbound(sender.<ByteBuf>readOutbound());
+      while (!relay.outboundMessages().isEmpty()) {
+        sender.writeInbound(relay.<ByteBuf>readOutbound());
+      }
+    }
+    sender.writeOutbound(Unpooled.wrappedBuffer(new byte[1_000]));
+    ByteBuf record = sender.readOutbound();
+    reads.set(0);
+    relay.writeInbound(record.readRetainedSlice(500));
+    assertEquals(1, reads.get());
+    relay.writeInbound(record);
+    assertEquals(1, reads.get());
+    assertEquals(1, full.outboundMessages().size());
+    List.of(sender, relay, full).forEach(EmbeddedChannel::finishAndReleaseAll);
   }
 }
