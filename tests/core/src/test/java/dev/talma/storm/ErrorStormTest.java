@@ -26,15 +26,20 @@ class ErrorStormTest {
 
   @Test
   void actorsWorkAfterErrorsInSmallHeap() throws IOException, InterruptedException {
-    run("heap", true, "-Xmx64m");
+    run(Storm.class, "heap", true, "-Xmx64m");
   }
 
   @Test
   void actorsWorkAfterErrorsWithOneCarrierThread() throws IOException, InterruptedException {
-    run("carrier", false, "-Xmx256m", "-Djdk.virtualThreadScheduler.parallelism=1");
+    run(Storm.class, "carrier", false, "-Xmx256m", "-Djdk.virtualThreadScheduler.parallelism=1");
   }
 
-  private static void run(String name, boolean fillsHeap, String... options)
+  @Test
+  void loopSurvivesAWakeUpInAFullHeap() throws IOException, InterruptedException {
+    run(WakeUpInFullHeap.class, "wake-up", true, "-Xmx16m", "-XX:+UseG1GC");
+  }
+
+  private static void run(Class<?> program, String name, boolean fillsHeap, String... options)
       throws IOException, InterruptedException {
     Path directory = Files.createDirectories(Path.of("target", "storm"));
     Path log = directory.resolve(name + ".log");
@@ -44,7 +49,7 @@ class ErrorStormTest {
     Optional.ofNullable(System.getProperty("logback.configurationFile"))
         .ifPresent(file -> command.add("-Dlogback.configurationFile=" + file));
     command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(Storm.class.getName());
+    command.add(program.getName());
     command.addAll(List.of("" + SEED, "" + ROUNDS, "" + fillsHeap));
     Process storm =
         new ProcessBuilder(command)

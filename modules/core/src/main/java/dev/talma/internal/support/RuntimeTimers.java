@@ -3,6 +3,7 @@ package dev.talma.internal.support;
 import dev.talma.Cancellable;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,9 @@ public final class RuntimeTimers implements TimeSource {
   /// Called before the first system begins. After this call, the thread does not end, even while no
   /// task is scheduled.
   public void open() {
+    // The JDK repeats the wake-up of a virtual thread in a full heap, but first checks the error
+    // against this class. If there is no memory to load it then, that thread never runs again.
+    Class<?> _ = RejectedExecutionException.class;
     timers.allowCoreThreadTimeOut(false);
     revive();
   }
