@@ -82,6 +82,23 @@
 
   <build>
     <finalName>talma-cli</finalName>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource> <!-- for the command "new" -->
+        <directory>../../examples/template</directory>
+        <targetPath>dev/talma/cli/template</targetPath>
+        <includes>
+          <include>pom.xml</include>
+          <include>README.md</include>
+          <include>gitignore</include>
+          <include>src/**</include>
+          <include>variants/**</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

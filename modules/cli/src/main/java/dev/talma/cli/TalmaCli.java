@@ -34,7 +34,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       LimitsCommand.class,
       ProjectionsCommand.class,
       MessagesCommand.class,
-      SqlCommand.class
+      SqlCommand.class,
+      NewCommand.class
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -1,0 +1,142 @@
+package dev.talma.cli;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import javax.lang.model.SourceVersion;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "new",
+    description = "Makes a project: a durable actor, a workflow, their tests, and a program.")
+final class NewCommand implements Runnable {
+  /// Such a name gets into file names, XML and Java.
+  private static final String NAME = "[A-Za-z0-9][A-Za-z0-9._-]*";
+
+  private static final Set<String> KOTLIN_KEYWORDS =
+      Set.of("as", "fun", "in", "is", "object", "typealias", "typeof", "val", "var", "when");
+  private static final String ADVICE =
+      " Choose the package with an option, as in: --package com.example.shop";
+
+  @Parameters(paramLabel = "FOLDER", description = "A new folder. It gives the project its name.")
+  private String folder = "";
+
+  @Option(names = "--kotlin", description = "Kotlin in place of Java.")
+  private boolean kotlin;
+
+  @Option(
+      names = "--spring",
+      description = "A web service with Spring Boot in place of a plain program.")
+  private boolean spring;
+
+  @Option(names = "--gradle", description = "Gradle in place of Maven.")
+  private boolean gradle;
+
+  @Option(
+      names = "--package",
+      paramLabel = "NAME",
+      description = "The package; by default the group, or com.example.")
+  private String packageName = "";
+
+  @Option(
+      names = "--group",
+      paramLabel = "ID",
+      description = "Maven's group id; by default the package.")
+  private String group = "";
+
+  @CommandLine.Spec private CommandLine.Model.@Nullable CommandSpec spec;
+
+  @Override
+  public void run() {
+    Path target = Path.of(folder).toAbsolutePath();
+    String chosen = !packageName.isEmpty() ? packageName : group.isEmpty() ? "com.example" : group;
+    var project =
+        new ProjectTemplate(
+            String.valueOf(target.getFileName()),
+            group.isEmpty() ? chosen : group,
+            chosen,
+            kotlin,
+            spring,
+            gradle);
+    require(
+        project.name().matches(NAME),
+        "'"
+            + project.name()
+            + "' cannot be the name of a project: use letters, digits and . _ -, and begin with a letter or digit");
+    require(
+        project.group().matches(NAME),
+        "'" + project.group() + "' cannot be a group id: it should look like com.example");
+    require(
+        chosen.matches("[\\w.]+") && SourceVersion.isName(chosen),
+        "'" + chosen + "' cannot be a Java package." + ADVICE);
+    require(
+        !kotlin || Stream.of(chosen.split("\\.")).noneMatch(KOTLIN_KEYWORDS::contains),
+        "'" + chosen + "' has a keyword of Kotlin." + ADVICE);
+    require(!Files.exists(target, LinkOption.NOFOLLOW_LINKS), folder + " exists already");
+    Path parent = Objects.requireNonNull(target.getParent());
+    require(
+        Files.isDirectory(parent) && Files.isWritable(parent),
+        "cannot write into the folder " + parent);
+    try {
+      write(project.files(), target);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot make " + folder, e);
+    }
+    report(project, Objects.requireNonNull(spec).commandLine().getOut());
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw CommandFailure.wrongUse(otherwise);
+    }
+  }
+
+  /// The folder gets its name only when it is complete.
+  private static void write(Map<String, String> files, Path target) throws IOException {
+    Path draft = Files.createDirectory(target.resolveSibling(".new-" + UUID.randomUUID()));
+    try {
+      for (var each : files.entrySet()) {
+        Path file = draft.resolve(each.getKey());
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        Files.writeString(file, each.getValue());
+      }
+      Files.move(draft, target);
+    } catch (IOException e) {
+      try (Stream<Path> written = Files.walk(draft)) {
+        written.toList().reversed().forEach(it -> it.toFile().delete());
+      }
+      throw e;
+    }
+  }
+
+  private void report(ProjectTemplate project, PrintWriter out) {
+    boolean isWindows = File.separatorChar != '/';
+    String quote = !folder.contains(" ") ? "" : isWindows ? "\"" : "'";
+    String jdk = (isWindows ? "set" : "export") + " JAVA_HOME=" + System.getProperty("java.home");
+    out.printf("%n%1$s is ready:%n%n  cd %1$s%n", quote + folder + quote);
+    if (!project.isDefault()) {
+      out.println("  " + jdk);
+    }
+    out.printf(
+        "  %-27s # runs the test%n  %-27s # runs the program%n", project.test(), project.run());
+    if (project.isDefault()) {
+      out.printf("%nMaven finds a JDK 25 by itself. If another tool needs it: %s%n", jdk);
+    } else if (gradle) {
+      out.printf("%nThe build needs Gradle 9.1 or newer.%n");
+    }
+    out.flush();
+  }
+}
