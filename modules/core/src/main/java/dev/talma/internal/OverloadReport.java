@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.OverloadGauges;
 import dev.talma.internal.support.Ticker;
-import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -15,8 +15,6 @@ import java.util.function.Supplier;
 ///
 /// *Threading*: any thread.
 final class OverloadReport {
-  private static final Gauge BEHIND =
-      new Gauge("talma.behind.seconds", "type", "How long the work of a type has been behind");
 
   /// A shorter burst is no problem.
   private static final long PATIENCE_NANOS = 4_000_000_000L;
@@ -68,7 +66,10 @@ final class OverloadReport {
     periods.forEach(
         (type, period) -> {
           boolean isOver = now - period.last > QUIET_NANOS && periods.remove(type, period);
-          system.problems().publish(BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
+          system
+              .problems()
+              .publish(
+                  OverloadGauges.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
           if (isOver) {
             system.problems().clear(Problem.Kind.OVERLOAD, type);
           }

@@ -29,7 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// One item ends each process that runs it. Here, a process dies by losing its store for good.
-@Tag("OV-4")
 class CrashLoopTest {
   private final BusyClock clock = new BusyClock();
   private final MemoryStore store = new MemoryStore();
@@ -110,6 +109,7 @@ class CrashLoopTest {
   @ParameterizedTest
   @EnumSource
   @Tag("long")
+  @Tag("OV-4")
   void itemThatEndsEachProcessIsSetAsideAndItsNeighboursGoOn(Source source) {
     Jobs jobs = jobs(source);
     for (int deaths = 0; setAside().isEmpty(); deaths++) {
@@ -143,6 +143,7 @@ class CrashLoopTest {
   @ParameterizedTest
   @EnumSource(names = {"REMINDER", "STEP"})
   @Tag("long")
+  @Tag("OV-4")
   void deploysSetNothingAside(Source source) {
     var begun = new Semaphore(0);
     var jobs =

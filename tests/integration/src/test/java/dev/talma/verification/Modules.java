@@ -61,7 +61,16 @@ final class Modules {
 
   /// The packages of core, below `dev.talma`.
   private static final Set<String> CORE_PACKAGES =
-      Set.of("durable", "internal", "jdbc", "observation", "remote", "routing", "spi", "streams");
+      Set.of(
+          "admission",
+          "durable",
+          "internal",
+          "jdbc",
+          "observation",
+          "remote",
+          "routing",
+          "spi",
+          "streams");
 
   /// The folder of the whole project.
   static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();

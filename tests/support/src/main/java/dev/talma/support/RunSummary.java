@@ -35,6 +35,7 @@ public final class RunSummary {
   private final Map<String, Double> secondsByClass = new HashMap<>();
   private final Map<String, List<String>> skippedByReason = new TreeMap<>();
   private final List<String> failed = new ArrayList<>();
+  private final List<String> causes = new ArrayList<>();
   private int passed;
 
   private RunSummary() {}
@@ -88,6 +89,9 @@ public final class RunSummary {
       String name = type.substring(type.lastIndexOf('.') + 1) + " " + test.getAttribute("name");
       if (has(test, "failure") || has(test, "error")) {
         failed.add(name);
+        Element cause =
+            (Element) test.getElementsByTagName(has(test, "error") ? "error" : "failure").item(0);
+        causes.add(name + ": " + cause.getAttribute("message"));
       } else if (test.getElementsByTagName("skipped").item(0) instanceof Element skip) {
         skippedByReason.computeIfAbsent(reason(skip), _ -> new ArrayList<>()).add(name);
       } else {
@@ -130,6 +134,7 @@ public final class RunSummary {
       each.getValue().stream().distinct().sorted().forEach(name -> out.println("  " + name));
     }
     if (!failed.isEmpty()) {
+      causes.stream().limit(5).forEach(cause -> out.printf("%n%.3000s%n", cause));
       out.println("\nFAILED:");
       failed.forEach(name -> out.println("  " + name));
     }

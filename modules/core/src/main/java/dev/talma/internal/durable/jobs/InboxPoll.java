@@ -7,7 +7,7 @@ import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.admission.StartWindow;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.observation.Gauge;
+import dev.talma.internal.support.OverloadGauges;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,11 +50,6 @@ final class InboxPoll {
 
   private static final int MOST_HINTS = 8;
   private static final Duration LATE = Duration.ofSeconds(2);
-  private static final Gauge AGE =
-      new Gauge(
-          "talma.inbox.age.seconds",
-          "type",
-          "How long calls from transactions and SQL have waited");
 
   private final StoreWriter writer;
   private final SystemHost host;
@@ -218,7 +213,7 @@ final class InboxPoll {
           Duration.between(
               first.getOrDefault(type, round == null || round.since == null ? now : round.since),
               now);
-      host.problems().publish(AGE, type, Math.max(0, age.toMillis()) / 1e3);
+      host.problems().publish(OverloadGauges.INBOX_AGE, type, Math.max(0, age.toMillis()) / 1e3);
       if (age.compareTo(LATE) > 0) {
         host.behind(type, () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
       }
