@@ -177,6 +177,11 @@ final class ActorContext<M> implements BehaviourContext<M> {
   }
 
   @Override
+  public boolean isDurable() {
+    return DurableGate.of(cell) != null;
+  }
+
+  @Override
   public Optional<ExitReason> endingReason(ActorRef<?> ref) {
     cell.requireSelf("Context.endingReason");
     ActorCell<?> other = AbstractActorRef.here(ref);

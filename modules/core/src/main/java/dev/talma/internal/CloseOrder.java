@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: one thread at a time.
 final class CloseOrder {
   final Conveyors conveyors;
+  final LastRestarts restarts;
   private final ActorCell<?> top;
   private final ClosePace pace;
   private final long begin = System.nanoTime();
@@ -29,6 +30,7 @@ final class CloseOrder {
   /// @param timeout the nanoseconds until the system is killed
   CloseOrder(ActorCell<?> top, long timeout) {
     this.top = top;
+    this.restarts = new LastRestarts(top.system);
     this.pace = new ClosePace(timeout);
     this.conveyors =
         new Conveyors(

@@ -221,13 +221,9 @@ public final class LocalSystem implements ActorSystem {
     return planned == null ? new CloseOrder(top, Nanos.MAX) : planned;
   }
 
-  /// {@return how long actors still restart during [#close()]} An actor that keeps crashing must leave
-  /// the timeouts to the others.
-  long nanosForRestarts() {
-    CloseOrder order = closeOrder;
-    long all =
-        Math.min(Nanos.of(settings.stopTimeout()) / 5, Nanos.of(settings.shutdownTimeout()) / 10);
-    return order == null ? 0 : Math.max(0, all - order.elapsed());
+  /// {@return null unless [#close()] was called}
+  @Nullable CloseOrder plannedClose() {
+    return closeOrder;
   }
 
   private ActorCell<?> scopeCell(@Nullable ActorCell<?> owner) {

@@ -2,13 +2,9 @@ package dev.talma.internal;
 
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
-import dev.talma.Supervision;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
-import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.support.Threads;
-import dev.talma.internal.work.Steps;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -144,30 +140,14 @@ final class StopChildren {
       child.killHere();
     } else {
       setTimer(child);
-      if (finishesItsMessages(child)) {
-        child.deliver(new SystemSignal.StopCall(REASON)); // an order would forbid the restart
-        Cancellable limit =
-            system
-                .time()
-                .schedule(
-                    Duration.ofNanos(system.nanosForRestarts()), () -> child.stopAtOnce(REASON));
-        boolean _ = child.relations().onEnd(_ -> limit.cancel());
+      CloseOrder close = system.plannedClose();
+      if (close != null && close.restarts.areFor(child)) {
+        close.restarts.stop((ActorRuntime<?>) child, REASON);
       } else {
         child.stopAtOnce(REASON);
       }
     }
     return true;
-  }
-
-  /// Whether a child still restarts after a crash, so that one bad message does not lose the others.
-  /// On a virtual clock, its back-off would not end. A durable actor has its work in the store.
-  private boolean finishesItsMessages(ActorCell<?> child) {
-    return !(child.supervision() instanceof Supervision.Plain)
-        && child.waiting() > 0
-        && system.nanosForRestarts() > 0
-        && system.time() == RuntimeTimers.SHARED
-        && child.steps() == Steps.NONE
-        && (child.life == Life.RUNNING || ((ActorRuntime<?>) child).hasServed());
   }
 
   private void finishIfEmpty() {

@@ -163,4 +163,9 @@ public interface BehaviourContext<M> extends Context<M> {
   default int childCount() {
     return children().size();
   }
+
+  /// {@return whether this actor has a [durable][dev.talma.ActorType#durable()] type}
+  default boolean isDurable() {
+    return false;
+  }
 }

@@ -64,6 +64,9 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
         }
         if (stateEnter) {
           pending().addFirst(new Event.Enter<>(present));
+          if (BehaviourContext.of(ctx()).isDurable()) {
+            ServerLog.entersAtEachLoad(self(), behaviour());
+          }
         }
         yield ok(new StateAndData<>(state, data));
       }
@@ -202,6 +205,17 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
     }
     pending().addFirst(inserted);
     timings.forEach(timeouts()::apply);
+    boolean comesAgainAtLoad = event == null || event instanceof Event.Enter<M>;
+    if (!timings.isEmpty()
+        && !comesAgainAtLoad
+        && BehaviourContext.of(ctx()).isDurable()
+        && timings.stream()
+            .anyMatch(
+                it ->
+                    it instanceof TransitionAction.SetTimeout(var _, var time, var _)
+                        && time.isPositive())) {
+      ServerLog.timeoutNotStored(self(), behaviour());
+    }
   }
 
   private void postpone(@Nullable Event<M> event) {

@@ -2,6 +2,8 @@ package dev.talma.otp;
 
 import dev.talma.ActorRef;
 import dev.talma.Signal;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -9,7 +11,36 @@ import org.slf4j.LoggerFactory;
 final class ServerLog {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.otp");
 
+  /// The warnings that a class of machines has got.
+  private static final ClassValue<Set<String>> WARNED =
+      new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> type) {
+          return ConcurrentHashMap.newKeySet();
+        }
+      };
+
   private ServerLog() {}
+
+  static void entersAtEachLoad(ActorRef<?> server, Class<?> machine) {
+    once(
+        server,
+        machine,
+        "{} ({}) is durable, and gets an enter event at each load. Put an effect that must happen once, such as a payment, into the transition");
+  }
+
+  static void timeoutNotStored(ActorRef<?> server, Class<?> machine) {
+    once(
+        server,
+        machine,
+        "{} ({}) is durable, but its timeout is not stored, and a restart or a move ends it. Use ctx().remind for a timeout that has to last");
+  }
+
+  private static void once(ActorRef<?> server, Class<?> machine, String format) {
+    if (WARNED.get(machine).add(format)) {
+      LOG.warn(format, server, machine.getName());
+    }
+  }
 
   static void unexpectedInfo(ActorRef<?> server, Object message) {
     LOG.warn("{} has no handleInfo and drops {}", server, message.getClass().getName());

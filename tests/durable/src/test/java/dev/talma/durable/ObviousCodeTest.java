@@ -245,4 +245,39 @@ class ObviousCodeTest {
         IllegalArgumentException.class,
         () -> order.withGenericState(StateAndData.class, Phase.class));
   }
+
+  private static final class Reservation extends GenStateMachine<Voucher, Phase, Integer> {
+    @Override
+    protected boolean stateEnter() {
+      return true;
+    }
+
+    @Override
+    protected MachineInit<Phase, Integer> init() {
+      return ok(Phase.OPEN, 0);
+    }
+
+    @Override
+    protected Transition<Phase, Integer> handleEvent(
+        Event<Voucher> event, Phase phase, Integer cents) {
+      return event instanceof Event.Call<Voucher>(Voucher message)
+          ? keepStateAndData(reply(message, "ok"), stateTimeout(Duration.ofDays(1)))
+          : keepStateAndData();
+    }
+  }
+
+  @Test
+  @Tag("DU-31")
+  void durableMachineIsWarnedOnceOfWhatItDoesNotStore() {
+    var reservation =
+        type(GenStateMachine.actor(Reservation::new))
+            .withGenericState(StateAndData.class, Phase.class, Integer.class);
+    try (var log = new LoggedErrors(Level.WARN)) {
+      ask(reservation, Voucher.WORK);
+      ask(reservation, Voucher.WORK);
+      for (String text : List.of("an enter event at each load", "its timeout is not stored")) {
+        assertEquals(1, log.messages().stream().filter(line -> line.contains(text)).count(), text);
+      }
+    }
+  }
 }

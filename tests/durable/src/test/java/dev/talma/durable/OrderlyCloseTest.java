@@ -15,6 +15,7 @@ import dev.talma.SystemClosedException;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
+import dev.talma.otp.TaskSupervisor;
 import dev.talma.routing.Router;
 import dev.talma.routing.Routing;
 import dev.talma.store.MemoryStore;
@@ -210,10 +211,7 @@ class OrderlyCloseTest {
             name ->
                 (mailbox, _) -> {
                   mailbox.forEach(_ -> {});
-                  handled.add(
-                      new CompletableFuture<String>()
-                          .completeOnTimeout(name, 50, TimeUnit.MILLISECONDS)
-                          .get());
+                  handled.add(slowly(name));
                 });
     try (var system = ActorSystem.create("site")) {
       ActorRef<String> _ =
@@ -238,5 +236,39 @@ class OrderlyCloseTest {
       }
       Await.until("the summary", () -> log.messages().toString().contains("{deaf=30}"));
     }
+  }
+
+  private static String slowly(String text) {
+    return new CompletableFuture<String>()
+        .completeOnTimeout(text, 50, TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("E-6")
+  void lateBadMessageLosesNoOther() {
+    try (var system = ActorSystem.create("site")) {
+      var worker =
+          system.spawn(
+              Actor.<String>handler(
+                      () -> (text, _) -> handled.add("" + Integer.parseInt(slowly(text))))
+                  .supervised(Restart.always()));
+      worker.send("0");
+      Await.until("the worker runs", () -> !handled.isEmpty());
+      IntStream.range(1, 30).forEach(i -> worker.send(i == 25 ? "bad" : "" + i));
+    }
+    assertEquals(29, handled.size());
+  }
+
+  @Test
+  @Tag("TS-1")
+  void acceptedJobsEndBeforeTheActorsThatTheyUse() {
+    try (var system = ActorSystem.create("site")) {
+      var mails = TaskSupervisor.start(system, "mails");
+      var sent = system.spawn(sink());
+      IntStream.range(0, 20).forEach(i -> mails.start(() -> sent.send(slowly("mail " + i))));
+    }
+    assertEquals(20, handled.size());
   }
 }

@@ -1,0 +1,81 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.ExitReason;
+import dev.talma.Supervision;
+import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.RuntimeTimers;
+import dev.talma.internal.work.Steps;
+import java.time.Duration;
+
+/// Lets supervised actors restart during a close, so that one bad message does not lose the others.
+/// Actors that keep crashing must leave the timeouts to the others. So they share a budget of time,
+/// which runs from each crash until the actor has handled a message again.
+///
+/// *Threading*: any thread.
+final class LastRestarts {
+  private static final Duration TICK = Duration.ofMillis(25);
+
+  private final LocalSystem system;
+
+  @GuardedBy("this")
+  private long nanosLeft;
+
+  @GuardedBy("this")
+  private long chargedAt = System.nanoTime();
+
+  LastRestarts(LocalSystem system) {
+    this.system = system;
+    this.nanosLeft =
+        Math.min(
+            Nanos.of(system.settings().stopTimeout()) / 5,
+            Nanos.of(system.settings().shutdownTimeout()) / 10);
+  }
+
+  /// On a virtual clock, a back-off would not end. A durable actor has its work in the store.
+  boolean areFor(ActorCell<?> child) {
+    return !(child.supervision() instanceof Supervision.Plain)
+        && child.waiting() > 0
+        && hasBudget()
+        && system.time() == RuntimeTimers.SHARED
+        && child.steps() == Steps.NONE
+        && (child.life == Life.RUNNING || ((ActorRuntime<?>) child).hasServed());
+  }
+
+  void stop(ActorRuntime<?> child, ExitReason reason) {
+    int restarts = child.restarts();
+    child.deliver(new SystemSignal.StopCall(reason)); // an order would forbid the restart
+    watch(child, reason, restarts, child.progress(), false);
+  }
+
+  private void watch(
+      ActorRuntime<?> child, ExitReason reason, int restarts, int progress, boolean wasFailing) {
+    int restartsNow = child.restarts();
+    int progressNow = child.progress();
+    boolean isFailing =
+        child.isRestarting() || restartsNow != restarts || (wasFailing && progressNow == progress);
+    if (isFailing) {
+      charge();
+    }
+    if (!hasBudget()) {
+      child.stopAtOnce(reason);
+    } else if (child.isAlive()) {
+      Cancellable _ =
+          system
+              .time()
+              .schedule(TICK, () -> watch(child, reason, restartsNow, progressNow, isFailing));
+    }
+  }
+
+  private synchronized boolean hasBudget() {
+    return nanosLeft > 0;
+  }
+
+  /// Actors that fail at the same time cost that time once.
+  private synchronized void charge() {
+    long now = System.nanoTime();
+    nanosLeft -= Math.min(now - chargedAt, TICK.toNanos());
+    chargedAt = now;
+  }
+}
