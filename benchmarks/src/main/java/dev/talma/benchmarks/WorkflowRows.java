@@ -39,7 +39,7 @@ final class WorkflowRows {
 
   private static Line line(Job job, String metric, String title, String unit) {
     Line line = Line.of("workflows-" + metric, title, unit);
-    for (Side side : List.of(DBOS, DBOS_50, EVENTS)) {
+    for (Side side : List.of(DBOS, DBOS_50, EVENTS, Side.GROUPS)) {
       line = line.with(side, job, side.key() + "-" + metric);
     }
     return line;
@@ -72,7 +72,8 @@ final class WorkflowRows {
 
   private static Row distance() {
     String name = "workflows-distant";
-    var job = new Job.Probe(DistanceProbe.class.getName(), List.of(), List.of());
+    var job =
+        new Job.Probe(DistanceProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(6));
     return new Row(
         name,
         "one workflow after the other, with 3 ms to PostgreSQL and back",
@@ -80,10 +81,12 @@ final class WorkflowRows {
         Row.Processes.ONE,
         List.of(
             DurableRows.line(name, job, "trip", "a distant database: one round trip", "ms"),
-            DurableRows.line(name, job, "median", "a workflow of three steps, median", "ms"),
+            DurableRows.line(name, job, "median", "a workflow of three steps, median", "ms")
+                .with(DBOS, job, "dbos-median"),
             DurableRows.line(name, job, "trips", "  in round trips", "x")
                 .target(EVENTS, new Target.AtMost(5)),
-            DurableRows.line(name, job, "slow", "  99th percentile", "ms"),
+            DurableRows.line(name, job, "slow", "  99th percentile", "ms")
+                .with(DBOS, job, "dbos-slow"),
             DurableRows.line(name, job, "tail", "  in medians", "x")
                 .target(EVENTS, new Target.AtMost(2))));
   }

@@ -6,13 +6,12 @@ import dev.talma.postgres.TcpProxy;
 import dev.talma.store.Stores;
 import java.time.Duration;
 import java.util.Arrays;
-import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Measures one workflow of three steps after the other, with 3 ms to PostgreSQL and back.
 ///
 /// In each round, prints the samples `trip`, `median` and `slow` (milliseconds), `trips` (the
-/// median in round trips) and `tail` (the 99th percentile in medians).
+/// median in round trips) and `tail` (the 99th percentile in medians). DBOS has `dbos-median` and `dbos-slow`.
 public final class DistanceProbe {
   private static final Duration ROUND = Duration.ofSeconds(4);
 
@@ -32,13 +31,16 @@ public final class DistanceProbe {
     }
   }
 
-  private static void measure(DataSource source, int rounds) throws Exception {
+  private static void measure(PGSimpleDataSource source, int rounds) throws Exception {
     try (var talma = new TalmaWorkflows(Stores.postgres(source));
+        var dbos = new DbosWorkflows(source.getUrl(), 10);
         var connection = source.getConnection();
         var ping = connection.prepareStatement("select 1")) {
       var workflows = new NewWorkflows(talma);
       var _ = Callers.run(workflows, NewWorkflows.CALLERS, ROUND.multipliedBy(2));
       talma.rest();
+      var ofDbos = new NewWorkflows(dbos);
+      var _ = Callers.run(ofDbos, NewWorkflows.CALLERS, ROUND.multipliedBy(2));
       for (int round = -1; round < rounds; round++) {
         long[] trips = new long[51];
         for (int i = 0; i < trips.length; i++) {
@@ -54,6 +56,9 @@ public final class DistanceProbe {
         print(round, "slow", one.slow());
         print(round, "trips", one.median() / trip);
         print(round, "tail", one.slow() / one.median());
+        Callers.Result peer = Callers.run(ofDbos, 1, ROUND);
+        print(round, "dbos-median", peer.median());
+        print(round, "dbos-slow", peer.slow());
       }
     }
   }

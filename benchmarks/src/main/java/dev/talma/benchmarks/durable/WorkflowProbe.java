@@ -8,7 +8,7 @@ import java.util.List;
 
 /// Measures workflows of three steps. The engines take turns in this process, on one database.
 ///
-/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-50` and `events`. The
+/// In each round, prints `sample SIDE-METRIC N` for the sides `dbos`, `dbos-50`, `events` and `groups`. The
 /// metrics are `many` and `one` (per second), `many-median` (milliseconds) and `many-log` (bytes).
 /// [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class WorkflowProbe {
@@ -26,9 +26,14 @@ public final class WorkflowProbe {
     try (var database = new PostgresDatabase();
         var dbos = new DbosWorkflows(database.url(), 10); // its default
         var larger = new DbosWorkflows(database.url(), 50);
-        var talma = new TalmaWorkflows(database.store())) {
+        var talma = new TalmaWorkflows(database.store());
+        var floor = new JdbcWorkflows(database.url())) {
       var sides =
-          List.of(new Side("dbos", dbos), new Side("dbos-50", larger), new Side("events", talma));
+          List.of(
+              new Side("dbos", dbos),
+              new Side("dbos-50", larger),
+              new Side("events", talma),
+              new Side("groups", floor));
       for (int i = -WARMUPS; i < Integer.parseInt(args[0]); i++) {
         for (Side side : sides) {
           side.measure(database, i);

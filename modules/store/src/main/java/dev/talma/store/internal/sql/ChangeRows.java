@@ -41,34 +41,6 @@ final class ChangeRows {
 
   private static final String CHANGE = PostgresSession.BY_KEY + UPDATE.formatted("");
 
-  /// As [#CHANGE], with new rows, journals and new timers, in one round trip.
-  /// `is true` lets the server hash the names, instead of comparing each pair.
-  private static final String CHANGE_WITH_JOURNALS =
-      PostgresSession.BY_KEY
-          + """
-      with updated as (%s),
-          added as (insert into talma_state
-              (type, name, epoch, revision, wake, expires, changed, body, label, has_work)
-            select r.type, r.name, r.epoch, 1, r.wake, r.expires, r.changed, r.body, r.label, r.has_work
-            from $rows as r $order on conflict do nothing returning type, name),
-          changed as (select * from updated union all select * from added),
-      entries as (insert into talma_entry (type, name, number, tag, body, times, next) select * from $rows as e
-        where ((e.type, e.name) in (select type, name from changed)) is true),
-      timers as (insert into talma_timer (type, name, key, due, period, message)
-        select * from $rows as t where ((t.type, t.name) in (select type, name from changed)) is true
-        on conflict (type, name, key) do update set
-          due = excluded.due, period = excluded.period, message = excluded.message),
-          ended as (%s)
-          select type, name from changed\
-      """
-              .formatted(
-                  UPDATE.formatted(
-                      """
-                  label = case when r.has_work is null then talma_state.label else r.label end,
-                  has_work = coalesce(r.has_work, talma_state.has_work),\
-                  """),
-                  EndedRows.MARK_CHANGED);
-
   /// The rows that a load would have added, for the other statements.
   private static final String ADD_EMPTY =
       """
@@ -199,10 +171,10 @@ final class ChangeRows {
       session.write(ADD_EMPTY, states(first, false));
     }
     if (hasAll) {
-      session.read(
-          CHANGE_WITH_JOURNALS,
+      JournalStatement.run(
+          session,
+          rows,
           List.of(
-              rows,
               states(first, true),
               JournalRows.entries(entries),
               timers(entries),

@@ -168,6 +168,10 @@ final class Children {
     return all.stream().filter(it -> it.place > place).toList();
   }
 
+  boolean isEmpty() {
+    return all.isEmpty();
+  }
+
   /// {@return an ended child whose pivot protects the undo at a place}
   Optional<Child> protecting(int place) {
     return all.stream().filter(it -> place <= it.reach() && it.remains().hasPivot()).findFirst();

@@ -47,7 +47,12 @@ record StepTurn(
   /// Steps such as `reserve item 4711` and `reserve item 4712` have the same code.
   private static String kindOf(Call call) {
     String text = call.toString();
-    return text.chars().anyMatch(Character::isDigit) ? ID.matcher(text).replaceAll("…") : text;
+    for (int i = 0; i < text.length(); i++) {
+      if (Character.isDigit(text.charAt(i))) {
+        return ID.matcher(text).replaceAll("…");
+      }
+    }
+    return text;
   }
 
   @Override

@@ -124,6 +124,9 @@ final class Undos {
 
   /// {@return what a function that has returned leaves to its parent}
   Remains remains() {
+    if (undos.isEmpty() && earlier.isEmpty() && calls.children.isEmpty()) {
+      return Remains.NONE;
+    }
     int pivot = lastPivot();
     List<Children.Child> children = calls.children.after(pivot);
     boolean hasUndos =
