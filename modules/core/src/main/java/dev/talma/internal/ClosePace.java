@@ -26,6 +26,8 @@ final class ClosePace {
   /// When the named actors should have ended; 0 while they fit.
   private long goal;
 
+  private long goalSetAt;
+
   private final Map<String, OfType> types = new HashMap<>();
 
   ClosePace(long timeout) {
@@ -63,10 +65,15 @@ final class ClosePace {
             .mapToDouble(it -> it.left * (it.stopped == 0 ? unknown : it.usual()))
             .sum();
     if (goal == 0 && elapsed + needed > 0.9 * timeout) {
+      goalSetAt = elapsed;
       goal = elapsed + (timeout - elapsed) / 2; // the rest is for the actors that stop later
     }
-    return goal == 0
-        ? 1
-        : Math.max(1, (int) Math.ceil(needed / Math.max(1.0, (double) (goal - elapsed))));
+    double wanted = Math.ceil(needed / Math.max(1.0, (double) (goal - elapsed)));
+    // The older actors may all be quick. So batches of short stops grow step by step.
+    double most =
+        own.usual() * 40 > timeout
+            ? wanted
+            : Math.pow(2, 1 + 40.0 * (elapsed - goalSetAt) / timeout);
+    return goal == 0 ? 1 : Math.max(1, (int) Math.min(wanted, most));
   }
 }

@@ -1,7 +1,6 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
-import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.observation.ActorSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,8 +9,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /// The actors of Talma that only pass messages on: those of topics, streams and groups. A closing
-/// system lets them pass on what they have, before it stops a receiver. First, it lets the jobs of
-/// task supervisors end, because they may use any actor.
+/// system lets them pass on what they have, before it stops a receiver.
 ///
 /// *Threading*: one thread at a time.
 public final class Conveyors {
@@ -25,13 +23,10 @@ public final class Conveyors {
           "dev.talma.streams.Delivery");
 
   private static final String ROUTER = "dev.talma.routing.Router";
-  private static final String JOBS = "dev.talma.otp.TaskSupervisor";
-  private static final long JOB_NANOS = 2_000_000_000L;
   private static final long PAUSE_NANOS = 50_000;
 
   private final LocalSystem system;
   private final List<ActorCell<?>> all = new ArrayList<>();
-  private final List<ActorCell<?>> jobs = new ArrayList<>();
 
   /// What is left for all flushes together. An actor under a constant load is never idle.
   private long nanosLeft;
@@ -46,10 +41,6 @@ public final class Conveyors {
         all.add(cell);
       } else if (!cell.hasChildren() && cell.blueprint.code().equals(ROUTER)) {
         groups.add(cell);
-      } else if (cell.blueprint.code().equals(JOBS)
-          && cell.stopTimeout().isZero()
-          && system.time() == RuntimeTimers.SHARED) {
-        jobs.add(cell);
       }
       left.addAll(cell.childList());
     }
@@ -76,12 +67,11 @@ public final class Conveyors {
   }
 
   boolean needFlush() {
-    return !jobs.isEmpty() || (system.hasPublished && nanosLeft > 0 && !all.isEmpty());
+    return system.hasPublished && nanosLeft > 0 && !all.isEmpty();
   }
 
   /// Waits until each of these actors has been idle once, from the first stage to the last.
   void flush() {
-    awaitJobs();
     system.hasPublished = false;
     long end = System.nanoTime() + nanosLeft;
     for (ActorCell<?> cell : all) {
@@ -92,23 +82,5 @@ public final class Conveyors {
       }
     }
     nanosLeft = end - System.nanoTime();
-  }
-
-  /// An endless job must leave some time for the messages.
-  private void awaitJobs() {
-    long begin = System.nanoTime();
-    for (ActorCell<?> job : jobs) {
-      while (job.isAlive()
-          && System.nanoTime() - begin < Math.min(nanosLeft / 5 * 4, JOB_NANOS)
-          && !Thread.currentThread().isInterrupted()) {
-        LockSupport.parkNanos(20 * PAUSE_NANOS);
-      }
-    }
-    List<ActorCell<?>> late = jobs.stream().filter(ActorCell::isAlive).toList();
-    if (!late.isEmpty()) {
-      Log.killingAll(late, "the time that a close gives to jobs");
-    }
-    jobs.clear();
-    nanosLeft -= System.nanoTime() - begin;
   }
 }

@@ -8,6 +8,7 @@ import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.work.Steps;
 import java.time.Duration;
+import java.util.List;
 
 /// Lets supervised actors restart during a close, so that one bad message does not lose the others.
 /// Actors that keep crashing must leave the timeouts to the others. So they share a budget of time,
@@ -19,15 +20,17 @@ final class LastRestarts {
 
   private final LocalSystem system;
 
+  private final long budget;
+
   @GuardedBy("this")
-  private long nanosLeft;
+  private long spent;
 
   @GuardedBy("this")
   private long chargedAt = System.nanoTime();
 
   LastRestarts(LocalSystem system) {
     this.system = system;
-    this.nanosLeft =
+    this.budget =
         Math.min(
             Nanos.of(system.settings().stopTimeout()) / 5,
             Nanos.of(system.settings().shutdownTimeout()) / 10);
@@ -60,6 +63,12 @@ final class LastRestarts {
     }
     if (!hasBudget()) {
       child.stopAtOnce(reason);
+      if (isFailing
+          && child.isAlive()
+          && !child.isRestarting()) { // its attempt could take any time
+        Log.killingAll(List.of(child), "the time for restarts at a close");
+        child.killHere();
+      }
     } else if (child.isAlive()) {
       Cancellable _ =
           system
@@ -69,13 +78,18 @@ final class LastRestarts {
   }
 
   private synchronized boolean hasBudget() {
-    return nanosLeft > 0;
+    return spent < budget;
+  }
+
+  /// {@return the nanoseconds that no stop timeout counts}
+  synchronized long spent() {
+    return spent;
   }
 
   /// Actors that fail at the same time cost that time once.
   private synchronized void charge() {
     long now = System.nanoTime();
-    nanosLeft -= Math.min(now - chargedAt, TICK.toNanos());
+    spent += Math.min(now - chargedAt, TICK.toNanos());
     chargedAt = now;
   }
 }

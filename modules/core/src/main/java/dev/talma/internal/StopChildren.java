@@ -170,7 +170,7 @@ final class StopChildren {
 
   /// Sets the timer to the end of the child's stop timeout, unless the timer already fires earlier.
   private synchronized void setTimer(ActorCell<?> child) {
-    long at = toldAt + Nanos.of(child.stopTimeout());
+    long at = toldAt + timeoutOf(child);
     if (over || (timer != null && timerAt - at <= 0)) {
       return;
     }
@@ -179,6 +179,11 @@ final class StopChildren {
     }
     timerAt = at;
     timer = system.time().scheduleAt(at, this::killLate);
+  }
+
+  private long timeoutOf(ActorCell<?> child) {
+    CloseOrder close = system.plannedClose();
+    return Nanos.of(child.stopTimeout()) + (close == null ? 0 : close.restarts.spent());
   }
 
   private void killLate() {
@@ -195,7 +200,7 @@ final class StopChildren {
       if (child.isScope() || child.isKilled() || !child.isAlive()) {
         continue;
       }
-      long left = Nanos.of(child.stopTimeout()) - waited;
+      long left = timeoutOf(child) - waited;
       if (left > 0) {
         setTimer(child);
       } else if (lines++ >= MOST_LINES) {

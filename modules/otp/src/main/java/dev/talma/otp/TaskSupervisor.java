@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// If a task crashes, the supervisor and its other tasks continue. When the supervisor ends or
 /// restarts, its tasks are interrupted at once. [#stop(Duration)] first gives the tasks time to
-/// end. A closing system gives the jobs of [#start(Job)] up to 2 s.
+/// end.
 ///
 /// *Threading*: any thread may call the methods. Each method asks the supervisor and waits for the
 /// reply. A task may start more tasks, but it cannot stop its supervisor.

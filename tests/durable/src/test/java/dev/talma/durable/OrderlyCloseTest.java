@@ -15,7 +15,6 @@ import dev.talma.SystemClosedException;
 import dev.talma.otp.CastResult;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
-import dev.talma.otp.TaskSupervisor;
 import dev.talma.routing.Router;
 import dev.talma.routing.Routing;
 import dev.talma.store.MemoryStore;
@@ -262,13 +261,39 @@ class OrderlyCloseTest {
   }
 
   @Test
-  @Tag("TS-1")
-  void acceptedJobsEndBeforeTheActorsThatTheyUse() {
+  @Tag("long")
+  @Tag("E-6")
+  void childThatHangsAfterItsRestartCostsNoCleanUpOfItsSibling() {
+    Actor<String> saver =
+        (mailbox, _) -> {
+          mailbox.forEach(_ -> {});
+          handled.add("saved");
+        };
+    var begun = new CompletableFuture<Boolean>();
+    Actor<String> worker =
+        Actor.handler(
+            () ->
+                (text, _) -> {
+                  if (!begun.complete(true)) {
+                    new CountDownLatch(1).await();
+                  }
+                  Await.until("the youngest has stopped", () -> !handled.isEmpty());
+                  throw new IllegalStateException(slowly(slowly(text)));
+                });
     try (var system = ActorSystem.create("site")) {
-      var mails = TaskSupervisor.start(system, "mails");
-      var sent = system.spawn(sink());
-      IntStream.range(0, 20).forEach(i -> mails.start(() -> sent.send(slowly("mail " + i))));
+      ActorRef<String> calls =
+          inActor(
+              system,
+              ctx -> {
+                var _ = ctx.spawn(saver);
+                var middle = ctx.spawn(worker.supervised(Restart.always()));
+                var _ = ctx.spawn(saver);
+                return middle;
+              });
+      calls.send("fails");
+      calls.send("hangs");
+      assertTrue(begun.join());
     }
-    assertEquals(20, handled.size());
+    assertEquals(List.of("saved", "saved"), List.copyOf(handled));
   }
 }

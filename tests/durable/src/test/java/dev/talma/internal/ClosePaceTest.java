@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,5 +27,19 @@ class ClosePaceTest {
       now += took;
     }
     assertEquals(expected, alone);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000, 60, 10", "100000, 100000, 100000"})
+  void batchesGrowOnlyWhileActorsStaySlow(int actors, int slow, int largest) {
+    var pace = new ClosePace(10_000);
+    pace.add("page", actors);
+    for (int stopped = 0, now = 0; stopped < slow; now += 50) {
+      int batch = pace.batch("page", now);
+      assertTrue(batch <= largest && now < 9_000, batch + " at " + now);
+      pace.add("page", -batch);
+      pace.stopped("page", 50);
+      stopped += batch;
+    }
   }
 }
