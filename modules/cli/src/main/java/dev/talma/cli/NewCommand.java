@@ -61,6 +61,7 @@ final class NewCommand implements Runnable {
 
   @Override
   public void run() {
+    require(!folder.isEmpty(), "the name of the new folder is missing, as in: new my-app");
     Path target = Path.of(folder).toAbsolutePath();
     String chosen = !packageName.isEmpty() ? packageName : group.isEmpty() ? "com.example" : group;
     var project =
@@ -124,8 +125,9 @@ final class NewCommand implements Runnable {
 
   private void report(ProjectTemplate project, PrintWriter out) {
     boolean isWindows = File.separatorChar != '/';
-    String quote = !folder.contains(" ") ? "" : isWindows ? "\"" : "'";
-    String jdk = (isWindows ? "set" : "export") + " JAVA_HOME=" + System.getProperty("java.home");
+    String quote = folder.contains(" ") ? "'" : "";
+    String home = System.getProperty("java.home");
+    String jdk = isWindows ? "$env:JAVA_HOME = '" + home + "'" : "export JAVA_HOME=" + home;
     out.printf("%n%1$s is ready:%n%n  cd %1$s%n", quote + folder + quote);
     if (!project.isDefault()) {
       out.println("  " + jdk);

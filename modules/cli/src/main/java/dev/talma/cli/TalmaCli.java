@@ -66,8 +66,9 @@ public final class TalmaCli {
   }
 
   static CommandLine commandLine() {
-    return new CommandLine(new TalmaCli())
-        .setExpandAtFiles(false) // a name may begin with @
+    var all = new CommandLine(new TalmaCli());
+    Objects.requireNonNull(all.getSubcommands().get("new")).setOverwrittenOptionsAllowed(true);
+    return all.setExpandAtFiles(false) // a name may begin with @
         .setCaseInsensitiveEnumValuesAllowed(true)
         .setParameterExceptionHandler((wrong, _) -> refuse(wrong))
         .setExecutionExceptionHandler((failure, command, _) -> fail(failure, command));

@@ -58,6 +58,7 @@ class NewCommandTest {
   @Test
   void badNamesLeaveNothingBehind() throws IOException {
     Path project = folder.resolve("shop");
+    Run.of("new", "", "--spring", "--spring").fails(2, "is missing");
     Run.of("new", folder).fails(2, "exists already");
     Run.of("new", folder.resolve("a&b")).fails(2, "cannot be the name of a project");
     Run.of("new", project.resolve("below")).fails(2, "cannot write into the folder");
