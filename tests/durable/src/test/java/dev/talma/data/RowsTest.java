@@ -374,4 +374,13 @@ class RowsTest extends Shop {
       crash();
     }
   }
+
+  @Test
+  @Tag("DA-25")
+  void bufferThatIsEmptiedLaterLeavesItsRow() {
+    List<String> buffer = new ArrayList<>(List.of("tea", "milk"));
+    change("loop", ctx -> ctx.rows(NOTES).put("a", buffer));
+    assertFails("put a copy", () -> change("loop", _ -> buffer.clear()));
+    assertRows("loop", "{} {a=[tea, milk]}");
+  }
 }

@@ -30,13 +30,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteDataSource;
 
-/// Runs generated orders. `-Dtalma.rounds=25` runs 5,000 in memory.
+/// Runs generated orders. `-Dtalma.rounds=25` runs 5,000 in memory. So does, in less time,
+/// `-Dtalma.rounds=5 -Dtalma.orders=100`, where more orders share each fault.
 @Tag("WF-31")
 @Tag("long")
 @Timeout(value = 2, unit = TimeUnit.HOURS) // each trial has its own patience
 class OrdersTest {
   private static final long FIRST = (Long.getLong("talma.seed", 1) - 1) * 1_000_000 + 1;
   private static final int ROUNDS = Integer.getInteger("talma.rounds", 1);
+
+  private static final int AT_ONCE = Integer.getInteger("talma.orders", 20);
 
   @TempDir Path folder;
 
@@ -70,7 +73,9 @@ class OrdersTest {
   @ParameterizedTest
   @MethodSource("trials")
   void customerPaysForWhatShipsInMemory(long seed) {
-    simulation(seed).withFaults(8, 60).check(trial -> runInMemory(trial, orders(seed, 20)));
+    simulation(seed)
+        .withFaults(8, 3 * AT_ONCE)
+        .check(trial -> runInMemory(trial, orders(seed, AT_ONCE)));
   }
 
   @ParameterizedTest

@@ -1,6 +1,9 @@
 package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.Translator;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +56,9 @@ final class HeldValue implements Runnable {
   /// Whether the value has a part of a message, or a view of another collection.
   boolean isBorrowed;
 
+  /// How many elements the program's own collections had at the last write, if that was a `put`.
+  int elementsAtPut;
+
   HeldValue(String key, Row row, Queue<HeldValue> reports) {
     this.row = row;
     this.key = key;
@@ -74,5 +80,18 @@ final class HeldValue implements Runnable {
 
   boolean needsComparing() {
     return snapshot != null && !snapshot.reportsChanges();
+  }
+
+  int elements() {
+    int count = 0;
+    for (Object part : Objects.requireNonNull(snapshot).changeableParts()) {
+      count +=
+          switch (part) {
+            case Collection<?> all -> all.size();
+            case Map<?, ?> map -> map.size();
+            default -> 0;
+          };
+    }
+    return count;
   }
 }

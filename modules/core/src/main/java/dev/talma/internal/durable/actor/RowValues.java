@@ -188,6 +188,7 @@ final class RowValues<V> implements StoredMap<V> {
     if (into.snapshot != null) {
       this.written.add(into);
       into.isBorrowed = into.needsComparing() && texts.isBorrowed(into.snapshot);
+      into.elementsAtPut = replaces && into.needsComparing() ? into.elements() : 0;
     }
   }
 
@@ -231,11 +232,14 @@ final class RowValues<V> implements StoredMap<V> {
         continue;
       }
       if (each.version != each.row.version) {
-        var cause =
-            new IllegalStateException(
-                "The actor has changed a %s that differs from its row, after a crash or a change through another read. Read the key again"
-                    .formatted(rows.values()));
-        throw new StateNotStoredException(refusal(each.key) + cause.getMessage(), cause);
+        throw refused(
+            each,
+            "differs from its row, after a crash or a change through another read. Read the key again");
+      }
+      if (!isCurrent(each) && each.elementsAtPut > 0 && each.elements() < each.elementsAtPut) {
+        throw refused(
+            each,
+            "it had put, and has removed elements. To change the row, put the value again. To use a buffer again, put a copy");
       }
       if (!isCurrent(each)) {
         held.keep(each);
@@ -246,6 +250,12 @@ final class RowValues<V> implements StoredMap<V> {
         throw new StateNotStoredException(String.valueOf(refused.getMessage()), refused);
       }
     }
+  }
+
+  private StateNotStoredException refused(HeldValue value, String why) {
+    var cause =
+        new IllegalStateException("The actor has changed a " + rows.values() + " that " + why);
+    return new StateNotStoredException(refusal(value.key) + cause.getMessage(), cause);
   }
 
   /// Called before the first message. What an actor reads at its start, it reads to keep.
