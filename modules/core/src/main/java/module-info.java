@@ -27,6 +27,7 @@ module dev.talma {
 
   uses dev.talma.spi.ClassCheck;
   uses dev.talma.spi.Schedule.Reader;
+  uses dev.talma.spi.ThreadReset;
 
   provides dev.talma.spi.SystemProtocol with
       dev.talma.internal.RuntimeProtocol;

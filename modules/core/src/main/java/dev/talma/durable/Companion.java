@@ -37,6 +37,10 @@ public interface Companion {
     return Optional.empty();
   }
 
+  /// Called when this system has erased an actor of the type. The call must not block. By default,
+  /// it does nothing.
+  default void erased() {}
+
   /// {@return whether a rehearsal has to read the journal of an actor} The default is false.
   ///
   /// @param state the stored state of the actor

@@ -4,6 +4,7 @@ import java.util.Map;
 
 /// The part of a [Store] that keeps what a process was doing when it died. With these marks, the
 /// runtime finds work that ends each process, and sets it aside. A mark is a number under a key.
+/// Workflows keep a few marks of their own, under the name of their type with `/steps` at its end.
 ///
 /// *Threading and failure*: as for [Store].
 public interface CrashMarks {
@@ -15,6 +16,6 @@ public interface CrashMarks {
   /// Changes marks. The changes are on disk when this method returns.
   ///
   /// @param type the name of an actor type
-  /// @param marks the new numbers; 0 deletes a mark. A key has at most 100 characters of ASCII
+  /// @param marks the new numbers; 0 deletes a mark. A key has at most 1,500 characters of ASCII
   void write(String type, Map<String, Long> marks);
 }

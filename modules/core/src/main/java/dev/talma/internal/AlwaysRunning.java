@@ -88,7 +88,10 @@ final class AlwaysRunning {
   private void look() {
     for (String name : type.alwaysRunning()) {
       try {
-        system.typedActors().wake(new ActorId(type.name(), name), false);
+        var actor = new ActorId(type.name(), name);
+        if (!type.isDurable() || !system.storage(type).isHeldElsewhere(actor)) {
+          system.typedActors().wake(actor, false);
+        }
       } catch (RuntimeException notStarted) {
         if (system.root().isAlive()) {
           Log.notKeptRunning(type, name, notStarted);

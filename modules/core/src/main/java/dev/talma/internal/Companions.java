@@ -1,11 +1,15 @@
 package dev.talma.internal;
 
 import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.jdbc.Pinned;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -40,6 +44,26 @@ public final class Companions {
             factory ->
                 byType.computeIfAbsent(
                     type.name(), name -> checked(name, factory.apply(system.facade()))));
+  }
+
+  /// {@return the pinned actors that this system still needs; empty until it closes}
+  Optional<Set<ActorId>> finishing() {
+    synchronized (this) {
+      if (drain == null) {
+        return Optional.empty();
+      }
+    }
+    Set<ActorId> all = new HashSet<>();
+    for (Map.Entry<String, Companion> each : byType.entrySet()) {
+      if (each.getValue() instanceof Pinned.Runs runs) {
+        Optional<Set<String>> names = runs.finishing();
+        if (names.isEmpty()) {
+          return Optional.empty();
+        }
+        names.get().forEach(name -> all.add(new ActorId(each.getKey(), name)));
+      }
+    }
+    return Optional.of(all);
   }
 
   private Companion checked(String type, Companion companion) {

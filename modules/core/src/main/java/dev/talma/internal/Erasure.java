@@ -8,6 +8,7 @@ import dev.talma.ExitReason;
 import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.BlockedActorsException;
+import dev.talma.durable.Companion;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
@@ -101,7 +102,9 @@ public final class Erasure {
     awaitSentMessages();
     kill();
     try {
-      return delete();
+      boolean hadData = delete();
+      system.companions.of(type).ifPresent(Companion::erased);
+      return hadData;
     } finally {
       kill(); // also if only the answer of the store was lost
     }

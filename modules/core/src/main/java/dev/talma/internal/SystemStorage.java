@@ -22,6 +22,7 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
+import dev.talma.jdbc.Instances;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ public final class SystemStorage implements Storage {
   private final Instant openedAt;
   final Queries queries;
   final Eviction eviction;
+  final Optional<Siblings> siblings;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
   private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
@@ -63,6 +65,7 @@ public final class SystemStorage implements Storage {
     this.transactions = new SystemTransactions(system, store, this, references);
     this.openedAt = system.time().now();
     this.queries = new Queries(system, store, this);
+    this.siblings = Instances.of(store).map(it -> new Siblings(system, this, it));
   }
 
   /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
@@ -218,6 +221,7 @@ public final class SystemStorage implements Storage {
   }
 
   void learn(ActorType<?> type) {
+    siblings.ifPresent(Siblings::begin);
     durable.learn(type);
   }
 
@@ -245,6 +249,17 @@ public final class SystemStorage implements Storage {
     return durable.admission.isOld(work);
   }
 
+  /// Whether another instance holds an actor. May wait for the store.
+  boolean isHeldElsewhere(ActorId actor) {
+    return siblings.isPresent()
+        && system.extension().isEmpty()
+        && durable
+            .writer
+            .insist(null, it -> Instances.of(store).orElseThrow().holders(List.of(actor)))
+            .join()
+            .containsKey(actor);
+  }
+
   void ownersChanged() {
     durable.jobs.searchAfterCrash();
   }
@@ -270,6 +285,7 @@ public final class SystemStorage implements Storage {
   }
 
   void close() {
+    siblings.ifPresent(Siblings::close);
     durable.close();
   }
 

@@ -8,6 +8,7 @@ import dev.talma.NameTakenException;
 import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
+import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.UnnamedActorException;
@@ -251,7 +252,20 @@ final class TypedActors {
   /// with this name, which gets these messages.
   void passName(ActorRuntime<?> former, LeftMessages leftMessages) {
     try {
-      if (!leftMessages.pass(messages -> messages == null && freeName(former))) {
+      DurableActor durable = DurableGate.of(former);
+      if (durable != null && durable.committer().isHeldElsewhere()) {
+        boolean _ =
+            leftMessages.pass(
+                messages -> {
+                  system
+                      .storage(leftMessages.type)
+                      .siblings
+                      .orElseThrow()
+                      .relay
+                      .add(durable.id(), messages);
+                  return freeName(former);
+                });
+      } else if (!leftMessages.pass(messages -> messages == null && freeName(former))) {
         startSuccessor(former, leftMessages);
       }
     } catch (Throwable failure) { // most likely the system closes

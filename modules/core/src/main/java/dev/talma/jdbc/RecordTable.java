@@ -18,7 +18,9 @@ public enum RecordTable {
   PROJECTION("talma_projection", "name varchar(600) primary key, applied bigint not null"),
 
   /// The results of `flow.transaction`.
-  STEP("talma_step", "id varchar(36) primary key, done timestamp not null, result text");
+  STEP(
+      "talma_step",
+      "id varchar(36) primary key, done timestamp not null, result text, workflow text");
 
   final String table;
   private final String columns;

@@ -146,6 +146,14 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "Work is behind",
             "Lower the load, or speed up what the work waits for. Stored work waits, and is not lost.");
 
+    /// Another system has run the same types on the same store for 30 s, and the two form no cluster.
+    public static final Kind SECOND_INSTANCE =
+        new Kind(
+            "second_instance",
+            Severity.DEGRADED,
+            "A second instance runs without a cluster",
+            "Stop one instance, or form a cluster: set talma.cluster.engine=postgres, or use Cluster.join.");
+
     /// Refuses a name that cannot be the value of a tag.
     public Kind {
       if (!name.matches("[a-z][a-z0-9_]*")) {
@@ -173,7 +181,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           BLOCKED_RETENTION,
           OLD_SNAPSHOT,
           LOW_MEMORY,
-          OVERLOAD);
+          OVERLOAD,
+          SECOND_INSTANCE);
     }
   }
 }

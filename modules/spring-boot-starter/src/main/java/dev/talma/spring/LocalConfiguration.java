@@ -3,6 +3,7 @@ package dev.talma.spring;
 import dev.talma.ActorSystem;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
@@ -28,7 +29,10 @@ class LocalConfiguration {
   ActorSystemFactory talmaSystemFactory(Environment environment) {
     boolean needsCluster =
         Binder.get(environment)
-            .bind("talma.cluster", Bindable.mapOf(String.class, Object.class))
+            .bind(
+                "talma.cluster",
+                Bindable.mapOf(String.class, Object.class),
+                new GroupValues(BindHandler.DEFAULT))
             .isBound();
     if (needsCluster && !ClassUtils.isPresent(ClusterConfiguration.CLUSTER, null)) {
       throw new IllegalStateException(

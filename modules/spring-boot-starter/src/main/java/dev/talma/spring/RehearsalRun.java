@@ -27,6 +27,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 /// beans exist that the settings of the system need, and no scheduler, listener or runner starts.
 final class RehearsalRun
     implements BeanFactoryInitializer<ListableBeanFactory>, ActorSystemFactory {
+  static final String BEAN = "talmaRehearsal";
+
   private final ConfigurableApplicationContext context;
   private final RehearsalProperties properties;
   private Optional<Rehearsal> rehearsal = Optional.empty();
@@ -44,7 +46,7 @@ final class RehearsalRun
     }
     var definition = new RootBeanDefinition(RehearsalRun.class, () -> this);
     definition.setPrimary(true);
-    ((BeanDefinitionRegistry) beans).registerBeanDefinition("talmaRehearsal", definition);
+    ((BeanDefinitionRegistry) beans).registerBeanDefinition(BEAN, definition);
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.talma.spring;
 
 import dev.talma.durable.Store;
 import dev.talma.spring.TalmaProperties.StoreProperties;
+import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -11,6 +12,7 @@ import java.sql.Statement;
 import java.util.Optional;
 import java.util.function.Function;
 import javax.sql.DataSource;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -53,6 +55,11 @@ class StoreConfiguration {
 
   /// {@return a new store; empty if the application has no database}
   private static Optional<Store> open(StoreProperties properties, BeanFactory beans) {
+    if (properties.inMemory()) {
+      LoggerFactory.getLogger("dev.talma.spring")
+          .info("talma.store.in-memory is set, so all actors and workflows are lost at the end");
+      return Optional.of(MemoryStore.withOwnPositions());
+    }
     // The nodes of a cluster on one machine share the file.
     Function<Path, Store> shared =
         properties.flush() ? Stores::sharedSqlite : Stores::sharedSqliteWithoutFlush;
@@ -91,7 +98,7 @@ class StoreConfiguration {
     throw new InvalidConfigurationPropertyValueException(
         DATA_SOURCE,
         "",
-        "Durable actors need PostgreSQL or SQLite, but the DataSource leads to %s. Name another DataSource, name a file with talma.store.file, or set talma.store.enabled to false"
+        "Durable actors need PostgreSQL or SQLite, but the DataSource leads to %s. In a test, set talma.store.in-memory=true. Otherwise, name another DataSource with talma.store.data-source. Without durable actors and workflows, set talma.store.enabled=false"
             .formatted(product));
   }
 
@@ -104,7 +111,7 @@ class StoreConfiguration {
         throw new InvalidConfigurationPropertyValueException(
             DATA_SOURCE,
             "",
-            "The SQLite database of the application is in memory, but durable actors need a file");
+            "The SQLite database of the application is in memory, but durable actors need a file. In a test, set talma.store.in-memory=true");
       }
       return Path.of(file);
     }

@@ -7,9 +7,12 @@ import dev.talma.durable.Store;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -32,6 +35,7 @@ class SystemConfiguration {
       ObjectProvider<Tracing> tracing,
       ObjectProvider<SystemSettingsCustomizer> customizers) {
     return new SystemLifecycle(
+        () -> migrate(beans),
         () -> {
           SystemSettings settings =
               properties
@@ -57,6 +61,29 @@ class SystemConfiguration {
             throw notStarted;
           }
         });
+  }
+
+  /// Spring runs Flyway, Liquibase and SQL scripts before it creates this bean.
+  record Migrated() {}
+
+  @Bean
+  @DependsOnDatabaseInitialization
+  static Migrated talmaMigrated() {
+    return new Migrated();
+  }
+
+  /// Flyway refuses a schema that has tables before its first run. A rehearsal must change nothing.
+  private static void migrate(BeanFactory beans) {
+    try {
+      if (!beans.containsBean(RehearsalRun.BEAN)) {
+        Migrated _ = beans.getBean(Migrated.class);
+      }
+    } catch (BeanCreationException failure) {
+      if (!failure.contains(
+          BeanCurrentlyInCreationException.class)) { // or a migration calls the system
+        throw failure;
+      }
+    }
   }
 
   private static String name(TalmaProperties properties, Environment environment) {

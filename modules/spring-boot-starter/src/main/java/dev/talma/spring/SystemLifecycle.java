@@ -23,6 +23,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   /// pools close after all phases, and thread pools in an earlier phase.
   static final int PHASE = WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE - 1024;
 
+  private final Runnable migrations;
   private final Supplier<ActorSystem> factory;
   private final ReentrantLock lock = new ReentrantLock();
 
@@ -31,7 +32,9 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
 
   private volatile boolean wasCalled;
 
-  SystemLifecycle(Supplier<ActorSystem> factory) {
+  /// @param migrations runs before each start, and may call the system
+  SystemLifecycle(Runnable migrations, Supplier<ActorSystem> factory) {
+    this.migrations = migrations;
     this.factory = factory;
   }
 
@@ -60,6 +63,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
           "A bean calls the actor system while the system is being created, and the system needs"
               + " this bean. Call the system later, for example in an ApplicationRunner");
     }
+    migrations.run();
     lock.lock();
     try {
       ActorSystem present = system;

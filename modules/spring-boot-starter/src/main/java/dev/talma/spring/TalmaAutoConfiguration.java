@@ -1,6 +1,7 @@
 package dev.talma.spring;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -15,10 +16,16 @@ import org.springframework.context.annotation.Import;
   JacksonConfiguration.class,
   StoreConfiguration.class,
   TransactionConfiguration.class,
-  ObservationConfiguration.class
+  ObservationConfiguration.class,
+  SecurityReset.Strategies.class
 })
 public final class TalmaAutoConfiguration {
   TalmaAutoConfiguration() {}
+
+  @Bean
+  static ConfigurationPropertiesBindHandlerAdvisor talmaGroupValues() {
+    return GroupValues::new;
+  }
 
   @Bean
   static ActorRefsRegistrar talmaActorRefsRegistrar() {

@@ -61,11 +61,13 @@ record TalmaProperties(
   /// @param file SQLite file with the state, instead of a DataSource.
   /// @param flush Whether a cluster node on SQLite waits for the disk. All other stores always
   ///   wait.
+  /// @param inMemory Whether the state stays in memory, and is lost at the end. For tests.
   record StoreProperties(
       @DefaultValue("true") boolean enabled,
       @Nullable String dataSource,
       @Nullable Path file,
-      @DefaultValue("true") boolean flush) {
+      @DefaultValue("true") boolean flush,
+      @DefaultValue("false") boolean inMemory) {
 
     StoreProperties {
       dataSource = valueOf(dataSource);

@@ -3,14 +3,20 @@ package dev.talma.spring;
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
 import java.sql.Connection;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -46,12 +52,13 @@ class TransactionConfiguration {
       }
       return system.get().settings().store().orElse(null) instanceof MemoryStore
           ? SendingConnections.inMemory()
-          : bound(source.get(), phases);
+          : bound(source.get(), phases, beans);
     };
   }
 
-  private static Connection bound(Optional<DataSource> source, TransactionPhases phases) {
-    if (source.map(TransactionSynchronizationManager::getResource).orElse(null)
+  private static Connection bound(
+      Optional<DataSource> source, TransactionPhases phases, BeanFactory beans) {
+    if (source.flatMap(it -> holderOf(it).or(() -> enlisted(it, beans))).orElse(null)
         instanceof ConnectionHolder holder) {
       return switch (phases.of(holder)) {
         case OPEN -> holder.getConnection();
@@ -63,6 +70,42 @@ class TransactionConfiguration {
       };
     }
     throw foreign();
+  }
+
+  /// The transaction manager and the store may have one pool behind different proxies.
+  private static Optional<Object> holderOf(DataSource source) {
+    return Optional.ofNullable(TransactionSynchronizationManager.getResource(source))
+        .or(
+            () ->
+                TransactionSynchronizationManager.getResourceMap().entrySet().stream()
+                    .filter(
+                        it ->
+                            it.getKey() instanceof DataSource bound
+                                && targetOf(bound) == targetOf(source))
+                    .map(Map.Entry::getValue)
+                    .findFirst());
+  }
+
+  private static DataSource targetOf(DataSource source) {
+    return source instanceof DelegatingDataSource proxy
+            && proxy.getTargetDataSource() instanceof DataSource target
+        ? targetOf(target)
+        : source;
+  }
+
+  /// A JTA transaction has a connection only after its first use.
+  private static Optional<Object> enlisted(DataSource source, BeanFactory beans) {
+    boolean hasJta =
+        beans.getBeanProvider(PlatformTransactionManager.class).stream()
+            .flatMap(
+                it ->
+                    Stream.<Class<?>>iterate(it.getClass(), Objects::nonNull, Class::getSuperclass))
+            .anyMatch(it -> it.getSimpleName().equals("JtaTransactionManager"));
+    if (hasJta && TransactionSynchronizationManager.isSynchronizationActive()) {
+      Connection _ =
+          DataSourceUtils.getConnection(source); // the end of the transaction releases it
+    }
+    return holderOf(source);
   }
 
   private static IllegalStateException foreign() {

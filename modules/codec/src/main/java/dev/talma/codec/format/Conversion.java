@@ -19,6 +19,9 @@ public final class Conversion {
   /// Whether the substitute is a text of JSON from [Jackson].
   final boolean isJson;
 
+  /// Whether one value has had two substitutes, as with an encryption that has a random IV.
+  volatile boolean isRandom;
+
   private final Function<Object, ? extends @Nullable Object> write;
   private final Function<Object, ? extends @Nullable Object> read;
   private final Function<Object, ? extends @Nullable Object> readStrictly;

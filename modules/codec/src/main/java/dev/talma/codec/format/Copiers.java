@@ -118,8 +118,21 @@ final class Copiers {
 
     @Override
     public boolean hasSameParts(Object value, Object copy) {
-      return (conversion.isJson && SameFields.test(value, copy, 0))
-          || substitute.isSame(conversion.toSubstitute(value), conversion.toSubstitute(copy));
+      if ((conversion.isJson || conversion.isRandom) && SameFields.test(value, copy, 0)) {
+        return true;
+      }
+      Object present = conversion.toSubstitute(value);
+      Object former = conversion.toSubstitute(copy);
+      if (substitute.isSame(present, former)) {
+        return true;
+      }
+      if (conversion.isJson || substitute.isSame(conversion.toSubstitute(copy), former)) {
+        return false;
+      }
+      conversion.isRandom = true;
+      // The way back drops what is not stored, such as a cached hash.
+      return SameFields.test(
+          conversion.fromSubstitute(present), conversion.fromSubstitute(former), 0);
     }
   }
 }

@@ -2,15 +2,18 @@ package dev.talma.codec.format;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Compares two beans by their fields. Their JSON can differ without any change, because a getter
-/// may read the clock.
+/// Compares two converted values by their fields. Their substitutes can differ without any change,
+/// because a getter may read the clock, and an encryption may be random.
 final class SameFields {
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
@@ -39,9 +42,23 @@ final class SameFields {
       return all.size() == others.size()
           && all.stream().allMatch(it -> test(it, other.next(), depth + 1));
     }
-    if (a.getClass() != b.getClass() || !Jackson.isBean(a.getClass())) {
-      return Scalar.of(a.getClass()) != null && a.equals(b); // another equals may compare only ids
+    if (a instanceof Optional<?> one && b instanceof Optional<?> other) {
+      return test(one.orElse(null), other.orElse(null), depth + 1);
     }
+    if (a instanceof Object[] all && b instanceof Object[] others) {
+      return test(Arrays.asList(all), Arrays.asList(others), depth + 1);
+    }
+    Class<?> type = a.getClass();
+    if (type != b.getClass()) {
+      return false;
+    }
+    if (type.isArray()
+        || Scalar.of(type) != null
+        || JdkValues.of(type) != null
+        || a instanceof java.util.Date) {
+      return Objects.deepEquals(a, b); // another equals may compare only ids
+    }
+
     try {
       for (Field each : FIELDS.get(a.getClass())) {
         if (!each.trySetAccessible() || !test(each.get(a), each.get(b), depth + 1)) {

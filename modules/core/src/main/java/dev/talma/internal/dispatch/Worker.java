@@ -3,8 +3,11 @@ package dev.talma.internal.dispatch;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Threads;
+import dev.talma.spi.ThreadReset;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,14 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
   private static final int LOOKS = 4;
 
   private static final String NAME = "talma-worker";
+
+  private static final List<ThreadReset> RESETS =
+      List.copyOf(
+          ServiceLoader.load(ThreadReset.class, ThreadReset.class.getClassLoader()).stream()
+              .map(ServiceLoader.Provider::get)
+              .toList());
+
+  private static final int RESET_COUNT = RESETS.size();
   private static final VarHandle CURRENT;
   private static final VarHandle TICKS;
 
@@ -253,6 +264,13 @@ public final class Worker implements Runnable, Thread.UncaughtExceptionHandler {
     reclaim();
     if (thread.getName() != NAME) {
       thread.setName(NAME);
+    }
+    for (int i = 0; i < RESET_COUNT; i++) {
+      try {
+        RESETS.get(i).reset();
+      } catch (Throwable failure) { // the last actor may still have to be queued
+        SafeLog.survived(thread, failure);
+      }
     }
   }
 

@@ -122,6 +122,11 @@ final class CrashLoop {
         });
   }
 
+  private synchronized void lower(Map<String, Long> marks) {
+    deaths.keySet().retainAll(marks.keySet());
+    deaths.replaceAll((key, count) -> Math.min(count, marks.getOrDefault(key, count)));
+  }
+
   /// Writes all changes. Those that come until the store is free share the commit.
   private synchronized CompletableFuture<?> write() {
     if (nextWrite == null || nextWrite.isDone()) {
@@ -224,7 +229,7 @@ final class CrashLoop {
 
     /// {@return false if the item is gone}
     boolean awaitPlace() {
-      if (!await(read())) {
+      if (!await(read()) || !await(readAgainIfMarked())) {
         return false;
       }
       synchronized (CrashLoop.this) {
@@ -234,7 +239,7 @@ final class CrashLoop {
                     && dead.size() >= DEAD_PROCESSES
                     && now() - readAt <= SURVIVED_MILLIS);
         if (isSuspect || !deaths.isEmpty()) {
-          String own = Work.hash(item.name()) + "/" + Work.hash(item.id());
+          String own = ownKey();
           count = deaths.getOrDefault(own, 0L);
           key = isSuspect || count > 0 ? own : null;
         }
@@ -246,6 +251,23 @@ final class CrashLoop {
       }
       return count < IN_SMALL_GROUP
           || awaitPlace(count < ALONE ? admission.smallGroup : admission.alone);
+    }
+
+    private String ownKey() {
+      return Work.hash(item.name()) + "/" + Work.hash(item.id());
+    }
+
+    /// The mark may have come from a living process, which has taken it back since.
+    private CompletableFuture<?> readAgainIfMarked() {
+      synchronized (CrashLoop.this) {
+        if (!deaths.isEmpty()
+            && admission.writer.adapter.store().isShared()
+            && deaths.getOrDefault(ownKey(), 0L) >= IN_SMALL_GROUP
+            && read.isDone()) {
+          read = call(store -> lower(store.read(type)));
+        }
+        return read;
+      }
     }
 
     private boolean awaitPlace(Semaphore places) {

@@ -17,6 +17,7 @@ import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
+import dev.talma.jdbc.Instances;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -46,6 +47,7 @@ public final class Committer {
   private final CommitState state;
 
   private volatile StoreWriter.@Nullable Data loaded;
+  private volatile boolean isHeldElsewhere;
 
   // The parts of `loaded` that each commit needs. The write of `head` publishes them.
   private long epoch;
@@ -111,7 +113,12 @@ public final class Committer {
             .whenComplete(
                 (data, failure) -> {
                   loaded = data;
-                  report(new CommitEvent.Loaded(failure));
+                  isHeldElsewhere = failure == null && data.stored() == Instances.HELD;
+                  report(
+                      new CommitEvent.Loaded(
+                          isHeldElsewhere
+                              ? new ActorStoppingException(id + " runs in another instance")
+                              : failure));
                 });
   }
 
@@ -120,6 +127,11 @@ public final class Committer {
     if (!has(Need.LOADED)) {
       writer.withdrawLoad(id);
     }
+  }
+
+  /// Whether the load has ended as a withdrawn one, because another instance holds the actor.
+  public boolean isHeldElsewhere() {
+    return isHeldElsewhere;
   }
 
   public synchronized boolean isWithdrawn() {

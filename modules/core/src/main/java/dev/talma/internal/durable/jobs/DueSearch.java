@@ -8,6 +8,7 @@ import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.jdbc.Instances;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -41,6 +42,9 @@ final class DueSearch {
 
   private boolean isFirst = true;
   private int knownCrashes;
+
+  /// The actors of the last page that another instance holds.
+  private Set<ActorId> held = Set.of();
 
   DueSearch(ActorType<?> type, StoreWriter writer, SystemHost host, DurableLog log, TypeGate gate) {
     this.type = type;
@@ -121,7 +125,7 @@ final class DueSearch {
   }
 
   private void start(ActorId actor) {
-    if (!host.isLocal(actor)) {
+    if (!host.isLocal(actor) || held.contains(actor)) {
       return;
     }
     if (!host.isRunning(actor)) {
@@ -140,6 +144,14 @@ final class DueSearch {
 
   private List<ActorId> due(Duration ahead, int limit) {
     Instant until = host.time().now().plus(ahead);
-    return writer.insist(null, store -> store.due(type.name(), until, limit)).join();
+    return writer
+        .insist(
+            null,
+            store -> {
+              List<ActorId> page = store.due(type.name(), until, limit);
+              held = Instances.heldElsewhere(store, page);
+              return page;
+            })
+        .join();
   }
 }

@@ -8,6 +8,8 @@ import dev.talma.internal.durable.admission.StartWindow;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.OverloadGauges;
+import dev.talma.jdbc.Instances;
+import dev.talma.observation.Gauge;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,7 +67,8 @@ final class InboxPoll {
   /// The messages of the last poll, by their ids.
   private Set<Long> seen = Set.of();
 
-  /// The actors that may have taken their messages since the present poll has begun to read.
+  /// The actors that may have taken their messages since the present poll has begun to read, and
+  /// those that another instance holds.
   private final Set<ActorId> told = new HashSet<>();
 
   private long nextHints = System.nanoTime();
@@ -125,7 +128,18 @@ final class InboxPoll {
     for (String type : types) {
       admission.gate(type).inbox.names().forEach(name -> told.add(new ActorId(type, name)));
     }
-    List<StoredMessage> oldest = writer.insist(null, store -> store.inbox().oldest(OLDEST)).join();
+    List<StoredMessage> oldest =
+        writer
+            .insist(
+                null,
+                store -> {
+                  List<StoredMessage> page = store.inbox().oldest(OLDEST);
+                  told.addAll(
+                      Instances.heldElsewhere(
+                          store, page.stream().map(StoredMessage::target).toList()));
+                  return page;
+                })
+            .join();
     oldest.stream().map(StoredMessage::target).distinct().forEach(this::tell);
     if (oldest.size() < OLDEST) {
       rounds.clear();
@@ -190,7 +204,17 @@ final class InboxPoll {
     }
     String after = round.after;
     List<String> names =
-        writer.insist(null, store -> store.inbox().names(type, after, room)).join();
+        writer
+            .insist(
+                null,
+                store -> {
+                  List<String> page = store.inbox().names(type, after, room);
+                  told.addAll(
+                      Instances.heldElsewhere(
+                          store, page.stream().map(it -> new ActorId(type, it)).toList()));
+                  return page;
+                })
+            .join();
     boolean hasTold = false;
     for (String name : names) {
       hasTold |= tell(new ActorId(type, name));

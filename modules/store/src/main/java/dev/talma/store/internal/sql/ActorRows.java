@@ -9,12 +9,15 @@ import dev.talma.durable.Store.Owned;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.jdbc.Instances;
+import dev.talma.jdbc.StateSearch;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,7 +34,7 @@ public final class ActorRows {
       "m.type, m.name, m.number, m.target_type, m.target_name, m.sent, m.message";
 
   private static final String INSERT =
-      "insert into talma_state as s (type, name, epoch, revision, changed, expires)\n";
+      "insert into talma_state as s (type, name, epoch, revision, changed, expires%s)\n";
   private static final String OR_TAKE_OVER =
       """
       on conflict (type, name) do update set
@@ -40,31 +43,47 @@ public final class ActorRows {
         expires = case when s.expires <= excluded.changed or s.body is null
           then excluded.expires else s.expires end
       """;
-  private static final String LOAD =
+  private static final String LOAD_IF =
       PostgresSession.BY_KEY
-          + INSERT
-          + "select r.type, r.name, $epoch, 0, r.now, r.lease from $rows as r $order\n"
-          + OR_TAKE_OVER.formatted("greatest($epoch, s.epoch + 1)") // see Sequences
-          + "returning type, name, epoch, revision, body";
+          + INSERT.formatted(", holder")
+          + "select r.type, r.name, $epoch, 0, r.now, r.lease, $holder from $rows as r $order\n"
+          + OR_TAKE_OVER.formatted(
+              "greatest($epoch, s.epoch + 1), holder = excluded.holder") // see Sequences
+          + "%s returning type, name, epoch, revision, body";
+
+  private static final String LOAD = LOAD_IF.formatted("");
+
+  /// As [#LOAD], without the actors of the given types that another instance holds.
+  private static final String LOAD_FREE =
+      LOAD_IF.formatted(
+          "where not (s.type in (select type from $rows as p) and " + InstanceRows.IS_HELD + ")");
 
   /// As [#LOAD], but an actor without a row only gets an epoch.
-  private static final String LOAD_STORED =
+  private static final String LOAD_STORED_IF =
       PostgresSession.BY_KEY
           + """
           with taken as (
-            update talma_state as s set epoch = greatest($epoch, s.epoch + 1),
+            update talma_state as s set epoch = greatest($epoch, s.epoch + 1), holder = $holder,
               body = case when s.expires <= r.now then null else s.body end,
               expires = case when s.expires <= r.now or s.body is null then r.lease else s.expires end
-            from (select * from $rows as r $order) as r where s.type = $type and s.name = r.name
+            from (select * from $rows as r $order) as r where s.type = $type and s.name = r.name %s
             returning s.type, s.name, s.epoch, s.revision, s.body)
           select * from taken union all
           select r.type, r.name, $epoch, 0, null from $rows as r
-          where (r.type, r.name) not in (select type, name from taken)\
+          where (r.type, r.name) not in (select type, name from taken) %s\
           """;
+
+  private static final String LOAD_STORED = LOAD_STORED_IF.formatted("", "");
+
+  /// As [#LOAD_STORED], without the actors that another instance holds.
+  private static final String LOAD_STORED_FREE =
+      LOAD_STORED_IF.formatted(
+          "and not " + InstanceRows.IS_HELD,
+          "and (select true from talma_state as s where s.type = $type and s.name = r.name) is null");
 
   /// As [#LOAD], for one row, and without a result. SQLite is faster with this and a [#READ].
   private static final String LOAD_ONE =
-      INSERT + "values (?, ?, $epoch, 0, ?, ?)\n" + OR_TAKE_OVER.formatted("$epoch");
+      INSERT.formatted("") + "values (?, ?, $epoch, 0, ?, ?)\n" + OR_TAKE_OVER.formatted("$epoch");
 
   private static final String READ =
       """
@@ -98,6 +117,13 @@ public final class ActorRows {
       from $rows as r join talma_state as s on s.type = $type and s.name = r.name\
       """;
 
+  private static final String MENTIONS =
+      PostgresSession.BY_KEY
+          + """
+      select s.type, s.name, r.part from $rows as r join talma_state as s on s.type = $type and s.name = r.name
+      where cast(s.body as text) like '%' || r.part || '%'\
+      """;
+
   private static final Comparator<StoredTimer> BY_TIME =
       Comparator.comparing(StoredTimer::due).thenComparing(StoredTimer::key);
 
@@ -109,8 +135,14 @@ public final class ActorRows {
   /// See [Store#load(List, Instant, int)].
   ///
   /// @param skipsNew whether actors without a change are taken to have no timers and no messages
+  /// @param pinned the types whose actors stay with their holders
   static List<Loaded> load(
-      Session session, List<ActorId> actors, Instant now, int mostMessages, boolean skipsNew)
+      Session session,
+      List<ActorId> actors,
+      Instant now,
+      int mostMessages,
+      boolean skipsNew,
+      Set<String> pinned)
       throws SQLException {
     session.database.nextEpoch(session);
     Rows rows = rows(actors, now);
@@ -118,28 +150,35 @@ public final class ActorRows {
     if (!isOneStatement) {
       session.write(LOAD_ONE, rows);
     }
-    Map<ActorId, Loaded> loaded =
-        read(
-            session,
-            reader -> session.read(isOneStatement ? LOAD : READ, rows, reader),
-            actors,
-            mostMessages,
-            skipsNew);
-    return actors.stream().map(loaded::get).toList();
+    Rows types = new Rows("type text");
+    actors.stream()
+        .map(ActorId::type)
+        .filter(pinned::contains)
+        .distinct()
+        .forEach(type -> types.add(type));
+    States states =
+        types.values.isEmpty()
+            ? reader -> session.read(isOneStatement ? LOAD : READ, rows, reader)
+            : reader -> session.read(LOAD_FREE, List.of(rows, types), reader);
+    Map<ActorId, Loaded> loaded = read(session, states, actors, mostMessages, skipsNew);
+    return actors.stream().map(it -> loaded.getOrDefault(it, Instances.HELD)).toList();
   }
 
   /// As [#load], on PostgreSQL, and adds no row.
   static List<Loaded> loadStored(
-      Session session, List<ActorId> actors, Instant now, int mostMessages) throws SQLException {
+      Session session, List<ActorId> actors, Instant now, int mostMessages, boolean arePinned)
+      throws SQLException {
     Rows rows = rows(actors, now);
     Map<ActorId, Loaded> loaded =
         read(
             session,
-            reader -> session.read(LOAD_STORED, List.of(rows, rows), reader),
+            reader ->
+                session.read(
+                    arePinned ? LOAD_STORED_FREE : LOAD_STORED, List.of(rows, rows), reader),
             actors,
             mostMessages,
             true);
-    return actors.stream().map(loaded::get).toList();
+    return actors.stream().map(it -> loaded.getOrDefault(it, Instances.HELD)).toList();
   }
 
   /// {@return the actors that have no row}
@@ -148,6 +187,17 @@ public final class ActorRows {
     session.read(
         KNOWN, names(owned.stream().map(Owned::actor).toList()), row -> known.add(actor(row)));
     return owned.stream().filter(it -> !known.contains(it.actor())).collect(Collectors.toSet());
+  }
+
+  /// See [StateSearch#present].
+  static Set<StateSearch.Mention> present(Session session, Collection<StateSearch.Mention> wanted)
+      throws SQLException {
+    Rows rows = new Rows("type text", "name text", "part text");
+    wanted.forEach(it -> rows.add(it.actor().type(), Texts.write(it.actor().name()), it.text()));
+    Set<StateSearch.Mention> present = new HashSet<>();
+    session.read(
+        MENTIONS, rows, row -> present.add(new StateSearch.Mention(actor(row), row.getString(3))));
+    return present;
   }
 
   /// Gives an actor a new epoch, and locks its row until the end of the transaction.

@@ -44,8 +44,8 @@ final class ChangeRows {
   /// The rows that a load would have added, for the other statements.
   private static final String ADD_EMPTY =
       """
-      insert into talma_state (type, name, epoch, revision, changed, expires)
-      select r.type, r.name, r.epoch, 0, r.changed, r.expires from $rows as r $order on conflict do nothing\
+      insert into talma_state (type, name, epoch, revision, changed, expires, holder)
+      select r.type, r.name, r.epoch, 0, r.changed, r.expires, $holder from $rows as r $order on conflict do nothing\
       """;
 
   private static final String[] COLUMNS = {

@@ -160,7 +160,7 @@ final class Connections {
     }
   }
 
-  private static void start(String name, Runnable task) {
+  static void start(String name, Runnable task) {
     Thread.ofVirtual().name(name).inheritInheritableThreadLocals(false).start(task);
   }
 

@@ -2,13 +2,16 @@ package dev.talma.store.internal.sql;
 
 import dev.talma.durable.CrashMarks;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// The rows of `talma_mark` that tell what dead processes were doing.
 record CrashRows(Sessions sessions, OwnTables tables) implements CrashMarks {
   @Override
   public Map<String, Long> read(String type) {
-    tables.require();
+    if (!tables.exist(Set.of())) {
+      return Map.of();
+    }
     return sessions.read("read its marks", session -> Marks.CRASH.all(session, type));
   }
 

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,7 +61,7 @@ final class InboxRows implements InboxStore, SqlCatalog {
   ///
   /// @param product the name of the database product
   /// @param store the number of [Marks#STORE]
-  private record Place(String product, String sql, long store) {}
+  private record Place(String product, String schema, String sql, long store) {}
 
   private final Sessions sessions;
   private final OwnTables tables;
@@ -85,6 +86,15 @@ final class InboxRows implements InboxStore, SqlCatalog {
     if (known == null) {
       tables.require();
       known = sessions.read("find its inbox", this::read);
+      if (known.store == 0) {
+        int _ =
+            sessions.write(
+                "restore its emptied table talma_mark",
+                session ->
+                    session.write(
+                        "insert into talma_mark values ('store', '', '', $random) on conflict do nothing"));
+        known = sessions.read("find its inbox", this::read);
+      }
       place = known;
     }
     return known;
@@ -95,6 +105,7 @@ final class InboxRows implements InboxStore, SqlCatalog {
     session.read("$schema", row -> schema.append(row.getString(1)));
     return new Place(
         session.connection.getMetaData().getDatabaseProductName(),
+        schema.toString(),
         """
       insert into %1$s.talma_inbox (type, name, sent, message)
       select ?, ?, ?, cast(? as %2$s) from %1$s.talma_mark where kind = 'store' and value = ?"""
@@ -105,6 +116,32 @@ final class InboxRows implements InboxStore, SqlCatalog {
   @Override
   public void add(Connection connection, ActorId to, String message) throws SQLException {
     Limits.checkText(() -> "A message to " + to, message);
+    if (insert(connection, to, message)) {
+      return;
+    }
+    // The tables were emptied, or the store has got another database, such as a restored one.
+    if (database instanceof Postgres) {
+      place = null;
+      if (insert(connection, to, message)) {
+        return;
+      }
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet mark =
+            statement.executeQuery(
+                "select 1 from " + place().schema + ".talma_mark where kind = 'store'")) {
+      if (!mark.next()) {
+        throw new IllegalArgumentException(
+            "Nothing was sent to %s in the transaction: its table talma_mark was emptied. Leave out the tables talma_* when you empty a database"
+                .formatted(to));
+      }
+    }
+    place = null;
+    throw elsewhere(to, null);
+  }
+
+  /// {@return false if the tables of the connection have the mark of another store}
+  private boolean insert(Connection connection, ActorId to, String message) throws SQLException {
     Place own = place();
     if (!connection.getMetaData().getDatabaseProductName().equals(own.product)) {
       throw elsewhere(to, null);
@@ -115,10 +152,7 @@ final class InboxRows implements InboxStore, SqlCatalog {
       insert.setObject(3, database.parameter(Instant.now()));
       insert.setString(4, message);
       insert.setLong(5, own.store);
-      if (insert.executeUpdate() == 0) {
-        place = null; // the store may have got another database, such as a restored one
-        throw elsewhere(to, null);
-      }
+      return insert.executeUpdate() > 0;
     } catch (SQLException failure) {
       if (database.lacksTable(failure)) {
         throw elsewhere(to, failure);

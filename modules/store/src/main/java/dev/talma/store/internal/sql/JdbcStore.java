@@ -28,13 +28,16 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.CalledFromSql;
+import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Migrating;
 import dev.talma.jdbc.Replicated;
+import dev.talma.jdbc.StateSearch;
 import dev.talma.jdbc.Vacuumed;
 import dev.talma.store.internal.sql.Session.Mode;
 import dev.talma.store.internal.sql.Sessions.Patience;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,11 +49,19 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 
 /// Stores the data of actors in an SQL database. The classes whose names end with `Rows` have the
 /// statements, each of which handles a group of actors. This class runs them, and says which actors
 /// a failure concerns.
-public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, CalledFromSql {
+public final class JdbcStore
+    implements Store,
+        Replicated,
+        Migrating,
+        Vacuumed,
+        CalledFromSql,
+        Instances.Source,
+        StateSearch {
   /// How long the methods of format 1 wait for a lock. Their callers may not split a group.
   private static final long WAIT_OF_FORMAT_1 = Duration.ofSeconds(2).toNanos();
 
@@ -62,6 +73,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
   private final EventRows events;
   private final InboxRows inbox;
   private final EndedRows ended;
+  private final Optional<InstanceRows> instances;
   private final OldSnapshots snapshots = new OldSnapshots();
 
   /// The types with a journal. Most of their actors are new, and load in one round trip.
@@ -86,6 +98,10 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
     this.events = new EventRows(sessions, tables);
     this.ended = new EndedRows(sessions, tables);
     this.inbox = new InboxRows(sessions, tables, database);
+    this.instances =
+        database instanceof Postgres postgres
+            ? Optional.of(new InstanceRows(sessions, tables, postgres.holder))
+            : Optional.empty();
   }
 
   /// Connects once, to check that the database can be reached.
@@ -108,6 +124,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
 
   @Override
   public Translator translator(ActorType<?> type, References references) {
+    instances.ifPresent(it -> it.learn(type));
     if (type.hasJournal()) {
       withJournal.add(type.name());
       if (type.companion().isPresent() && database.writesGroupsAtOnce()) {
@@ -156,16 +173,21 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
   @Override
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     actors.forEach(actor -> tables.require(actor.type()));
+    instances.ifPresent(InstanceRows::register);
+    Set<String> pinned = instances.map(InstanceRows::pinned).orElse(Set.of());
+    long ofPinned = actors.stream().filter(actor -> pinned.contains(actor.type())).count();
     boolean haveJournals = actors.stream().allMatch(actor -> withJournal.contains(actor.type()));
     boolean addsNoRow =
-        !actors.isEmpty() && actors.stream().allMatch(actor -> addedLater.contains(actor.type()));
+        !actors.isEmpty()
+            && (ofPinned == 0 || ofPinned == actors.size())
+            && actors.stream().allMatch(actor -> addedLater.contains(actor.type()));
     List<ActorId> ofRows =
         actors.stream().filter(it -> declaredMaps.containsKey(it.type())).toList();
     Sessions.Work<List<Loaded>> load =
         session ->
             addsNoRow
-                ? ActorRows.loadStored(session, actors, now, mostMessages)
-                : ActorRows.load(session, actors, now, mostMessages, haveJournals);
+                ? ActorRows.loadStored(session, actors, now, mostMessages, ofPinned > 0)
+                : ActorRows.load(session, actors, now, mostMessages, haveJournals, pinned);
     try {
       return forActors(
           actors.stream(),
@@ -336,6 +358,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
       return List.of();
     }
     tables.require(type);
+    instances.ifPresent(InstanceRows::register);
     return sessions.read(
         "read which actors have to run",
         session -> ActorRows.due(session, snapshots, type, until, limit));
@@ -343,6 +366,16 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
 
   private boolean hasTables() {
     return tables.exist(Set.of());
+  }
+
+  @Override
+  public Set<Mention> present(Collection<Mention> wanted) {
+    return sessions.show("read states", session -> ActorRows.present(session, wanted));
+  }
+
+  @Override
+  public Optional<DataSource> dataSource() {
+    return database instanceof Postgres postgres ? Optional.of(postgres.given) : Optional.empty();
   }
 
   // --- journals
@@ -467,6 +500,11 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
     return Optional.of(new CrashRows(sessions, tables));
   }
 
+  @Override
+  public Optional<Instances> instances() {
+    return instances.map(it -> it);
+  }
+
   // --- properties
 
   @Override
@@ -506,6 +544,7 @@ public final class JdbcStore implements Store, Replicated, Migrating, Vacuumed, 
 
   @Override
   public void close() {
+    instances.ifPresent(InstanceRows::leave);
     sessions.close();
   }
 

@@ -23,8 +23,8 @@ has_work = coalesce(r.has_work, talma_state.has_work),\
       List.of(
 """
 added as (insert into talma_state
-    (type, name, epoch, revision, wake, expires, changed, body, label, has_work)
-  select r.type, r.name, r.epoch, 1, r.wake, r.expires, r.changed, r.body, r.label, r.has_work
+    (type, name, epoch, revision, wake, expires, changed, body, label, has_work, holder)
+  select r.type, r.name, r.epoch, 1, r.wake, r.expires, r.changed, r.body, r.label, r.has_work, $holder
   from $rows as r $order on conflict do nothing returning type, name),
 changed as (select * from updated union all select * from added)\
 """,

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
@@ -32,6 +33,11 @@ public final class Postgres implements Database {
   final SearchPath searchPath = new SearchPath();
   final WalWatch wal = new WalWatch();
   final Standby standby = new Standby();
+
+  /// Names this store in the column `holder`: see [InstanceRows].
+  final long holder = UUID.randomUUID().getLeastSignificantBits() & Long.MAX_VALUE;
+
+  final DataSource given;
   private final PoolBypass source;
   private final boolean isForTool;
   private final AtomicInteger closedInARow = new AtomicInteger();
@@ -47,6 +53,7 @@ public final class Postgres implements Database {
   /// @param isForTool whether the role or the server may lack the right to write
   public Postgres(DataSource source, boolean isForTool) {
     this.source = new PoolBypass(source);
+    this.given = source;
     this.isForTool = isForTool;
   }
 
@@ -138,7 +145,7 @@ public final class Postgres implements Database {
 
   @Override
   public String word(String word) {
-    return sqlOf(word);
+    return word.equals("holder") ? Long.toString(holder) : sqlOf(word);
   }
 
   /// See [#word].
@@ -170,6 +177,7 @@ public final class Postgres implements Database {
           "alter table talma_state add $column rows_epoch bigint, drop constraint if exists %s, add %s not valid"
               .formatted(MapMarks.CONSTRAINT, MapMarks.CHECK);
       case "functions", "readers", "joins", "expiry" -> SqlFunctions.migration(word + ".sql");
+      case "instances" -> InstanceRows.TABLES;
       case "impatient" -> "set local lock_timeout = '5s'";
       // a waiting change of a table blocks all other nodes
       case "brief" -> "set local lock_timeout = '200ms'";

@@ -112,6 +112,9 @@ final class PostgresSession extends Session {
     hasStandby = false;
     mayBeUnsafe = false;
     opening = settings.opening(next != Mode.READ, limit, postgres.searchPath.chosen());
+    if (next == Mode.WRITE_UNFLUSHED) {
+      opening += ", set_config('synchronous_commit', 'off', true)";
+    }
     if (networkTimeout == 0) {
       connection.setNetworkTimeout(
           Runnable::run, Math.clamp(silence().toMillis(), 1, Integer.MAX_VALUE));
@@ -230,7 +233,7 @@ final class PostgresSession extends Session {
   }
 
   private boolean isWatched() {
-    return mode != Mode.READ && settings.lineage().isPresent();
+    return mode != Mode.READ && mode != Mode.WRITE_UNFLUSHED && settings.lineage().isPresent();
   }
 
   private String closing() {

@@ -27,6 +27,9 @@ public abstract sealed class Session permits PostgresSession, SqliteSession {
     READ,
     /// Each statement is its own transaction, which saves the round trip of a commit.
     WRITE_EACH,
+
+    /// As [#WRITE_EACH], for data that a crash may lose. No commit waits for the disk or a standby.
+    WRITE_UNFLUSHED,
     /// All statements are one transaction.
     WRITE
   }

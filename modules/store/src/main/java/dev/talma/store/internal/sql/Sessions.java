@@ -6,6 +6,9 @@ import dev.talma.store.internal.sql.Session.Mode;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +61,7 @@ public final class Sessions implements AutoCloseable {
 
   private final Database database;
   private final Connections connections;
+  private final AtomicInteger outages = new AtomicInteger();
 
   public Sessions(Database database) {
     this.database = database;
@@ -90,8 +94,55 @@ public final class Sessions implements AutoCloseable {
     return run(what, Mode.WRITE, Patience.SHORT, work);
   }
 
+  /// {@return how many calls have not reached the database}
+  int outages() {
+    return outages.get();
+  }
+
+  /// A thread of the program may be in a JTA transaction, and a pool then refuses or enlists each
+  /// connection that this thread uses. So only the threads of the store use its connections.
+  ///
   /// @param what what the store could not do, if the call fails
   <T> T run(String what, Mode mode, Patience patience, Work<T> work) {
+    if (!(database instanceof Postgres)
+        || Thread.currentThread().getName().startsWith("talma-store-")) {
+      return runHere(what, mode, patience, work);
+    }
+    var call = new FutureTask<>(() -> runHere(what, mode, patience, work));
+    Thread thread =
+        Thread.ofVirtual()
+            .name("talma-store-call")
+            .inheritInheritableThreadLocals(false)
+            .start(call);
+    awaitEnd(thread);
+    if (call.state() == Future.State.SUCCESS) {
+      return call.resultNow();
+    }
+    if (call.exceptionNow() instanceof Error error) {
+      throw error;
+    }
+    throw (RuntimeException) call.exceptionNow();
+  }
+
+  /// An interrupt ends the call only if it would have closed the socket in the calling thread.
+  private static void awaitEnd(Thread thread) {
+    boolean interrupted = false;
+    while (thread.isAlive()) {
+      try {
+        thread.join();
+      } catch (InterruptedException _) {
+        interrupted = true;
+        if (Thread.currentThread().isVirtual()) {
+          thread.interrupt();
+        }
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private <T> T runHere(String what, Mode mode, Patience patience, Work<T> work) {
     Connections.Held held;
     try {
       held = connections.take();
@@ -116,7 +167,7 @@ public final class Sessions implements AutoCloseable {
       throw failure;
     }
     LOG.warn("A call to the store has timed out, and runs again. {}", failure.getMessage());
-    return run(what, mode, Patience.LONG, work);
+    return runHere(what, mode, Patience.LONG, work);
   }
 
   private void release(Connections.Held held, boolean mayWork) {
@@ -137,6 +188,9 @@ public final class Sessions implements AutoCloseable {
   }
 
   private FailedException failure(String what, SQLException cause, Trouble trouble) {
+    if (trouble == Trouble.BROKEN || trouble == Trouble.SILENT) {
+      outages.incrementAndGet();
+    }
     return new FailedException(
         "The store %s could not %s: %s. %s"
             .formatted(database.name(), what, reason(cause), database.advice(cause)),

@@ -121,7 +121,7 @@ public final class Sqlite implements Database {
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "brief", "statesFirst", "writable" ->
           "select 1"; // only one transaction writes at a time
-      case "functions", "readers", "joins" -> "select 1"; // only PostgreSQL has them
+      case "functions", "readers", "joins", "instances" -> "select 1"; // only PostgreSQL has them
       case "expiry" ->
           """
           create trigger if not exists talma_delete_rows after delete on talma_state when old.rows_expire
@@ -173,7 +173,10 @@ public final class Sqlite implements Database {
 
   @Override
   public void nextEpoch(Session session) throws SQLException {
-    session.write("update talma_epoch set epoch = epoch + 1");
+    if (session.write("update talma_epoch set epoch = epoch + 1") == 0) {
+      // The table was emptied. No store has had as many loads as the clock has had microseconds.
+      session.write("insert into talma_epoch values (?)", 1_000 * System.currentTimeMillis());
+    }
   }
 
   @Override

@@ -235,7 +235,7 @@ public final class Tables {
           MAPS,
           ENDS_AND_NEXT_STEPS,
           FUNCTIONS,
-          READERS_JOINS_AND_EXPIRY);
+          READERS_JOINS_AND_EXPIRY + ";\n$instances");
 
   private static final String BEGIN =
       """

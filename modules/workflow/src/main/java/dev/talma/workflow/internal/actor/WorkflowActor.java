@@ -7,6 +7,7 @@ import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
+import dev.talma.durable.StoreException;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.PlainText;
@@ -283,8 +284,12 @@ public final class WorkflowActor {
 
   private Optional<String> reserve(String fork) {
     try {
-      return actorOf(fork).ask(new Command.Reserve(self.name())).refusal();
-    } catch (AskException | IllegalArgumentException failure) {
+      Optional<String> refusal = actorOf(fork).ask(new Command.Reserve(self.name())).refusal();
+      if (refusal.isEmpty()) {
+        companion.runs.steps.forked(fork);
+      }
+      return refusal;
+    } catch (AskException | StoreException | IllegalArgumentException failure) {
       return Optional.of(String.valueOf(failure.getMessage()));
     }
   }

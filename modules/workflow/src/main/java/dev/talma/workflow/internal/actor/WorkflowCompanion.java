@@ -10,6 +10,8 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.ValueType;
+import dev.talma.jdbc.Instances;
+import dev.talma.jdbc.Pinned;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.limit.Deadlocks;
@@ -40,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /// finds the queued workflows in the store, and serves rehearsals.
 ///
 /// *Threading*: any thread.
-public final class WorkflowCompanion implements Companion, RunQueue.Effects {
+public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pinned.Runs {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final int MOST_REMEMBERED = 10_000;
 
@@ -94,12 +96,22 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
 
   @Override
   public CompletableFuture<?> drain(Duration timeout) {
-    return runs.drain(timeout);
+    return runs.drain(timeout).thenCompose(_ -> runs.steps.close());
+  }
+
+  @Override
+  public void erased() {
+    runs.steps.erased();
   }
 
   @Override
   public Optional<Duration> retention() {
     return Optional.of(type.retention());
+  }
+
+  @Override
+  public Optional<Set<String>> finishing() {
+    return runs.finishing();
   }
 
   // --- the queue
@@ -124,6 +136,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
     if (!hasSearchedChildren) {
       searchChildren();
     }
+    runs.steps.look(type.retention());
   }
 
   private void searchChildren() {
@@ -175,8 +188,14 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects {
       synchronized (this) {
         nextSearch = (after.isEmpty() ? time.nanoTime() : nextSearch) + PAUSE_FOR_PAGE.toNanos();
       }
+      List<ActorId> local =
+          page.stream()
+              .map(name -> new ActorId(type.name(), name))
+              .filter(storage::isLocal)
+              .toList();
+      Set<ActorId> held = Instances.heldElsewhere(system.settings().store().orElseThrow(), local);
       queue.found(
-          page.stream().filter(name -> storage.isLocal(new ActorId(type.name(), name))).toList(),
+          local.stream().filter(it -> !held.contains(it)).map(ActorId::name).toList(),
           page.size() < RunQueue.PAGE ? Optional.empty() : Optional.of(page.getLast()));
     } catch (RuntimeException outage) { // the system reports it
       LOG.debug("The search for queued workflows has failed", outage);

@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.model;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
+import dev.talma.jdbc.Pinned;
 import dev.talma.spi.Poll;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.NotDeliveredException;
@@ -14,7 +15,7 @@ import java.util.Set;
 
 /// The messages of a `WorkflowActor`. They are stored, and go to other nodes, so their names must stay.
 @KnownAs("dev.talma.workflow.Command")
-public sealed interface Command {
+public sealed interface Command extends Pinned {
 
   /// The reply to a request for a change.
   ///

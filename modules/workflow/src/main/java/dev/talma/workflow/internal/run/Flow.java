@@ -26,6 +26,7 @@ import dev.talma.workflow.internal.model.ServiceRules;
 import dev.talma.workflow.internal.model.StepRules;
 import dev.talma.workflow.internal.tx.OuterTransaction;
 import dev.talma.workflow.internal.tx.SqlSteps;
+import dev.talma.workflow.internal.tx.StepSweep;
 import dev.talma.workflow.internal.type.Codecs;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.WorkflowRef;
@@ -147,7 +148,10 @@ final class Flow implements Workflow {
     Step<T> once =
         key -> {
           var manager = isInUndo ? own : OuterTransaction.joining(source).orElse(own);
-          return SqlSteps.once(manager, source, key, codecs.of(result), unlessCutOff);
+          var writer =
+              new StepSweep.Writer(
+                  context.runs.steps, calls.self.name(), calls.id, wrapper.surroundings());
+          return SqlSteps.once(manager, source, key, codecs.of(result), writer, unlessCutOff);
         };
     if (isInUndo) {
       return undos.inside(new Call(Kind.STEP, Calls.checked(name)), once);

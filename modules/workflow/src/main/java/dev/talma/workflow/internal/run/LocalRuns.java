@@ -12,6 +12,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.tx.StepSweep;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
@@ -19,11 +20,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The runs of one workflow type in one system.
@@ -40,6 +43,7 @@ public final class LocalRuns {
   final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
 
   final HungSteps hung;
+  public final StepSweep steps;
   public final WorkGate gate;
   final Runnable stepBegan;
 
@@ -66,6 +70,9 @@ public final class LocalRuns {
   @GuardedBy("this")
   private long nextStuck;
 
+  /// The runs of a closing system whose last results may not be stored, and whether their actor was asked.
+  private final Map<Run, Boolean> finishing = new ConcurrentHashMap<>();
+
   /// @param stepBegan runs when an attempt has got its turn
   public LocalRuns(String type, ActorSystem system, WorkGate gate, Runnable stepBegan) {
     this.gate = gate;
@@ -75,6 +82,7 @@ public final class LocalRuns {
     this.storage = Storage.of(system);
     this.time = system.settings().timeSource();
     this.hung = new HungSteps(system, type);
+    this.steps = new StepSweep(type, system.settings().store().orElseThrow());
 
     this.nextStuck = time.nanoTime();
   }
@@ -189,12 +197,37 @@ public final class LocalRuns {
     return drainTimeout != null || storage.isClosing();
   }
 
+  /// See `Pinned.Runs`. An actor answers only after the commit of all results that it has taken.
+  public Optional<Set<String>> finishing() {
+    synchronized (this) {
+      if (drainTimeout == null) {
+        return Optional.empty();
+      }
+    }
+    for (Run run : finishing.keySet()) {
+      if (run.atRest().isDone() && !run.hasNews() && finishing.replace(run, false, true)) {
+        Thread _ =
+            Thread.startVirtualThread(
+                () -> {
+                  if (answers(run.workflow)) {
+                    finishing.remove(run);
+                  } else {
+                    finishing.put(run, false);
+                  }
+                });
+      }
+    }
+    return Optional.of(
+        finishing.keySet().stream().map(it -> it.workflow.name()).collect(Collectors.toSet()));
+  }
+
   /// See `Companion.drain`.
   public CompletableFuture<?> drain(Duration timeout) {
     List<Run> running;
     synchronized (this) {
       drainTimeout = timeout;
       running = List.copyOf(runs);
+      running.forEach(run -> finishing.put(run, false));
     }
     running.forEach(run -> run.stop(time, timeout));
     // The timeout is also real time: the clock of a test may stand still.

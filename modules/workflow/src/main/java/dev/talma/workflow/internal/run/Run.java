@@ -51,7 +51,7 @@ public final class Run {
   /// Completes when the runner has ended, or was cut off.
   final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-  private final WorkflowRef<?, ?> workflow;
+  final WorkflowRef<?, ?> workflow;
 
   @GuardedBy("this")
   private Phase phase = Phase.LIVE;

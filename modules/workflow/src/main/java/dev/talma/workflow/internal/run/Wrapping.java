@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.run;
 import dev.talma.Done;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.model.Misuse;
+import dev.talma.workflow.internal.tx.StepSweep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,11 @@ record Wrapping<I>(Optional<Workflow.Wrapper<? super I>> wrapper, I input) {
           new Misuse("The wrapper of its type must run the code, on the calling thread"));
     }
     return outcome.getFirst().run();
+  }
+
+  /// {@return the wrapper, for code outside of a run} Without one, it does not keep the input.
+  StepSweep.Surroundings surroundings() {
+    return wrapper.isEmpty() ? Runnable::run : code -> wrapper.get().around(input, code::run);
   }
 
   private static <T> Code<T> outcomeOf(Code<T> code) {

@@ -8,7 +8,6 @@ import dev.talma.workflow.internal.model.Misuse;
 import dev.talma.workflow.internal.type.Codecs;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -22,7 +21,7 @@ public final class SqlSteps {
 
   /// @param result the JSON of a committed attempt
   /// @param hasStandby whether commits wait for a standby
-  private record Found(Optional<String> result, boolean hasStandby) {}
+  private record Found(Optional<String> result, boolean hasStandby, StepTable.Look table) {}
 
   /// {@return the result of the code, or that of an earlier attempt}
   ///
@@ -32,9 +31,26 @@ public final class SqlSteps {
       DataSource source,
       String key,
       ValueCodec<T> codec,
+      StepSweep.Writer writer,
       OwnTransaction.Work<T> code)
       throws Exception {
     Found earlier = read(manager, source, key);
+    try {
+      return once(manager, source, key, codec, earlier, writer.owner(), code);
+    } finally {
+      writer.sweep().wrote(writer, source, earlier.table, key);
+    }
+  }
+
+  private static <T> T once(
+      OwnTransaction.Manager manager,
+      DataSource source,
+      String key,
+      ValueCodec<T> codec,
+      Found earlier,
+      String owner,
+      OwnTransaction.Work<T> code)
+      throws Exception {
     if (earlier.result.isPresent()) {
       return codec.read(earlier.result.get());
     }
@@ -44,7 +60,15 @@ public final class SqlSteps {
             source,
             connection -> {
               // First, so that an attempt that runs at the same time waits here, and then fails.
-              claim(connection, key);
+              if (earlier.table.hasOwners()) {
+                write(
+                    connection,
+                    "insert into talma_step (id, done, workflow) values (?, current_timestamp, ?)",
+                    key,
+                    owner);
+              } else {
+                claim(connection, key);
+              }
               T result = code.run(connection);
               if (result == null) {
                 throw new Misuse("The code has returned null. Return a value, such as Done.DONE");
@@ -105,34 +129,21 @@ public final class SqlSteps {
   /// The commit of a visible result may have missed the standby, so this waits for it.
   private static Found read(OwnTransaction.Manager manager, DataSource source, String key)
       throws Exception {
-    Found found =
-        RecordTable.STEP.read(
-            manager,
-            source,
-            connection -> new Found(resultOf(connection, key), Standby.isAwaited(connection)));
+    Found found = RecordTable.STEP.read(manager, source, connection -> look(connection, key));
     if (found.result.isPresent() && found.hasStandby) {
       STANDBY.await(source, RecordTable.STEP);
     }
     return found;
   }
 
-  private static Optional<String> resultOf(Connection connection, String key) throws SQLException {
-    try (PreparedStatement select =
-        connection.prepareStatement("select result from talma_step where id = ?")) {
-      select.setString(1, key);
-      try (ResultSet row = select.executeQuery()) {
-        if (!row.next()) {
-          return Optional.empty();
-        }
-        String result = row.getString(1);
-        if (result == null) {
-          throw new IllegalStateException(
-              "An earlier attempt has committed a part of its SQL, as MariaDB does before it changes a table. Undo that part, and delete the row %s of talma_step"
-                  .formatted(key));
-        }
-        return Optional.of(result);
-      }
+  private static Found look(Connection connection, String key) throws SQLException {
+    StepTable.Look table = StepTable.look(connection, key);
+    if (table.hasRow() && table.result().isEmpty()) {
+      throw new IllegalStateException(
+          "An earlier attempt has committed a part of its SQL, as MariaDB does before it changes a table. Undo that part, and delete the row %s of talma_step"
+              .formatted(key));
     }
+    return new Found(table.result(), Standby.isAwaited(connection), table);
   }
 
   private static void write(Connection connection, String sql, String... parameters)

@@ -1,0 +1,268 @@
+package dev.talma.internal;
+
+import dev.talma.Cancellable;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Translator;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.mailbox.Entry;
+import dev.talma.jdbc.Instances;
+import dev.talma.jdbc.Instances.Letter;
+import dev.talma.remote.AskFailure;
+import dev.talma.remote.PendingReply;
+import dev.talma.spi.Poll;
+import dev.talma.spi.TimeSource;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries messages through the store to the [instance][Instances] that holds their actor, and the
+/// answers back. A request without an answer goes to its name again, and so finds the present holder.
+///
+/// *Threading*: any thread calls [#add] and [#start()]. One thread does all else, and runs only while
+/// there are other instances. All times are real times.
+final class InstanceRelay {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final long SHORTEST_PAUSE = Duration.ofMillis(2).toNanos();
+  private static final long LONGEST_PAUSE = Duration.ofMillis(50).toNanos();
+
+  /// How long a letter waits for its answer.
+  private static final Duration LIFE = Duration.ofSeconds(20);
+
+  /// A poll can wait for long, and its actor may leave a closing instance meanwhile.
+  private static final Duration LIFE_OF_POLL = Duration.ofSeconds(3);
+
+  private record Item(ActorId to, Envelope envelope) {}
+
+  private record Sent(Item item, RelayedText.Kind kind, long holder, long until) {}
+
+  private final LocalSystem system;
+  private final SystemStorage storage;
+  private final Instances instances;
+  private final Queue<Item> waiting = new ConcurrentLinkedQueue<>();
+  private final Queue<Supplier<Letter>> answers = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean isRunning = new AtomicBoolean();
+  private volatile @Nullable Thread thread;
+  private final Map<Long, Sent> sent = new LinkedHashMap<>();
+  private Set<Long> living = Set.of();
+  private long numbers;
+
+  InstanceRelay(LocalSystem system, SystemStorage storage, Instances instances) {
+    this.system = system;
+    this.storage = storage;
+    this.instances = instances;
+  }
+
+  /// Takes the messages of an actor whose load was refused. Never waits.
+  void add(ActorId to, @Nullable Envelope messages) {
+    Entry.drain(messages, each -> waiting.add(new Item(to, each)));
+    start();
+    LockSupport.unpark(thread);
+  }
+
+  void start() {
+    if (isRunning.compareAndSet(false, true)) {
+      new StoreHost(system).inBackground("talma-store-relay", this::run);
+    }
+  }
+
+  private void run() {
+    thread = Thread.currentThread();
+    try {
+      long pause = SHORTEST_PAUSE;
+      while (!system.isClosing()
+          && !(waiting.isEmpty() && sent.isEmpty() && instances.others().isEmpty())) {
+        pause = exchange() ? SHORTEST_PAUSE : Math.min(pause + SHORTEST_PAUSE, LONGEST_PAUSE);
+        LockSupport.parkNanos(pause);
+      }
+      takeBack(_ -> true);
+      drained(waiting).forEach(this::deliver);
+    } finally {
+      isRunning.set(false);
+    }
+    if (!waiting.isEmpty()) {
+      start();
+    }
+  }
+
+  private static <T> List<T> drained(Queue<T> queue) {
+    return Stream.generate(queue::poll).limit(1_000).takeWhile(Objects::nonNull).toList();
+  }
+
+  /// {@return whether there was a letter}
+  private boolean exchange() {
+    Set<Long> before = living;
+    living = instances.others().stream().map(Instances.Other::id).collect(Collectors.toSet());
+    long now = System.nanoTime();
+    takeBack(
+        it -> now - it.until > 0 || (before.contains(it.holder) && !living.contains(it.holder)));
+    List<Item> items = drained(waiting);
+    try {
+      List<Letter> outgoing = new ArrayList<>();
+      Map<ActorId, Long> holders =
+          items.isEmpty()
+              ? Map.of()
+              : instances.holders(items.stream().map(Item::to).distinct().toList());
+      for (Item item : items) {
+        Long holder = holders.get(item.to);
+        if (holder == null) {
+          deliver(item);
+        } else {
+          letterOf(item, holder).ifPresent(outgoing::add);
+        }
+      }
+      items = List.of();
+      drained(answers).forEach(it -> outgoing.add(it.get()));
+      List<Letter> incoming = instances.exchange(outgoing);
+      incoming.forEach(this::take);
+      return !outgoing.isEmpty() || !incoming.isEmpty();
+    } catch (RuntimeException failure) { // the searches report an outage
+      LOG.debug("The messages between two instances have to wait", failure);
+      takeBack(_ -> true);
+      items.forEach(this::deliver);
+      LockSupport.parkNanos(4 * LONGEST_PAUSE);
+      return false;
+    }
+  }
+
+  private void deliver(Item item) {
+    AbstractActorRef.of(system.typedActors().refer(item.to)).deliver(item.envelope);
+  }
+
+  // --- questions of this instance
+
+  private Optional<Letter> letterOf(Item item, long holder) {
+    Optional<PendingReply> ask = item.envelope.ask();
+    long longest = (item.envelope.message instanceof Poll ? LIFE_OF_POLL : LIFE).toNanos();
+    long life = Math.min(longest, ask.map(it -> it.isOpen() ? it.nanosLeft() : 0).orElse(longest));
+    if (life == 0) {
+      return Optional.empty();
+    }
+    Optional<RelayedText> question;
+    try {
+      question =
+          RelayedText.question(
+              ++numbers, item.to, item.envelope, storage.translator(item.to.type()));
+    } catch (IllegalArgumentException unwritable) {
+      ask.ifPresent(it -> it.fail(new AskFailure.Failed(unwritable)));
+      return Optional.empty();
+    }
+    if (question.isEmpty()) {
+      ask.ifPresent(
+          it ->
+              it.fail(
+                  new AskFailure.NotSent(item.to, "another instance runs it, without a cluster")));
+    } else if (ask.isPresent()) {
+      sent.put(numbers, new Sent(item, question.get().kind(), holder, System.nanoTime() + life));
+    }
+    return question.map(it -> new Letter(holder, Duration.ofNanos(life), it.text()));
+  }
+
+  private void takeBack(Predicate<Sent> isLost) {
+    List<Sent> lost = sent.values().stream().filter(isLost).toList();
+    sent.values().removeIf(isLost);
+    lost.forEach(this::repeat);
+  }
+
+  /// The outbox of a stored message repeats it itself, in the right order.
+  private void repeat(Sent lost) {
+    PendingReply ask = lost.item.envelope.ask().orElseThrow();
+    if (lost.kind != RelayedText.Kind.REQUEST) {
+      ask.fail(new AskFailure.NodeLost(lost.item.to, "the instance that runs it has not answered"));
+    } else if (ask.isOpen()) {
+      deliver(lost.item);
+    }
+  }
+
+  private void take(Letter letter) {
+    RelayedText text = RelayedText.parse(letter.text());
+    if (!text.isAnswer()) {
+      serve(text, letter);
+      return;
+    }
+    Sent question = sent.remove(text.number());
+    if (question != null && text.kind() == RelayedText.Kind.LOST) {
+      repeat(question);
+    } else if (question != null) {
+      complete(question, text);
+    }
+  }
+
+  private void complete(Sent question, RelayedText answer) {
+    Envelope envelope = question.item.envelope;
+    Object outcome;
+    try {
+      outcome =
+          answer.outcome(
+              question.kind, envelope.message, storage.translator(question.item.to.type()));
+    } catch (UnreadableStateException unreadable) {
+      outcome = new AskFailure.Failed(unreadable);
+    }
+    envelope.ask().orElseThrow().answer(outcome);
+  }
+
+  // --- questions of other instances
+
+  private void serve(RelayedText question, Letter letter) {
+    try {
+      Translator translator = storage.translator(question.receiver().type());
+      Envelope envelope =
+          question.envelope(
+              translator, request -> new Served(request, question, letter, translator));
+      if (envelope.ask().orElse(null) instanceof Served served) {
+        served.timer =
+            TimeSource.system()
+                .schedule(letter.life(), () -> served.complete(new AskFailure.Cancelled()));
+      }
+      deliver(new Item(question.receiver(), envelope));
+    } catch (RuntimeException unreadable) {
+      answers.add(() -> new Letter(letter.other(), LIFE, question.failed(unreadable).text()));
+    }
+  }
+
+  /// The ask of another instance.
+  private final class Served extends PendingAsk {
+    private final RelayedText question;
+    private final long asker;
+    private final Translator translator;
+    private volatile @Nullable Cancellable timer;
+
+    Served(Object request, RelayedText question, Letter letter, Translator translator) {
+      super(
+          InstanceRelay.this.system,
+          null,
+          request,
+          question.receiver(),
+          question.kind() == RelayedText.Kind.REQUEST ? letter.life().toNanos() : Long.MAX_VALUE);
+      this.question = question;
+      this.asker = letter.other();
+      this.translator = translator;
+    }
+
+    @Override
+    void completed() {
+      Optional.ofNullable(timer).ifPresent(Cancellable::cancel);
+      Object outcome = Objects.requireNonNull(outcome());
+      if (!(outcome instanceof AskFailure.Cancelled)) {
+        answers.add(
+            () -> new Letter(asker, LIFE, question.answer(request, outcome, translator).text()));
+        LockSupport.unpark(thread);
+      }
+    }
+  }
+}

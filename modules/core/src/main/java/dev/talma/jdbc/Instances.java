@@ -1,0 +1,84 @@
+package dev.talma.jdbc;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/// The systems that share a store without forming a cluster, as during a rolling deploy. An actor is
+/// *held* by the instance that has loaded it last, as long as that instance lives. See docs/adr/0170.
+///
+/// *Threading*: any thread. Methods that call the database can throw a `StoreException`.
+public interface Instances {
+  /// What a load returns for a [Pinned] actor that another instance holds. Compare by identity.
+  Loaded HELD = new Loaded(0, 0, Optional.empty(), List.of(), List.of());
+
+  /// A store that can tell its instances apart.
+  interface Source {
+    /// {@return the instances; empty if this database knows none}
+    Optional<Instances> instances();
+  }
+
+  /// Another living instance that runs one of the types of this one.
+  ///
+  /// @param id its random number
+  /// @param name its system, process and host, in words
+  /// @param finishing how many pinned actors it still holds; empty until it closes
+  record Other(long id, String name, Optional<Integer> finishing) {}
+
+  /// A text between two instances. It can be lost.
+  ///
+  /// @param other the receiver of an outgoing letter, or the sender of an incoming one
+  /// @param life how much longer the letter counts
+  /// @param text the content
+  record Letter(long other, Duration life, String text) {}
+
+  /// {@return the instances of a store, if it knows them}
+  ///
+  /// @param store the store
+  static Optional<Instances> of(Store store) {
+    return store instanceof Source source ? source.instances() : Optional.empty();
+  }
+
+  /// Makes this system an instance, from its first load or search until its store closes. Never waits.
+  ///
+  /// @param system the name of the system
+  void join(String system);
+
+  /// Shows that this instance lives, and removes the dead ones.
+  ///
+  /// @param finishing the pinned actors that this instance keeps; empty for all
+  /// @return whether actors may have become free since the last call
+  boolean beat(Optional<Set<ActorId>> finishing);
+
+  /// {@return the other instances at the last heartbeat} Never waits.
+  List<Other> others();
+
+  /// {@return whether the last heartbeat has found no other instance; true for a cluster node}
+  boolean isAlone();
+
+  /// {@return the holders of the actors that other instances hold}
+  ///
+  /// @param actors the actors to look up
+  Map<ActorId, Long> holders(List<ActorId> actors);
+
+  /// {@return the actors that other instances hold} A single instance does not call the database.
+  ///
+  /// @param store the store
+  /// @param actors the actors to look up
+  static Set<ActorId> heldElsewhere(Store store, List<ActorId> actors) {
+    return of(store)
+        .filter(it -> !actors.isEmpty() && !it.isAlone())
+        .map(it -> it.holders(actors).keySet())
+        .orElse(Set.of());
+  }
+
+  /// Sends letters. {@return the letters for this instance, in the order of each sender}
+  ///
+  /// @param outgoing the letters for other instances
+  List<Letter> exchange(List<Letter> outgoing);
+}

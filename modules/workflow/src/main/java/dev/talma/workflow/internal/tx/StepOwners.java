@@ -1,0 +1,163 @@
+package dev.talma.workflow.internal.tx;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Loaded;
+import dev.talma.durable.Store;
+import dev.talma.jdbc.StateSearch;
+import dev.talma.jdbc.StateSearch.Mention;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Names the workflow of a row in `talma_step`, and finds the rows whose keys no workflow can use.
+///
+/// The keys come from the id of a workflow, which its restarts and forks keep. The store has marks for
+/// the forks, for the tables in use, and for the *signs* that tell its rows from those of other stores.
+///
+/// *Threading*: any thread calls [#of] and [#forked]; one thread at a time calls the rest.
+final class StepOwners {
+  private static final String SIGN = "sign/";
+  private static final String FORK = "fork/";
+  private static final String PLACE = "place/";
+
+  private final Store store;
+  private final String type;
+
+  /// A step does not wait for the store, so it uses a new sign until the stored ones are read.
+  private final String newSign = UUID.randomUUID().toString().substring(24);
+
+  private volatile @Nullable String storedSign;
+  private final Set<String> usedSigns = ConcurrentHashMap.newKeySet();
+  private final Set<String> signs = new HashSet<>();
+
+  StepOwners(Store store, String type) {
+    this.store = store;
+    this.type = type;
+  }
+
+  /// {@return the value of the column `workflow`}
+  String of(String name, String id) {
+    String sign = Objects.requireNonNullElse(storedSign, newSign);
+    usedSigns.add(sign);
+    return sign + " " + id + " " + URLEncoder.encode(name, StandardCharsets.UTF_8);
+  }
+
+  /// A type without any row needs no mark.
+  void forked(String fork) {
+    if (areKept() && !(usedSigns.isEmpty() && read().isEmpty())) {
+      write(FORK, Set.of(fork), 1);
+    }
+  }
+
+  /// Stores the signs and places of this system. {@return the places that all systems have used}
+  Set<String> share(Set<String> places) {
+    Set<String> marks = read();
+    Set<String> stored = values(marks, SIGN);
+    Set<String> known = values(marks, PLACE);
+    write(SIGN, usedSigns.stream().filter(it -> !stored.contains(it)).toList(), 1);
+    write(PLACE, places.stream().filter(it -> !known.contains(it)).toList(), 1);
+    signs.addAll(stored);
+    signs.addAll(usedSigns);
+    storedSign = signs.stream().findAny().orElse(null);
+    return known;
+  }
+
+  /// {@return the rows of this type and store whose workflows are gone, with all their forks}
+  Map<String, String> unused(Map<String, String> rows) {
+    Map<String, Mention> own = new HashMap<>();
+    rows.forEach(
+        (key, owner) -> {
+          String[] parts = owner.split(" ", -1);
+          if (parts.length == 3 && signs.contains(parts[0])) {
+            own.put(
+                key,
+                new Mention(
+                    new ActorId(type, URLDecoder.decode(parts[2], StandardCharsets.UTF_8)),
+                    parts[1]));
+          }
+        });
+    if (!own.isEmpty()) {
+      own.values().removeAll(present(Set.copyOf(own.values())));
+    }
+    // A fork has its mark before its origin can go, so the forks are read after the origins.
+    Set<String> seen = new HashSet<>();
+    while (!own.isEmpty()) {
+      List<String> forks = values(read(), FORK).stream().filter(seen::add).toList();
+      if (forks.isEmpty()) {
+        break;
+      }
+      for (String fork : forks) {
+        stateOf(fork)
+            .ifPresentOrElse(
+                state -> own.values().removeIf(it -> state.contains(it.text())),
+                () -> write(FORK, Set.of(fork), 0));
+      }
+    }
+    Map<String, String> unused = new HashMap<>(rows);
+    unused.keySet().retainAll(own.keySet());
+    return unused;
+  }
+
+  private Set<Mention> present(Set<Mention> wanted) {
+    return store instanceof StateSearch search
+        ? search.present(wanted)
+        : wanted.stream()
+            .filter(it -> stateOf(it.actor().name()).orElse("").contains(it.text()))
+            .collect(Collectors.toSet());
+  }
+
+  private Optional<String> stateOf(String name) {
+    return store.read(new ActorId(type, name)).flatMap(Loaded::state);
+  }
+
+  /// Whether the store can keep marks. Without them, no row is known to be unused.
+  boolean areKept() {
+    return store.crashMarks().isPresent();
+  }
+
+  private Set<String> read() {
+    return store.crashMarks().orElseThrow().read(type + "/steps").keySet();
+  }
+
+  private static Set<String> values(Set<String> marks, String kind) {
+    return marks.stream()
+        .filter(it -> it.startsWith(kind))
+        .map(
+            it ->
+                new String(
+                    Base64.getDecoder().decode(it.substring(kind.length())),
+                    StandardCharsets.UTF_8))
+        .collect(Collectors.toSet());
+  }
+
+  private void write(String kind, Collection<String> values, long number) {
+    if (!values.isEmpty()) {
+      store
+          .crashMarks()
+          .orElseThrow()
+          .write(
+              type + "/steps",
+              values.stream()
+                  .collect(
+                      Collectors.toMap(
+                          it ->
+                              kind
+                                  + Base64.getEncoder()
+                                      .encodeToString(it.getBytes(StandardCharsets.UTF_8)),
+                          _ -> number)));
+    }
+  }
+}
