@@ -11,6 +11,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <talma.version>0.1.0-SNAPSHOT</talma.version>
     <argLine>-XX:TieredStopAtLevel=1 --add-opens java.base/java.lang=ALL-UNNAMED
+      --add-opens java.base/java.lang.invoke=ALL-UNNAMED -XX:+EnableDynamicAgentLoading
       -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Dtalma.patience=PT30S
       -Dliquibase.analytics.enabled=false -Dmaven.repo.local=${settings.localRepository}
       -Dmaven.home=${maven.home}</argLine>
