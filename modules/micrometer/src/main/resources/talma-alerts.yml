@@ -88,6 +88,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "The heap of {{ $labels.system }} is nearly full"
+      - alert: SecondInstanceRuns
+        expr: talma_problems{kind="second_instance"} > 0
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "Two instances of {{ $labels.system }} run without a cluster"
       - alert: AsksFail
         expr: |
           sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled"}[5m]))

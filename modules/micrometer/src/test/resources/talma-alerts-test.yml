@@ -173,6 +173,19 @@ tests:
           - exp_labels: {kind: old_snapshot, system: a, severity: ticket}
             exp_annotations: {summary: "An old snapshot keeps the database of a from removing dead rows"}
       - {alertname: SnapshotIsOld, eval_time: 28m}
+  - name: "SecondInstanceRuns: a blip, then a lasting problem"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="second_instance",system="a"}'
+        values: '0 1 0 1x10 0x20'
+    alert_rule_test:
+      - {alertname: SecondInstanceRuns, eval_time: 1m}
+      - alertname: SecondInstanceRuns
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {kind: second_instance, system: a, severity: ticket}
+            exp_annotations: {summary: "Two instances of a run without a cluster"}
+      - {alertname: SecondInstanceRuns, eval_time: 28m}
   - name: "MemoryIsLow: a blip, then a lasting problem"
     interval: 1m
     input_series:

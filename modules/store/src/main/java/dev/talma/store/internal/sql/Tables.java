@@ -1,11 +1,11 @@
 package dev.talma.store.internal.sql;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -258,9 +258,14 @@ public final class Tables {
   /// {@return a script for PostgreSQL that applies all migrations} It also runs on tables that
   /// have some or all of them.
   public static String script(UnaryOperator<String> words) {
-    String script = Session.translated(words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\n" + IDENTITY + ";\ncommit;\n");
-// Liquibase splits a script at the semicolons between dollar quotes, but not within plain quotes.
-return Pattern.compile("(?s)[$][$](.*?)[$][$]").matcher(script).replaceAll(body -> Matcher.quoteReplacement("'" + body.group(1).replace("'", "''") + "'"));
+    String script =
+        Session.translated(
+            words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\n" + IDENTITY + ";\ncommit;\n");
+    // Liquibase splits a script at the semicolons between dollar quotes, but not within plain
+    // quotes.
+    return Pattern.compile("(?s)[$][$](.*?)[$][$]")
+        .matcher(script)
+        .replaceAll(body -> Matcher.quoteReplacement("'" + body.group(1).replace("'", "''") + "'"));
   }
 
   private static String after(int applied) {
