@@ -1,10 +1,10 @@
 package dev.talma.application;
 
-import java.time.Duration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.support.JavaProcess;
 import dev.talma.testkit.Await;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,8 @@ class RollingDeployTest extends Service {
               Integer.toString(next)));
       String hasSteps = "select 1 from attempt where replica = " + next + " offset 2";
       Await.until(
-          "steps of replica " + next, Duration.ofMinutes(2),
+          "steps of replica " + next,
+          Duration.ofMinutes(2),
           () -> replicas.getLast().waitFor(200, TimeUnit.MILLISECONDS) || !sql(hasSteps).isEmpty());
       if (next - 1 == KILLED) {
         replicas.get(KILLED).destroyForcibly().waitFor();

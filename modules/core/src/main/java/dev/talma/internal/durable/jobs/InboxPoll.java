@@ -9,7 +9,6 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.OverloadGauges;
 import dev.talma.jdbc.Instances;
-import dev.talma.observation.Gauge;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
