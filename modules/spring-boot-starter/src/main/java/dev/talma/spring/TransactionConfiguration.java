@@ -87,10 +87,9 @@ class TransactionConfiguration {
   }
 
   private static DataSource targetOf(DataSource source) {
-    return source instanceof DelegatingDataSource proxy
-            && proxy.getTargetDataSource() instanceof DataSource target
-        ? targetOf(target)
-        : source;
+    DataSource target =
+        source instanceof DelegatingDataSource proxy ? proxy.getTargetDataSource() : null;
+    return target == null ? source : targetOf(target);
   }
 
   /// A JTA transaction has a connection only after its first use.

@@ -204,7 +204,7 @@ public final class LocalRuns {
         return Optional.empty();
       }
     }
-    for (Run run : finishing.keySet()) {
+    for (Run run : List.copyOf(finishing.keySet())) {
       if (run.atRest().isDone() && !run.hasNews() && finishing.replace(run, false, true)) {
         Thread _ =
             Thread.startVirtualThread(

@@ -47,7 +47,7 @@ record Wrapping<I>(Optional<Workflow.Wrapper<? super I>> wrapper, I input) {
 
   /// {@return the wrapper, for code outside of a run} Without one, it does not keep the input.
   StepSweep.Surroundings surroundings() {
-    return wrapper.isEmpty() ? Runnable::run : code -> wrapper.get().around(input, code::run);
+    return wrapper.isEmpty() ? Runnable::run : code -> wrapper.get().around(input, code);
   }
 
   private static <T> Code<T> outcomeOf(Code<T> code) {
