@@ -142,10 +142,10 @@ final class InboxPoll {
     oldest.stream().map(StoredMessage::target).distinct().forEach(this::tell);
     if (oldest.size() < OLDEST) {
       rounds.clear();
-      hintOtherNodes(oldest);
     } else {
       types.forEach(this::goOn);
     }
+    hintOtherNodes(oldest);
     Set<Long> ids = oldest.stream().map(StoredMessage::number).collect(Collectors.toSet());
     if (!seen.containsAll(ids) || oldest.size() == OLDEST) {
       attentiveUntil = System.nanoTime() + ATTENTION;
