@@ -112,6 +112,7 @@ final class InstanceRelay {
     takeBack(
         it -> now - it.until > 0 || (before.contains(it.holder) && !living.contains(it.holder)));
     List<Item> items = drained(waiting);
+    List<Letter> replies = new ArrayList<>();
     try {
       List<Letter> outgoing = new ArrayList<>();
       Map<ActorId, Long> holders =
@@ -127,7 +128,8 @@ final class InstanceRelay {
         }
       }
       items = List.of();
-      drained(answers).forEach(it -> outgoing.add(it.get()));
+      drained(answers).forEach(it -> replies.add(it.get()));
+      outgoing.addAll(replies);
       List<Letter> incoming = instances.exchange(outgoing);
       incoming.forEach(this::take);
       return !outgoing.isEmpty() || !incoming.isEmpty();
@@ -135,6 +137,7 @@ final class InstanceRelay {
       LOG.debug("The messages between two instances have to wait", failure);
       takeBack(_ -> true);
       items.forEach(this::deliver);
+      replies.forEach(it -> answers.add(() -> it));
       LockSupport.parkNanos(4 * LONGEST_PAUSE);
       return false;
     }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
 import dev.talma.store.Stores;
+import dev.talma.workflow.Limit;
 import dev.talma.workflow.NotDeliveredException;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowType;
 import java.sql.Connection;
@@ -18,6 +20,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /// A service without a cluster. It starts orders, and calls those of all replicas, until its input ends.
 final class Replica {
+  static final Limit BANK = Limit.of("bank").withMaxRunning(6);
+
   private Replica() {}
 
   /// Each attempt has a row. Its lock, which ends with the process, shows a second attempt at once.
@@ -38,7 +42,8 @@ final class Replica {
                                 .formatted(key, replica));
                         sql.execute("select pg_sleep(0.3), pg_advisory_unlock_all()");
                       }
-                    });
+                    },
+                    StepOptions.limit(BANK));
               }
               return number;
             })
@@ -56,7 +61,7 @@ final class Replica {
             "shop",
             s ->
                 s.withStore(Stores.postgres(source))
-                    .withTypes(orders.actors())
+                    .withTypes(orders.actors(), BANK.actors())
                     .withAskTimeout(Service.PATIENCE))) {
       var load =
           new FutureTask<>(

@@ -46,7 +46,7 @@ class RollingDeployTest extends Service {
         stop(replicas.get(next - 1));
       }
     }
-    start("last", Replica.orders(source, 11).actors());
+    start("last", Replica.orders(source, 11).actors(), Replica.BANK.actors());
     stop(replicas.getLast());
     awaitRows("select distinct label from talma_state where label is not null", "DONE");
     assertEquals(List.of(), sql("select key from attempt where not was_alone"));

@@ -7,17 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Request;
 import dev.talma.durable.Transactions;
 import dev.talma.observation.Problem;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.Limit;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +192,59 @@ class SecondInstanceTest extends Service {
     assertEquals("", problemOf(unrelated));
     old.close();
     Await.until("the end of the problem", () -> problemOf(next).isEmpty());
+  }
+
+  record Count() implements Request<Count, Integer> {}
+
+  @Test
+  @Tag("long")
+  void instancesShareALimitAndAnActor() {
+    Limit limit = Limit.of("bank").withMaxRunning(3);
+    var places = new Semaphore(3);
+    var counter =
+        ActorType.of(
+                "counter",
+                Count.class,
+                () ->
+                    Actor.<Count, Integer>stateful(
+                        () -> 0,
+                        (count, request, ctx) -> {
+                          ctx.reply(request, count + 1);
+                          return count + 1;
+                        }))
+            .withState(Integer.class)
+            .durable();
+    var payment =
+        WorkflowType.of(
+            "payment",
+            Integer.class,
+            Integer.class,
+            (_, flow) -> {
+              flow.run(
+                  "pay",
+                  _ -> {
+                    effects.add("within the limit: " + places.tryAcquire());
+                    release.await();
+                    places.release();
+                  },
+                  StepOptions.limit(limit));
+              return flow.ask("count", counter, "all", new Count());
+            });
+    List<ActorSystem> both =
+        Stream.of("old", "new")
+            .map(it -> start(it, payment.actors(), limit.actors(), counter))
+            .toList();
+    var payments =
+        IntStream.range(0, 40)
+            .mapToObj(i -> payment.on(both.get(i % 2), "p" + i).start(i))
+            .toList();
+    both.forEach(
+        it -> Await.until("the backlog", PATIENCE, () -> limit.status(it).waiting() == 37));
+    release.countDown();
+    assertEquals(
+        IntStream.rangeClosed(1, 40).boxed().toList(),
+        payments.stream().map(it -> it.result(PATIENCE)).sorted().toList());
+    assertEquals(Collections.nCopies(40, "within the limit: true"), effects);
   }
 
   private static String problemOf(ActorSystem system) {

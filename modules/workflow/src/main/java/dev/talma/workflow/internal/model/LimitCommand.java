@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.model;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
+import dev.talma.jdbc.Pinned;
 import dev.talma.workflow.Limit;
 import java.time.Duration;
 import java.util.List;
@@ -11,7 +12,7 @@ import java.util.Optional;
 /// The messages of a `LimitActor`. They are stored, and go to other nodes, so their names must
 /// stay.
 @KnownAs("dev.talma.workflow.LimitCommand")
-public sealed interface LimitCommand {
+public sealed interface LimitCommand extends Pinned {
   /// Stands for a step or a workflow that wants a permit.
   ///
   /// @param id the key of the step, or the id of the workflow
