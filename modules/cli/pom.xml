@@ -66,7 +66,6 @@
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-workflow</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>

@@ -43,13 +43,8 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-workflow</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>

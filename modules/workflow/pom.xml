@@ -26,6 +26,12 @@
       <artifactId>talma-codec</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- For tools, which read states that are cut off. The codec brings this library. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- For a function that runs inside a transaction of Spring. -->
     <dependency>
       <groupId>org.springframework</groupId>

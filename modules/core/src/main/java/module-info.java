@@ -16,6 +16,10 @@ module dev.talma {
   opens dev.talma.internal to
       dev.talma.codec; // for the messages of the runtime to other nodes
 
+  exports dev.talma.admin to
+      dev.talma.observer,
+      dev.talma.store,
+      dev.talma.workflow;
   exports dev.talma.admission to
       dev.talma.workflow;
   exports dev.talma.jdbc to

@@ -2,18 +2,16 @@
 module dev.talma.observer {
   requires transitive dev.talma;
   requires dev.talma.codec;
+  requires dev.talma.workflow;
   requires static dev.talma.cluster; // only for programs that use a cluster
   requires jdk.httpserver;
   requires org.slf4j;
-  requires tools.jackson.core;
   requires static org.jspecify;
 
   exports dev.talma.observer;
 
   opens dev.talma.observer to
       dev.talma.codec; // which converts the questions and replies
-  opens dev.talma.observer.stored to
-      dev.talma.codec;
 
   provides dev.talma.spi.SystemProtocol with
       dev.talma.observer.ObserverProtocol;

@@ -13,13 +13,17 @@ module dev.talma.workflow {
   requires static spring.core;
   requires static spring.jdbc;
   requires static spring.tx;
+  requires static tools.jackson.core;
 
   exports dev.talma.workflow;
   exports dev.talma.workflow.inspect to
+      dev.talma.observer,
       dev.talma.testkit;
 
   // the codec writes the states and messages
   opens dev.talma.workflow to
+      dev.talma.codec;
+  opens dev.talma.workflow.inspect to
       dev.talma.codec;
   opens dev.talma.workflow.internal.limit to
       dev.talma.codec;

@@ -1,6 +1,7 @@
 package dev.talma.cli;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// The named values of a result, in order. A value is a text, a number, a boolean, an instant, a
@@ -12,6 +13,9 @@ record Fields(Map<String, Object> values) {
 
   /// A text whose lines are printed one below the other, such as a stack trace.
   record Lines(String text) {}
+
+  /// A list whose texts are too long for a table.
+  record Blocks(List<Fields> all) {}
 
   Fields() {
     this(new LinkedHashMap<>());

@@ -41,6 +41,7 @@ final class JsonOutput {
       case Optional<?> maybe -> maybe.ifPresentOrElse(it -> write(it, out), out::writeNull);
       case Fields.Json json -> out.writeRawValue(escaped(json.text()));
       case Fields.Lines lines -> out.writeString(lines.text());
+      case Fields.Blocks blocks -> write(blocks.all(), out);
       case Number number -> out.writeNumber(number.toString());
       case Boolean flag -> out.writeBoolean(flag);
       default -> out.writeString(value.toString());

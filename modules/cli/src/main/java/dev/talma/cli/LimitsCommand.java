@@ -1,7 +1,7 @@
 package dev.talma.cli;
 
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.StoredLimit;
+import dev.talma.workflow.inspect.StoredLimit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

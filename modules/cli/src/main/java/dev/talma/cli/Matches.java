@@ -2,9 +2,11 @@ package dev.talma.cli;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.WorkflowFilter;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -12,18 +14,19 @@ import picocli.CommandLine.Option;
 
 /// The options that select workflows.
 final class Matches {
-  /// The labels of stored workflows.
-  enum Phase {
-    RUNNING,
-    WAITING,
-    STUCK,
-    DONE,
-    FAILED,
-    CANCELLED,
-    ABANDONED
+  /// The phases of stored workflows.
+  static final class Phases implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return WorkflowFilter.phases().iterator();
+    }
   }
 
-  @Option(names = "--phase", paramLabel = "PHASE", description = "One of ${COMPLETION-CANDIDATES}.")
+  @Option(
+      names = "--phase",
+      paramLabel = "PHASE",
+      completionCandidates = Phases.class,
+      description = "One of ${COMPLETION-CANDIDATES}.")
   private Optional<Phase> phase = Optional.empty();
 
   @Option(
@@ -45,13 +48,26 @@ final class Matches {
       description = "Last changed before a time or an age.")
   private Optional<String> before = Optional.empty();
 
+  @Option(
+      names = "--cause",
+      paramLabel = "TEXT",
+      description = "A part of the error, or of what the workflow waits for.")
+  private String cause = "";
+
   boolean selectsAll() {
-    return phase.isEmpty() && name.isEmpty() && since.isEmpty() && before.isEmpty();
+    return cause.isEmpty()
+        && phase.isEmpty()
+        && name.isEmpty()
+        && since.isEmpty()
+        && before.isEmpty();
   }
 
   /// {@return the matches after a name} Each page is read when it is needed.
   Stream<List<StoreAdmin.Row>> pages(
       StoreAdmin store, Optional<String> type, String after, int size) {
+    if (phase.isPresent() && !WorkflowFilter.isPhase(phase.map(Phase::name))) {
+      throw CommandFailure.wrongUse("--phase is one of " + WorkflowFilter.phases());
+    }
     ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
     var filter =
         new WorkflowFilter(
@@ -59,7 +75,8 @@ final class Matches {
             phase.map(Phase::name),
             name,
             since.map(text -> Times.parse(text, now)),
-            before.map(text -> Times.parse(text, now)));
+            before.map(text -> Times.parse(text, now)),
+            Optional.of(cause).filter(it -> !it.isEmpty()));
     List<String> known = WorkflowFilter.types(store);
     if (type.isPresent() && !known.contains(type.get())) {
       throw CommandFailure.notFound(

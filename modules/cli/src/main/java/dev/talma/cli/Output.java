@@ -76,6 +76,17 @@ final class Output {
               Stream.of("", name + ":"), all.lines().map(it -> "  " + it.replace("\t", "  ")))
           .toList();
     }
+    if (value instanceof Fields.Blocks(List<Fields> blocks)) {
+      List<String> lines = new ArrayList<>();
+      for (Fields block : blocks) {
+        lines.addAll(lines.isEmpty() ? List.of("", name + ":") : List.of(""));
+        block.values().entrySet().stream()
+            .flatMap(it -> lines(it.getKey(), it.getValue()).stream())
+            .filter(it -> !it.isEmpty())
+            .forEach(it -> lines.add("  " + it));
+      }
+      return lines;
+    }
     if (value instanceof List<?> list && !list.isEmpty() && list.getFirst() instanceof Fields top) {
       List<Fields> rows = list.stream().map(Fields.class::cast).toList();
       List<String> columns =

@@ -2,6 +2,8 @@ package dev.talma.cli;
 
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.inspect.Inspection;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -16,6 +19,7 @@ import picocli.CommandLine.Option;
 /// the requests go through the store, and this class watches the store for the answers.
 final class Requests {
   private static final Duration PAUSE = Duration.ofMillis(200);
+  private static final int SECONDS_FOR_UNDOS = 5;
 
   /// The operator, for the log of the program.
   static final String BY = "talma-cli, " + System.getProperty("user.name");
@@ -28,6 +32,12 @@ final class Requests {
       paramLabel = "SECONDS",
       description = "How long to wait for the running program; 20 by default.")
   private int seconds = 20;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Why you make the change, for the record of actions.")
+  private String reason = "";
 
   /// @param name the name of the changed thing, for the output
   /// @param isDone looks for the effect in the store, because a node of `95c412dd` gives no answer
@@ -63,6 +73,55 @@ final class Requests {
         results.stream().map(Result::fields).toList(),
         results.stream().filter(Result::isDone).map(it -> "Done: " + it.change.wanted).toList());
     return results.stream().allMatch(Result::isDone) ? 0 : 1;
+  }
+
+  /// Cancels a workflow, and prints what that has come to. {@return the exit code}
+  ///
+  /// @param workflow reads the workflow; empty if its retention has deleted it
+  int cancel(
+      Change change, Supplier<Optional<Inspection>> workflow, StoreAdmin store, Output output)
+      throws InterruptedException {
+    Result result = await(List.of(change), store).getFirst();
+    remark(result, output);
+    if (!result.isDone()) {
+      output.result(List.of(result.fields()), List.of());
+      return 1;
+    }
+    long end =
+        System.nanoTime() + Duration.ofSeconds(Math.min(seconds, SECONDS_FOR_UNDOS)).toNanos();
+    Optional<Inspection> after = workflow.get();
+    while (after.filter(it -> !it.hasSettled()).isPresent() && end - System.nanoTime() > 0) {
+      Thread.sleep(PAUSE);
+      after = workflow.get();
+    }
+    Fields fields =
+        result
+            .fields()
+            .and("cancellation", after.map(Inspection::cancellation))
+            .and("phase", after.map(it -> it.status().phase()))
+            .and("detail", after.map(it -> it.status().detail()));
+    output.result(
+        List.of(fields),
+        List.of(
+            "Done: " + change.wanted,
+            after.map(Requests::outcome).orElse("The workflow has ended, and is deleted.")));
+    if (after
+        .filter(it -> it.status().phase() == WorkflowStatus.Phase.STUCK && !it.hasSettled())
+        .isPresent()) {
+      output.remark(
+          "The workflow is still stuck. Its undos run unless its code differs from its journal; abandon ends it at once.");
+    }
+    return 0;
+  }
+
+  private static String outcome(Inspection workflow) {
+    String now = " The workflow is " + workflow.status();
+    return switch (workflow.cancellation()) {
+      case CANCELLED -> "The workflow is cancelled, and its undos have finished.";
+      case PENDING -> "The cancellation has not finished yet." + now;
+      case TOO_LATE -> "The cancellation has come too late." + now;
+      case SWALLOWED -> "The function has caught the cancellation, and has gone on." + now;
+    };
   }
 
   /// Restarts or forks a workflow, or prints what that would do. {@return the exit code}
@@ -121,7 +180,7 @@ final class Requests {
     if (seconds < 1) {
       throw CommandFailure.wrongUse("--timeout is at least 1 second, and not " + seconds);
     }
-    changes.forEach(change -> store.request(change.wanted));
+    changes.forEach(change -> store.request(change.wanted.withReason(reason)));
     Map<Change, Result> results = new HashMap<>();
     long last = System.nanoTime();
     while (results.size() < changes.size()
@@ -130,7 +189,7 @@ final class Requests {
       int before = results.size();
       Set<Intervention> waiting = Set.copyOf(store.requested());
       for (Change change : changes) {
-        if (!results.containsKey(change) && !waiting.contains(change.wanted)) {
+        if (!results.containsKey(change) && !waiting.contains(change.wanted.withReason(reason))) {
           answer(change, store).ifPresent(it -> results.put(change, it));
         }
       }

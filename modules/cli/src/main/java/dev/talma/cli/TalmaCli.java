@@ -32,6 +32,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ParkedCommand.class,
       WorkflowsCommand.class,
       LimitsCommand.class,
+      ActionsCommand.class,
       ProjectionsCommand.class,
       MessagesCommand.class,
       SqlCommand.class,

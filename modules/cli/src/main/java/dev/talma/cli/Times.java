@@ -1,6 +1,6 @@
 package dev.talma.cli;
 
-import dev.talma.observer.stored.StoredLimit;
+import dev.talma.workflow.inspect.StoredLimit;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;

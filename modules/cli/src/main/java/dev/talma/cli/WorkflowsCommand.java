@@ -4,19 +4,19 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.Intervention.Action;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.StoredWorkflow;
-import dev.talma.observer.StoredWorkflow.Status;
-import dev.talma.observer.stored.Remedy;
-import dev.talma.observer.stored.Step;
-import dev.talma.observer.stored.Timeline;
-import dev.talma.observer.stored.WorkflowFilter;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.LiveStep;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.Step;
+import dev.talma.workflow.inspect.Timeline;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "workflows", description = "Lists, shows, mends and ends workflows.")
 final class WorkflowsCommand {
-  private static final int ALL_EVENTS = Integer.MAX_VALUE - 1;
+
   private static final String DRY_RUN = "Only shows which steps would run again, and their keys.";
 
   @Command(description = "Lists workflows by type and name.")
@@ -81,13 +81,13 @@ final class WorkflowsCommand {
       @Mixin Database database,
       @Mixin Output output) {
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow workflow = find(store, new ActorId(type, name), 1);
-      Timeline timeline =
-          Timeline.read(store, new ActorId(type, name), ALL_EVENTS, Integer.MAX_VALUE);
+      var id = new ActorId(type, name);
+      Inspection workflow = whole(store, id);
+      Timeline timeline = workflow.timeline();
       if (timeline.steps().stream().anyMatch(it -> it.begin().isEmpty())) {
         output.remark("Some entries have no times, because an older Talma has stored them.");
       }
-      Status status = workflow.status();
+      WorkflowStatus status = workflow.status();
       output.details(
           new Fields()
               .and("type", type)
@@ -95,14 +95,18 @@ final class WorkflowsCommand {
               .and("phase", status.phase())
               .and("detail", status.detail())
               .and("until", status.until())
-              .and("cancelled", status.isCancelled())
+              .and("cancelled", workflow.isCancelled())
               .and("result", workflow.result().map(Fields.Json::new))
               .and("progress", timeline.progress().map(Fields.Json::new))
               .and("origin", timeline.origin())
               .and("fork", timeline.fork())
               .and("timeline", timeline.steps().stream().map(WorkflowsCommand::fields).toList())
               .and("open", timeline.open().stream().map(WorkflowsCommand::fields).toList())
-              .and(Output.TRACE, timeline.trace().map(Fields.Lines::new)));
+              .and(Output.TRACE, timeline.trace().map(Fields.Lines::new))
+              .and("parents", workflow.parents())
+              .and("children", workflow.children())
+              .and("running", workflow.running().stream().map(WorkflowsCommand::fields).toList())
+              .and("actions", ActionsCommand.of(workflow, id, store, output)));
     }
   }
 
@@ -116,13 +120,22 @@ final class WorkflowsCommand {
     try (StoreAdmin store = database.open()) {
       var workflow = new ActorId(type, name);
       ExportFile export = ExportFile.of(store, workflow);
-      export.put("label", find(store, workflow, 1).status().phase());
+      export.put("label", head(store, workflow).status().phase().name());
       export.write(file, output);
     }
   }
 
+  private static Fields fields(LiveStep step) {
+    return new Fields()
+        .and("kind", step.kind())
+        .and("name", step.name().isEmpty() ? "(the first step)" : step.name())
+        .and("attempt", step.attempt())
+        .and("begin", step.since())
+        .and("millis", Math.max(0, Duration.between(step.since(), Instant.now()).toMillis()));
+  }
+
   private static Fields fields(Step event) {
-    Object value = event.outcome().equals("ok") ? new Fields.Json(event.value()) : event.value();
+    Object value = event.hasResult() ? new Fields.Json(event.value()) : event.value();
     return new Fields()
         .and("number", event.number())
         .and("kind", event.kind())
@@ -145,25 +158,10 @@ final class WorkflowsCommand {
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow before = findOpen(store, workflow);
-      if (before.timeline().stream().anyMatch(event -> event.kind().equals("pivot"))) {
-        throw CommandFailure.failed(
-            "The workflow " + workflow + " has passed its point of no return, and goes on");
-      }
-      if (before.timeline().getLast().outcome().equals("stuck")
-          && before.timeline().stream().anyMatch(event -> event.kind().equals("throw"))) {
-        throw CommandFailure.failed(
-            "The workflow %s runs its undos already, and is stuck at the undo \"%s\". Repair its cause, or call skip-undo"
-                .formatted(workflow, before.timeline().getLast().name()));
-      }
-      BooleanSupplier isDone = () -> find(store, workflow, 1).status().isCancelled();
+      require(whole(store, workflow).whyNoCancel());
+      BooleanSupplier isDone = () -> head(store, workflow).isCancelled();
       var change = new Requests.Change(Action.CANCEL, type, name, isDone);
-      int exit = requests.make(List.of(change), store, output);
-      if (exit == 0 && find(store, workflow, 1).status().phase().equals(StoreAdmin.STUCK)) {
-        output.remark(
-            "The workflow is still stuck. Its undos run unless its code differs from its journal; abandon ends it at once.");
-      }
-      return exit;
+      return requests.cancel(change, () -> Inspection.read(store, workflow), store, output);
     }
   }
 
@@ -177,8 +175,9 @@ final class WorkflowsCommand {
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow _ = findOpen(store, workflow);
-      BooleanSupplier isDone = () -> find(store, workflow, 1).status().phase().equals("ABANDONED");
+      require(head(store, workflow).whyNotOpen());
+      BooleanSupplier isDone =
+          () -> head(store, workflow).status().phase() == WorkflowStatus.Phase.ABANDONED;
       var change = new Requests.Change(Action.ABANDON, type, name, isDone);
       return requests.make(List.of(change), store, output);
     }
@@ -197,13 +196,7 @@ final class WorkflowsCommand {
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow before = findOpen(store, workflow);
-      StoredWorkflow.Event last = before.timeline().getLast();
-      if (!last.outcome().equals("stuck") || !last.name().equals(undo)) {
-        throw CommandFailure.failed(
-            "The workflow %s is not stuck at the undo \"%s\". It is %s: %s"
-                .formatted(workflow, undo, before.status().phase(), before.status().detail()));
-      }
+      require(whole(store, workflow).whyNoSkip(undo));
       var change = new Requests.Change(Intervention.skipUndo(type, name, undo, Requests.BY), name);
       return requests.make(List.of(change), store, output);
     }
@@ -219,7 +212,7 @@ final class WorkflowsCommand {
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow _ = findOpen(store, workflow);
+      require(head(store, workflow).whyNotOpen());
       var change = new Requests.Change(Intervention.retryNow(workflow, Requests.BY), name);
       return requests.make(List.of(change), store, output);
     }
@@ -239,7 +232,7 @@ final class WorkflowsCommand {
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow _ = find(store, workflow, 1);
+      Inspection _ = head(store, workflow);
       Intervention restart = answers.addTo(Intervention.restart(workflow, Requests.BY));
       return requests.rerun(new Requests.Change(restart, name), isPreview, store, output);
     }
@@ -259,7 +252,7 @@ final class WorkflowsCommand {
       throws InterruptedException {
     ActorId workflow = new ActorId(type, name);
     try (StoreAdmin store = database.open()) {
-      StoredWorkflow _ = find(store, workflow, 1);
+      Inspection _ = head(store, workflow);
       Intervention change = answers.addTo(Intervention.fork(workflow, fork, step, Requests.BY));
       return requests.rerun(new Requests.Change(change, name), isPreview, store, output);
     }
@@ -295,36 +288,35 @@ final class WorkflowsCommand {
     Remedy remedy = new Remedy(action, step, suffix);
     check(remedy, matches, answers);
     try (StoreAdmin store = database.open()) {
-      Supplier<Stream<List<Requests.Change>>> batches =
-          () ->
-              matches
-                  .pages(store, Optional.of(type), "", Requests.BATCH)
-                  .map(rows -> changes(remedy, answers, rows, store));
-      long count = batches.get().mapToLong(List::size).sum();
+
+      long count = 0;
+      long cancelled = 0;
+      for (var pages = matches.pages(store, Optional.of(type), "", Requests.BATCH).iterator();
+          pages.hasNext(); ) {
+        for (StoreAdmin.Row row : pages.next()) {
+          count += remedy.includes(store, row) ? 1 : 0;
+          cancelled += remedy.revives(store, row) ? 1 : 0;
+        }
+      }
       String forecast = "Workflows of the type %s to %s: %d.".formatted(type, action, count);
       Fields counts = new Fields().and("matches", count);
-      if (action.equals("restart") || action.equals("fork")) {
-        long cancelled =
-            matches
-                .pages(store, Optional.of(type), "", Requests.BATCH)
-                .flatMap(List::stream)
-                .filter(
-                    row ->
-                        row.label().equals(Optional.of("CANCELLED")) && remedy.includes(store, row))
-                .count();
-        if (cancelled > 0) {
-          counts = counts.and("cancelled", cancelled);
-          forecast +=
-              " Cancelled among them: %d. These would run again; --phase leaves them out."
-                  .formatted(cancelled);
-        }
+      if (cancelled > 0) {
+        counts = counts.and("cancelled", cancelled);
+        forecast +=
+            " Cancelled among them: %d. These would run again; --phase leaves them out."
+                .formatted(cancelled);
       }
       if (isPreview) {
         output.result(counts, List.of(forecast));
         return 0;
       }
       output.remark(forecast);
-      return requests.makeAll(batches.get(), store, output);
+      return requests.makeAll(
+          matches
+              .pages(store, Optional.of(type), "", Requests.BATCH)
+              .map(rows -> changes(remedy, answers, rows, store)),
+          store,
+          output);
     }
   }
 
@@ -334,12 +326,12 @@ final class WorkflowsCommand {
     } catch (IllegalArgumentException wrong) {
       throw CommandFailure.wrongUse(String.valueOf(wrong.getMessage()));
     }
-    if (!remedy.step().isEmpty() && !Set.of("fork", "skip-undo").contains(remedy.action())) {
+    if (!remedy.step().isEmpty() && !remedy.takesStep()) {
       throw CommandFailure.wrongUse("--step is only for fork and skip-undo");
     }
     if (matches.selectsAll()) {
       throw CommandFailure.wrongUse(
-          "Select workflows with --phase, --name, --since or --before. --name '*' selects all");
+          "Select workflows with --phase, --name, --cause, --since or --before. --name '*' selects all");
     }
   }
 
@@ -354,17 +346,21 @@ final class WorkflowsCommand {
         .toList();
   }
 
-  private static StoredWorkflow findOpen(StoreAdmin store, ActorId workflow) {
-    StoredWorkflow found = find(store, workflow, ALL_EVENTS);
-    if (!found.status().isOpen()) {
-      throw CommandFailure.failed(
-          "The workflow " + workflow + " has ended as " + found.status().phase());
+  private static void require(Optional<String> refusal) {
+    if (refusal.isPresent()) {
+      throw CommandFailure.failed(refusal.get());
     }
-    return found;
   }
 
-  private static StoredWorkflow find(StoreAdmin store, ActorId workflow, int events) {
-    return StoredWorkflow.read(store, workflow, events)
-        .orElseThrow(() -> CommandFailure.notFound("The store has no workflow " + workflow));
+  private static Inspection head(StoreAdmin store, ActorId workflow) {
+    return found(Inspection.read(store, workflow, _ -> false), workflow);
+  }
+
+  private static Inspection whole(StoreAdmin store, ActorId workflow) {
+    return found(Inspection.read(store, workflow), workflow);
+  }
+
+  private static Inspection found(Optional<Inspection> read, ActorId workflow) {
+    return read.orElseThrow(() -> CommandFailure.notFound("The store has no workflow " + workflow));
   }
 }

@@ -1,16 +1,17 @@
 package dev.talma.durable;
 
 import dev.talma.ActorSystem;
+import dev.talma.admin.Operation;
+import dev.talma.admin.Operator;
+import dev.talma.admin.Rerun;
 import dev.talma.internal.Interventions;
-import dev.talma.internal.Operation;
-import dev.talma.internal.Rerun;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
 /// A change of stored work that an operator wants. The observer and `talma-cli` make their changes
-/// in this way, so the log of the program has each change.
+/// in this way, so the log of the program and the [ActionLog] have each change.
 ///
 /// @param action the change
 /// @param type the type of the workflow. For parked work, the type of its sender, or of the
@@ -122,7 +123,14 @@ public record Intervention(Action action, String type, String name, String by) {
     return Rerun.of(this).asPreview().toIntervention(type, by);
   }
 
-  /// Makes the change, waits until it is stored, and logs it.
+  /// {@return this change, with a reason for the log and the [ActionLog]} It becomes a part of [#by()].
+  ///
+  /// @param reason why the operator makes the change
+  public Intervention withReason(String reason) {
+    return new Intervention(action, type, name, new Operator(Operator.of(by).name(), reason).by());
+  }
+
+  /// Records the change, makes it, and waits until it is stored.
   ///
   /// @param system a system that knows the type
   /// @return false if there is no such parked work, no such open workflow, or the workflow refuses
@@ -145,13 +153,8 @@ public record Intervention(Action action, String type, String name, String by) {
   /// {@return the action and its object, such as `cancel the workflow trip:4711`}
   @Override
   public String toString() {
-    Optional<Operation> operation = Operation.of(this);
-    if (operation.isPresent()) {
-      return operation.get().describe(type);
-    }
-    String verb = action.name().toLowerCase(Locale.ROOT);
-    return action == Action.RETRY || action == Action.DISCARD
-        ? verb + " the parked work " + name
-        : verb + " the workflow " + type + ":" + name;
+    return Operation.of(this)
+        .map(it -> it.describe(type))
+        .orElseGet(() -> action.name().toLowerCase(Locale.ROOT) + " the parked work " + name);
   }
 }

@@ -45,6 +45,15 @@ public interface StoreAdmin extends AutoCloseable {
     return actors(type, label, after, limit);
   }
 
+  /// {@return a page of workflows, the last change first, and then by name} It is empty if the store
+  /// keeps no times, as by default. The end of a workflow may count as its last change.
+  ///
+  /// @param search selects the workflows
+  /// @param limit the greatest number of workflows
+  default Optional<List<Row>> newest(Search search, int limit) {
+    return Optional.empty();
+  }
+
   /// {@return the data of an actor; empty if the store does not know the actor}
   ///
   /// @param actor the actor
@@ -127,6 +136,11 @@ public interface StoreAdmin extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// {@return the record of interventions; empty if the store keeps none, as by default}
+  default Optional<ActionLog> actions() {
+    return Optional.empty();
+  }
+
   /// Closes the connections of a tool. Does nothing if this object belongs to a [Store].
   @Override
   void close();
@@ -146,6 +160,25 @@ public interface StoreAdmin extends AutoCloseable {
   /// @param changed the time of its last change; empty if the store does not keep it
   record Row(
       ActorId actor, Optional<String> label, Optional<String> state, Optional<Instant> changed) {}
+
+  /// Selects the rows of [#newest]. The three texts have only printable ASCII, without backslashes.
+  /// They save reading: a store may also return rows that lack them.
+  ///
+  /// @param type the name of the type
+  /// @param label the label
+  /// @param prefix the beginning of the name
+  /// @param inName a part of the name after that beginning
+  /// @param inState a part of the state, in lower case
+  /// @param until the latest time of the last change
+  /// @param after at exactly that time, only the names after this one count
+  record Search(
+      String type,
+      String label,
+      String prefix,
+      String inName,
+      String inState,
+      Instant until,
+      String after) {}
 
   /// A reminder with its actor.
   ///

@@ -22,8 +22,11 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      admin.Operation$Verb
       admission.WorkGate$Demand
       admission.WorkGate$Past
+      durable.ActionLog
+      durable.ActionLog$Outcome
       durable.Attachments
       durable.Intervention$Action
       durable.OwnTransaction$Manager
@@ -51,7 +54,6 @@ final class ClassInitializer implements Runnable {
       internal.HandlerCell$Phase
       internal.Instruments
       internal.Interventions
-      internal.Interventions$1
       internal.KillEnforcer
       internal.Life
       internal.Life$Order$Kill
@@ -60,7 +62,6 @@ final class ClassInitializer implements Runnable {
       internal.Log
       internal.LogContext
       internal.OpenSystems
-      internal.Operation$Verb
       internal.OverloadReport
       internal.Pace
       internal.Passivation
@@ -102,7 +103,6 @@ final class ClassInitializer implements Runnable {
       internal.durable.jobs.IndexFiller
       internal.durable.jobs.JobScheduler
       internal.durable.jobs.StoreMonitor
-      internal.durable.jobs.StuckCause
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
       internal.support.Deadline

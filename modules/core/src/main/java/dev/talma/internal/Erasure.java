@@ -61,7 +61,7 @@ public final class Erasure {
     return new Erasure(local(any), type, name).await();
   }
 
-  private static LocalSystem local(ActorSystem any) {
+  static LocalSystem local(ActorSystem any) {
     return ((SystemStorage) SystemStorage.of(any)).system;
   }
 
@@ -97,7 +97,7 @@ public final class Erasure {
 
   private boolean run() throws InterruptedException {
     if (type.hasJournal()) {
-      Interventions.abandonIfPossible(actor, system.facade());
+      Interventions.abandonIfPossible(type, actor.name(), system.facade());
     }
     awaitSentMessages();
     kill();

@@ -1,206 +1,203 @@
 package dev.talma.internal;
 
-import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.AskException;
-import dev.talma.Request;
+import dev.talma.admin.Operable;
+import dev.talma.admin.Operation;
+import dev.talma.admin.Operation.Verb;
+import dev.talma.admin.Operator;
+import dev.talma.admin.Rerun;
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
-import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.durable.UnreadableStateException;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.StoredFailure;
 import dev.talma.internal.support.Texts;
 import dev.talma.spi.PlainText;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out an [Intervention].
-///
-/// The core does not know the classes of workflows. It relies on what they store, which never
-/// changes: the labels of their phases, and the names of their requests and answers.
+/// Carries out an [Intervention], and records it. All but parked work and erasure is left to the
+/// [Operable] of the type.
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-  private static final String WORKFLOWS = "dev.talma.workflow.internal.model";
-  private static final String PROJECTIONS = "dev.talma.store.internal.projection";
-  private static final Set<String> OPEN = Set.of("RUNNING", "WAITING", StoreAdmin.STUCK);
-  private static final Pattern REFUSAL = Pattern.compile("\"refusal\":\"(.*)\"", Pattern.DOTALL);
-  private static final Pattern ESCAPE = Pattern.compile("\\\\(u\\p{XDigit}{4}|.)");
+  private static final int LONGEST_TEXT = 8_000;
 
-  private Interventions() {}
+  private final Intervention wanted;
+  private final ActorSystem system;
+  private final Operator operator;
+
+  private Interventions(Intervention wanted, ActorSystem system) {
+    this.wanted = wanted;
+    this.system = system;
+    this.operator = Operator.of(wanted.by());
+  }
+
+  /// See [Operable#in].
+  public static Map<String, Operable> operables(ActorSystem system) {
+    Map<String, Operable> all = new TreeMap<>();
+    if (system.settings().store().isPresent()) {
+      for (ActorType<?> type : Erasure.local(system).typedActors().knownTypes()) {
+        Operable.of(type).ifPresent(it -> all.put(type.name(), it));
+      }
+    }
+    return all;
+  }
 
   /// See [Intervention#attempt].
   public static Optional<String> attempt(Intervention wanted, ActorSystem system) {
-    String by = PlainText.of(wanted.by());
+    return new Interventions(wanted, system).attempt();
+  }
+
+  private Optional<String> attempt() {
     String what = PlainText.of(wanted.toString());
+    Optional<Operation> operation = Operation.of(wanted);
     try {
-      Optional<String> refusal =
-          Operation.of(wanted)
-              .map(it -> perform(it, wanted.type(), system))
-              .orElseGet(() -> perform(wanted, system));
-      if (Operation.of(wanted).map(Rerun::of).filter(Rerun::isPreview).isPresent()) {
-        return refusal;
+      if (operation.isPresent() && Rerun.of(operation.get()).isPreview()) {
+        return operable(operation.get()).perform(system, operation.get());
       }
+      Optional<String> refusal = operation.map(this::perform).orElseGet(this::changeParkedWork);
       LOG.info(
           "An operator ({}) has asked to {}: {}",
-          by,
+          operator,
           what,
           refusal.map(why -> "not possible. " + PlainText.of(why)).orElse("done"));
       return refusal;
     } catch (RuntimeException failure) {
       LOG.warn(
-          "An operator ({}) has asked to {}, which has failed: {}", by, what, Texts.of(failure));
+          "An operator ({}) has asked to {}, which has failed: {}",
+          operator,
+          what,
+          Texts.of(failure));
       throw failure;
     }
   }
 
   /// Ends the running step of a workflow that is about to be erased, and tells the actors that wait
   /// for its end.
-  static void abandonIfPossible(ActorId actor, ActorSystem system) {
+  static void abandonIfPossible(ActorType<?> type, String name, ActorSystem system) {
     try {
-      Optional<String> _ = askOpen(actor, command("Abandon"), system);
+      Optional<String> _ =
+          Operable.of(type)
+              .filter(it -> it.has(Verb.ABANDON))
+              .flatMap(it -> it.perform(system, new Operation(Verb.ABANDON, List.of(name))));
     } catch (IllegalArgumentException | AskException _) {
-      // the actor is no workflow, or cannot start; it is erased nevertheless
+      // the actor cannot start; it is erased nevertheless
     }
   }
 
-  private static Optional<String> perform(Intervention wanted, ActorSystem system) {
-    String name = wanted.name();
-    String notParked = "No work with the id " + name + " is parked";
-    return switch (wanted.action()) {
-      case RETRY -> unless(system.parkedWork().retry(name), notParked);
-      case DISCARD -> unless(system.parkedWork().discard(name), notParked);
-      case CANCEL -> askOpen(new ActorId(wanted.type(), name), command("Cancel"), system);
-      case ABANDON -> askOpen(new ActorId(wanted.type(), name), command("Abandon"), system);
-    };
+  private ActorId actor(Operation operation) {
+    return new ActorId(wanted.type(), operation.arguments().getFirst());
   }
 
-  private static Optional<String> perform(Operation operation, String type, ActorSystem system) {
-    List<String> given = operation.arguments();
-    ActorId actor = new ActorId(type, given.getFirst());
-    String id = field("id", UUID.randomUUID().toString());
-    return switch (operation.verb()) {
-      case ERASE -> unless(Erasure.erase(system, actor), "The store has no data of " + actor);
-      case RETRY -> askOpen(actor, command("RetryNow"), system);
-      case SKIP_UNDO ->
-          askOpen(actor, command("SkipUndo", field("undo", given.get(1)), id), system);
-      case RESTART -> askWorkflow(actor, command("RestartNow", id), true, system);
-      case FORK ->
-          askWorkflow(
-              actor,
-              command("ForkAs", field("name", given.get(1)), field("step", given.get(2))),
-              true,
-              system);
-      case RERUN -> askWorkflow(actor, command(Rerun.of(operation), id), true, system);
-      case CHANGE_LIMIT -> {
-        String command = command("ChangeLimit", ",\"rules\":" + given.get(1));
-        yield ask(
-            actor,
-            request(system, type, command, WORKFLOWS, "limit that takes these bounds"),
-            system);
-      }
-      case SKIP_EVENT -> {
-        String command = command("SkipEvent", ",\"position\":" + Long.parseLong(given.get(1)));
-        yield ask(actor, request(system, type, command, PROJECTIONS, "projection"), system);
-      }
-    };
+  private Operable operable(Operation operation) {
+    return Operable.of(Erasure.local(system).typedActors().known(actor(operation)))
+        .filter(it -> it.has(operation.verb()))
+        .orElseThrow(() -> operation.notFor(wanted.type()));
+  }
+
+  private Optional<String> perform(Operation operation) {
+    ActorId actor = actor(operation);
+    if (operation.verb() == Verb.ERASE) {
+      ActorId erased = ActionLog.erased(actor);
+      return recorded(
+          entry(erased, operation.word(), "", new Operable.Before("", "", "")),
+          erased,
+          () -> unless(Erasure.erase(system, actor), "The store has no data of " + actor));
+    }
+    Operable operable = operable(operation);
+    Supplier<Optional<String>> change = () -> operable.perform(system, operation);
+    return operable
+        .before(system, actor.name())
+        .map(it -> recorded(entry(actor, operation.word(), wanted.toString(), it), actor, change))
+        .orElseGet(change);
+  }
+
+  private Optional<String> changeParkedWork() {
+    String id = wanted.name();
+    boolean isRetry = wanted.action() == Intervention.Action.RETRY;
+    Supplier<Optional<String>> change =
+        () ->
+            unless(
+                isRetry ? system.parkedWork().retry(id) : system.parkedWork().discard(id),
+                "No work with the id " + id + " is parked");
+    StoredFailure work = admin().flatMap(it -> it.parked(id)).orElse(null);
+    if (work == null) {
+      return change.get();
+    }
+    var before = new Operable.Before("", work.summary(), work.trace().orElse(""));
+    return recorded(
+        entry(work.receiver(), isRetry ? "retry" : "discard", wanted.toString(), before),
+        work.owner(),
+        change);
   }
 
   private static Optional<String> unless(boolean isDone, String refusal) {
     return isDone ? Optional.empty() : Optional.of(refusal);
   }
 
-  private static String command(String name, String... fields) {
-    return "{\"type\":\"" + name + "\"" + String.join("", fields) + "}";
+  // --- the record
+
+  private Optional<StoreAdmin> admin() {
+    return system.settings().store().flatMap(Store::admin);
   }
 
-  private static String command(Rerun rerun, String id) {
-    boolean isFork = !(rerun.fork() + rerun.step()).isEmpty();
-    String fork = "{\"name\":" + quoted(rerun.fork()) + field("step", rerun.step()) + "}";
-    return command(
-        "Rerun",
-        id,
-        isFork ? ",\"fork\":" + fork : "",
-        field("undone", rerun.undone()),
-        field("standing", rerun.standing()),
-        ",\"isPreview\":" + rerun.isPreview());
+  /// The id begins with the real time, because the clock of a test may stand still.
+  private ActionLog.Entry entry(ActorId actor, String verb, String what, Operable.Before before) {
+    return new ActionLog.Entry(
+        ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + "-" + UUID.randomUUID(),
+        actor,
+        before.instance(),
+        system.settings().timeSource().now(),
+        cut(operator.name()),
+        verb,
+        cut(what),
+        cut(operator.reason()),
+        cut(before.status()),
+        cut(before.trace()),
+        ActionLog.Outcome.UNKNOWN,
+        "");
   }
 
-  private static String field(String name, String text) {
-    return ",\"" + name + "\":" + quoted(text);
+  private static String cut(String text) {
+    return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
   }
 
-  private static String field(String name, Set<String> texts) {
-    return texts.stream()
-        .map(Interventions::quoted)
-        .collect(Collectors.joining(",", ",\"" + name + "\":[", "]"));
-  }
-
-  private static String quoted(String text) {
-    return text.chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining("", "\"", "\""));
-  }
-
-  private static Optional<String> askOpen(ActorId workflow, String command, ActorSystem system) {
-    return askWorkflow(workflow, command, false, system);
-  }
-
-  /// Reads the label first, so that a wrong name starts no actor.
-  private static Optional<String> askWorkflow(
-      ActorId workflow, String command, boolean mayHaveEnded, ActorSystem system) {
-    Object request = request(system, workflow.type(), command, WORKFLOWS, "workflow");
-    Optional<String> phase =
-        system.settings().store().orElseThrow().journals(List.of(workflow)).stream()
-            .flatMap(head -> head.label().stream())
-            .findFirst();
-    if (phase.isEmpty()) {
-      return Optional.of("The store has no workflow " + workflow);
+  /// The entry is stored first, so no crash leaves a change without one.
+  private Optional<String> recorded(
+      ActionLog.Entry entry, ActorId owner, Supplier<Optional<String>> change) {
+    ActionLog log = admin().flatMap(StoreAdmin::actions).orElse(null);
+    if (log == null) {
+      return change.get();
     }
-    return mayHaveEnded || OPEN.contains(phase.get())
-        ? ask(workflow, request, system)
-        : Optional.of("The workflow " + workflow + " has ended as " + phase.get());
-  }
-
-  /// {@return the refusal, which is the only component of the reply}
-  @SuppressWarnings("unchecked") // the translator of the actor's type has made the request
-  private static Optional<String> ask(ActorId actor, Object message, ActorSystem system) {
-    Storage storage = Storage.of(system);
-    var request = (Request<Object, Object>) message;
-    Object answer = ((ActorRef<Object>) storage.references().refer(actor)).ask(request);
-    return REFUSAL
-        .matcher(storage.translator(actor.type()).writeReply(request, answer))
-        .results()
-        .findFirst()
-        .map(found -> ESCAPE.matcher(found.group(1)).replaceAll(it -> unescaped(it.group())));
-  }
-
-  private static String unescaped(String escape) {
-    return Matcher.quoteReplacement(
-        switch (escape.charAt(1)) {
-          case 'u' -> Character.toString(Integer.parseInt(escape.substring(2), 16));
-          case '/' -> "/";
-          default -> escape.translateEscapes();
-        });
-  }
-
-  /// @param home the package of the request; a program may have its own with the same name
-  private static Object request(
-      ActorSystem system, String type, String command, String home, String kind) {
-    String refusal = "The type \"" + PlainText.of(type) + "\" is no " + kind;
-    Object request;
+    log.add(entry, owner);
     try {
-      request = Storage.of(system).translator(type).readMessage(command);
-    } catch (UnreadableStateException unknown) {
-      throw new IllegalArgumentException(refusal, unknown);
+      Optional<String> refusal = change.get();
+      settle(log, entry, refusal);
+      return refusal;
+    } catch (IllegalArgumentException | IllegalStateException refused) {
+      settle(log, entry, Optional.of(String.valueOf(refused.getMessage())));
+      throw refused;
     }
-    if (!request.getClass().getPackageName().equals(home)) {
-      throw new IllegalArgumentException(refusal);
+  }
+
+  /// The entry of an erasure gets no text that could have the name of its actor.
+  private static void settle(ActionLog log, ActionLog.Entry entry, Optional<String> refusal) {
+    try {
+      log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why)));
+    } catch (StoreException outage) { // the caller must still hear the outcome
+      LOG.debug("The outcome of an operator's action is not recorded", outage);
     }
-    return request;
   }
 }

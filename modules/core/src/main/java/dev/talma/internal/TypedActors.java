@@ -342,6 +342,10 @@ final class TypedActors {
     return type;
   }
 
+  List<ActorType<?>> knownTypes() {
+    return List.copyOf(types.values());
+  }
+
   static IllegalStateException unknownType(ActorId actor) {
     return new IllegalStateException(
         "A stored reference leads to "

@@ -23,7 +23,6 @@ import dev.talma.observer.Look.Busy;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;
-import dev.talma.observer.Reply.Stored;
 import dev.talma.observer.Reply.Work;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
@@ -130,7 +129,8 @@ final class Agent implements Handler<Question> {
   public void handle(Question question, Context<Question> ctx) {
     switch (question) {
       case Question.Quiet() -> ctx.stop();
-      case Question.Pulse ask -> reply(ask, ctx, () -> pulse(look(ctx), ctx.system()));
+      case Question.Pulse ask ->
+          reply(ask, ctx, () -> pulse(look(ctx), ctx.system(), ask.listed()));
       case Question.Children ask -> reply(ask, ctx, () -> children(look(ctx), ask));
       case Question.Search ask -> reply(ask, ctx, () -> search(look(ctx), ask));
       case Question.Details ask ->
@@ -140,6 +140,8 @@ final class Agent implements Handler<Question> {
       case Question.StoredActors ask -> askStore(ask, ctx, store -> store.entries(ask));
       case Question.Intervene ask -> askStore(ask, ctx, store -> store.intervene(ask));
       case Question.Workflows ask -> askStore(ask, ctx, store -> store.workflows(ask));
+      case Question.Value ask ->
+          askStore(ask, ctx, store -> WorkflowReader.value(store.admin(), ask));
       case Question.CountMatches ask -> askStore(ask, ctx, store -> store.count(ask));
       case Question.ParkedIds ask -> askStore(ask, ctx, store -> store.parkedIds(ask));
       case Question.Mend ask ->
@@ -209,7 +211,8 @@ final class Agent implements Handler<Question> {
 
   // --- the load
 
-  private Reply pulse(Look look, ActorSystem system) {
+  private Reply pulse(Look look, ActorSystem system, List<String> listed) {
+    StepTroubles steps = StepTroubles.of(system);
     Counters counters = system.counters();
     Map<String, Long> letters = new HashMap<>();
     for (DeadLetter.Reason reason : DeadLetter.Reason.values()) {
@@ -231,7 +234,7 @@ final class Agent implements Handler<Question> {
         runtime.maxMemory(),
         ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis(),
         runtime.availableProcessors(),
-        troubles.after(look, failures, system.name(), system.problems().now()),
+        troubles.after(look, failures, system, steps),
         most(look, Comparator.comparing((Busy each) -> each.age(look)), each -> isLong(each, look)),
         most(look, Comparator.comparingInt(Busy::waiting), each -> each.waiting() > 0),
         failures.crashes(),
@@ -241,7 +244,8 @@ final class Agent implements Handler<Question> {
         system.settings().types().stream()
             .filter(ActorType::isDurable)
             .map(ActorType::name)
-            .toList());
+            .toList(),
+        steps.stepsOf(listed));
   }
 
   private static boolean isLong(Busy actor, Look look) {
@@ -327,7 +331,7 @@ final class Agent implements Handler<Question> {
   /// store may have its data.
   private static Reply details(Look look, ActorSystem system, String path) {
     ActorInspection inspection = system.find(path).flatMap(ActorInspection::of).orElse(null);
-    Optional<Stored> stored = new StoreReader(system).stored(path);
+    StoreReader.Found found = new StoreReader(system).stored(path);
     if (inspection == null) {
       return new Reply.Details(
           Optional.empty(),
@@ -339,7 +343,8 @@ final class Agent implements Handler<Question> {
           List.of(),
           List.of(),
           List.of(),
-          stored);
+          found.stored(),
+          found.actions());
     }
     Optional<ActorSnapshot> seen =
         look.find(path).or(() -> Look.find(system.snapshot(), path)); // it may have just started
@@ -356,7 +361,8 @@ final class Agent implements Handler<Question> {
             .toList(),
         inspection.deferred().stream().map(Agent::ask).toList(),
         inspection.timers().stream().map(Agent::alarm).toList(),
-        stored);
+        found.stored(),
+        found.actions());
   }
 
   private static Ask ask(ActorInspection.Ask ask) {

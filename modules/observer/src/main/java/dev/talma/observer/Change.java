@@ -1,8 +1,8 @@
 package dev.talma.observer;
 
 import dev.talma.durable.ActorId;
-import dev.talma.observer.stored.Remedy;
-import dev.talma.observer.stored.WorkflowFilter;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +16,15 @@ sealed interface Change {
   /// @param name the name of the fork
   /// @param step the empty text for a restart
   /// @param isPreview see [dev.talma.durable.Intervention#asPreview()]
+  /// @param takesFields whether the page knows [Reply.Previewed]; an older one gets a text
   record Rerun(
       ActorId workflow,
       String name,
       String step,
       Set<String> undone,
       Set<String> standing,
-      boolean isPreview)
+      boolean isPreview,
+      boolean takesFields)
       implements Change {}
 
   /// The page of `a6cd283a` sends this.
@@ -30,6 +32,10 @@ sealed interface Change {
 
   /// Changes the next page of the workflows that match.
   record Matches(WorkflowFilter filter, ActorId after, Remedy remedy) implements Change {}
+
+  /// Has a filter with a cause. An older node would ignore that field and change too many workflows,
+  /// but it refuses this class.
+  record MatchesByCause(Matches matches) implements Change {}
 
   record RetryParked(String actorType, List<String> ids) implements Change {}
 

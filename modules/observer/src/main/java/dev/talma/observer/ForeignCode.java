@@ -45,13 +45,19 @@ final class ForeignCode {
   /// @throws ExecutionException if the code throws
   /// @throws TimeoutException if the code does not return in time
   static <T> T call(Object owner, Supplier<T> code) throws ExecutionException, TimeoutException {
+    return call(owner, LIMIT, code);
+  }
+
+  /// As [#call(Object, Supplier)], with another time limit.
+  static <T> T call(Object owner, Duration limit, Supplier<T> code)
+      throws ExecutionException, TimeoutException {
     Class<?> type = owner.getClass();
     if (BLOCKED.contains(type)) {
       throw new TimeoutException();
     }
     CompletableFuture<T> result = CompletableFuture.supplyAsync(code, THREADS);
     try {
-      return result.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      return result.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       BLOCKED.add(type);
       var _ = result.whenComplete((_, _) -> BLOCKED.remove(type));

@@ -4,9 +4,10 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.Remedy;
-import dev.talma.observer.stored.StoredLimit;
-import dev.talma.observer.stored.WorkflowFilter;
+import dev.talma.workflow.inspect.Preview;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.StoredLimit;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Gatherers;
@@ -28,7 +29,9 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
                     ? Intervention.restart(it.workflow(), by)
                     : Intervention.fork(it.workflow(), it.name(), it.step(), by))
                 .withSteps(it.undone(), it.standing());
-        yield one(it.isPreview() ? rerun.asPreview() : rerun);
+        yield it.isPreview() && it.takesFields()
+            ? new Reply.Previewed(Preview.of(rerun, system))
+            : one(it.isPreview() ? rerun.asPreview() : rerun);
       }
       case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
       case Change.Bounds it ->
@@ -41,6 +44,7 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
                   .map(id -> new Intervention(Intervention.Action.RETRY, it.actorType(), id, by))
                   .toList(),
               Optional.empty());
+      case Change.MatchesByCause it -> make(it.matches());
       case Change.Matches(WorkflowFilter filter, ActorId after, Remedy remedy) -> {
         WorkflowFilter.Page page = filter.page(store, after, BATCH);
         yield all(
@@ -63,7 +67,7 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
             .gather(Gatherers.mapConcurrent(BATCH, this::attempt))
             .flatMap(Optional::stream)
             .toList();
-    return new Reply.Mended(wanted.size() - refusals.size(), refusals, next);
+    return new Reply.Mended(wanted.size() - refusals.size(), refusals, next, Optional.empty());
   }
 
   private Optional<String> attempt(Intervention wanted) {

@@ -3,8 +3,10 @@ package dev.talma.observer;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
-import dev.talma.observer.stored.Remedy;
-import dev.talma.observer.stored.WorkflowFilter;
+import dev.talma.workflow.inspect.NewestFirst;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.WorkflowFilter;
+import java.util.List;
 import java.util.Optional;
 
 /// What the page asks a node. The browser sends a question as JSON, and the [Agent] of the node
@@ -12,7 +14,9 @@ import java.util.Optional;
 sealed interface Question {
 
   /// Asks for the load of the node, and for everything that may need attention.
-  record Pulse() implements Question, Request<Question, Reply> {}
+  ///
+  /// @param listed the paths of the workflows whose running steps the page shows
+  record Pulse(List<String> listed) implements Question, Request<Question, Reply> {}
 
   /// Asks for some children of an actor, in the order of their start.
   ///
@@ -61,11 +65,30 @@ sealed interface Question {
   /// @param actorType see [Intervention#type()]
   /// @param name see [Intervention#name()]
   /// @param by the operator, for the log; [Questions] sets it
-  record Intervene(Intervention.Action action, String actorType, String name, Optional<String> by)
+  record Intervene(
+      Intervention.Action action,
+      String actorType,
+      String name,
+      Optional<String> by,
+      Optional<String> reason)
       implements Question, Request<Question, Reply> {}
 
   /// Asks for a page of workflows, with the numbers of all workflows and the limits.
-  record Workflows(WorkflowFilter filter, ActorId after)
+  ///
+  /// @param after the place in a list by names
+  /// @param below the place in a list that has the newest first
+  record Workflows(
+      WorkflowFilter filter,
+      ActorId after,
+      boolean isNewestFirst,
+      Optional<NewestFirst.Place> below)
+      implements Question, Request<Question, Reply> {}
+
+  /// Asks for a part of a value that [Details] has cut off.
+  ///
+  /// @param number the number of a step, or [WorkflowReader#RESULT] or [WorkflowReader#PROGRESS]
+  /// @param from how many characters the page has
+  record Value(ActorId workflow, long number, int from)
       implements Question, Request<Question, Reply> {}
 
   /// Asks how many workflows of the next rows a remedy would change. The reply is a [Reply.Mended],
@@ -81,7 +104,8 @@ sealed interface Question {
   /// Makes a change. As for [Stop], the page needs control.
   ///
   /// @param by the operator, for the log; [Questions] sets it
-  record Mend(Change change, Optional<String> by) implements Question, Request<Question, Reply> {}
+  record Mend(Change change, Optional<String> by, Optional<String> reason)
+      implements Question, Request<Question, Reply> {}
 
   /// A timer of the agent sends this message if nobody has asked a question for a while.
   record Quiet() implements Question {}

@@ -8,6 +8,7 @@ import dev.talma.NotAnsweredException;
 import dev.talma.Request;
 import dev.talma.TalmaException;
 import dev.talma.TargetStoppedException;
+import dev.talma.admin.Operator;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.References;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /// Passes a [Question] of the browser to the agents of the nodes, and returns their [Replies].
 final class Questions {
@@ -78,7 +80,8 @@ final class Questions {
     Predicate<String> isOther = name -> !node.orElse(name).equals(name);
     answers.keySet().removeIf(isOther);
     asked.keySet().removeIf(isOther);
-    answers.putAll(ask(asked, signed(question, visitor)));
+    ask(asked, signed(question, visitor))
+        .forEach((name, reply) -> answers.put(name, OlderNodes.completed(question, reply)));
     Replies replies =
         new Replies(answers, nodes.neighbours(), visitor.mayChange(), application, visitor.name());
     return ObserverPage.response(200, "application/json", JSON.writeState(replies));
@@ -87,12 +90,16 @@ final class Questions {
   /// {@return the question; for a change, with the user and the address for the log}
   private static Object signed(Object question, Visitor visitor) {
     String user = visitor.name().isEmpty() ? "" : PlainText.of(visitor.name()) + " at ";
-    Optional<String> by = Optional.of(user + "the observer, from " + visitor.address());
+    String operator = user + "the observer, from " + visitor.address();
+    UnaryOperator<Optional<String>> by =
+        reason -> Optional.of(new Operator(operator, reason.orElse("")).by());
     return switch (question) {
-      case Question.Stop stop -> new Question.Stop(stop.path(), stop.kill(), by);
+      case Question.Stop stop -> new Question.Stop(stop.path(), stop.kill(), Optional.of(operator));
       case Question.Intervene it ->
-          new Question.Intervene(it.action(), it.actorType(), it.name(), by);
-      case Question.Mend it -> new Question.Mend(it.change(), by);
+          new Question.Intervene(
+              it.action(), it.actorType(), it.name(), by.apply(it.reason()), it.reason());
+      case Question.Mend it ->
+          new Question.Mend(OlderNodes.guarded(it.change()), by.apply(it.reason()), it.reason());
       default -> question;
     };
   }

@@ -1,9 +1,13 @@
 package dev.talma.observer;
 
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.RowStore;
-import dev.talma.observer.stored.StoredLimit;
-import dev.talma.observer.stored.Timeline;
+import dev.talma.workflow.inspect.NewestFirst;
+import dev.talma.workflow.inspect.Offers;
+import dev.talma.workflow.inspect.Preview;
+import dev.talma.workflow.inspect.StoredLimit;
+import dev.talma.workflow.inspect.Timeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +48,7 @@ sealed interface Reply {
   /// @param loads the rates and latencies of each type of actors
   /// @param hasStore whether the node can answer questions about a store
   /// @param durableTypes the durable types in the settings of the node
+  /// @param steps the running steps of the listed workflows, by their paths
   record Pulse(
       String system,
       long time,
@@ -66,7 +71,8 @@ sealed interface Reply {
       List<Letters> letters,
       List<Rates.OfType> loads,
       boolean hasStore,
-      List<String> durableTypes)
+      List<String> durableTypes,
+      Map<String, Running> steps)
       implements Reply {}
 
   /// Something that needs attention.
@@ -78,6 +84,7 @@ sealed interface Reply {
   /// @param advice what a programmer can do
   /// @param ended how long ago it ended; empty if it has not ended
   /// @param problem the problem that the system has reported; empty if the observer has found it
+  /// @param position the event of a projection that can be skipped
   record Trouble(
       Kind kind,
       List<String> actors,
@@ -85,7 +92,11 @@ sealed interface Reply {
       String detail,
       String advice,
       Optional<Long> ended,
-      Optional<Reported> problem) {
+      Optional<Reported> problem,
+      Optional<Long> position) {
+    Trouble at(Optional<Long> event) {
+      return new Trouble(kind, actors, title, detail, advice, ended, problem, event);
+    }
 
     /// The kinds of trouble, the worst first.
     enum Kind {
@@ -201,6 +212,7 @@ sealed interface Reply {
   /// @param owed the requests that it will answer later
   /// @param timers its timers
   /// @param stored what the store keeps for it; empty if it is not durable
+  /// @param actions what operators have done to it, the newest first
   record Details(
       Optional<Row> row,
       Optional<Work> work,
@@ -211,7 +223,8 @@ sealed interface Reply {
       List<Ask> asks,
       List<Ask> owed,
       List<Alarm> timers,
-      Optional<Stored> stored)
+      Optional<Stored> stored,
+      List<ActionLog.Entry> actions)
       implements Reply {}
 
   /// An ask without an outcome.
@@ -262,21 +275,54 @@ sealed interface Reply {
   /// @param stored its status and its journal
   /// @param timeline its times and open calls; a node of `95c412dd` has none
   /// @param now the time of the system's clock, at which the bars of open calls end
+  /// @param facts empty if a node of release 4 or earlier answers
   record Workflow(
       String actorType,
       String name,
       StoredWorkflow stored,
       Optional<Timeline> timeline,
-      Optional<Instant> now) {}
+      Optional<Instant> now,
+      Optional<Facts> facts) {}
+
+  /// What the page shows of a workflow beside its timeline.
+  ///
+  /// @param relatives the paths of the first related workflows, by `parent`, `child`, `origin` and `fork`
+  /// @param leftOut how many steps the middle of the timeline lacks
+  /// @param isWhole whether the timeline has its end
+  record Facts(
+      boolean isOpen,
+      Offers offers,
+      Map<String, List<String>> relatives,
+      int children,
+      List<Running> running,
+      int leftOut,
+      boolean isWhole) {}
+
+  /// An attempt of a step.
+  ///
+  /// @param isSeen whether the node runs it; otherwise the store says that it runs or is due
+  record Running(String kind, String name, int attempt, long age, boolean isSeen) {}
+
+  /// A part of a long value.
+  record Value(String part, boolean hasMore) implements Reply {}
+
+  record Previewed(Preview preview) implements Reply {}
 
   /// A page of workflows.
   ///
   /// @param next the place after which the search goes on; empty at its end
+  /// @param below as `next`, if the newest come first
+  /// @param phases the choices of the filter; empty if a node of release 4 or earlier answers
+  /// @param actions those that may fit the matches
   record Workflows(
       List<StoreReader.Group> groups,
       List<StoreReader.Entry> entries,
       Optional<ActorId> next,
-      List<StoredLimit> limits)
+      List<StoredLimit> limits,
+      boolean isNewestFirst,
+      Optional<NewestFirst.Place> below,
+      List<String> phases,
+      List<String> actions)
       implements Reply {}
 
   /// A page of parked work; empty after the last page.
@@ -285,7 +331,9 @@ sealed interface Reply {
   /// The results of several changes.
   ///
   /// @param next the place after which further workflows may match
-  record Mended(int done, List<String> refusals, Optional<ActorId> next) implements Reply {}
+  /// @param revived for a count, how many cancelled workflows would run again
+  record Mended(int done, List<String> refusals, Optional<ActorId> next, Optional<Integer> revived)
+      implements Reply {}
 
   /// An outline of the store.
   ///
@@ -293,11 +341,13 @@ sealed interface Reply {
   /// @param parked the work that was parked first
   /// @param hasMoreParked whether further work is parked
   /// @param reminders the next reminders
+  /// @param actions the last actions of operators
   record Inventory(
       List<StoreReader.Group> groups,
       List<StoreReader.Parked> parked,
       boolean hasMoreParked,
-      List<StoreReader.Due> reminders)
+      List<StoreReader.Due> reminders,
+      List<ActionLog.Entry> actions)
       implements Reply {}
 
   /// A page of stored actors.

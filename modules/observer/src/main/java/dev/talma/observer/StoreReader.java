@@ -3,22 +3,25 @@ package dev.talma.observer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.talma.ActorSystem;
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.RowStore;
-import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Stored;
-import dev.talma.observer.stored.StoredLimit;
 import dev.talma.observer.stored.StoredMaps;
-import dev.talma.observer.stored.Timeline;
-import dev.talma.observer.stored.WorkflowFilter;
 import dev.talma.spi.PlainText;
+import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.NewestFirst;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.StoredLimit;
+import dev.talma.workflow.inspect.StuckKind;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 
 /// Answers the questions about the store of a system. No answer starts an actor.
 ///
@@ -39,7 +41,8 @@ record StoreReader(ActorSystem system) {
   private static final int MAP_ROWS = 20;
   private static final int WORKFLOWS = 25;
   private static final int MOST_ROWS = 1_000;
-  private static final int EVENTS = 500;
+  private static final int ACTIONS = 50;
+  private static final Duration FOR_DETAILS = Duration.ofSeconds(2);
   private static final int SHORT = 300;
   private static final int LONG = 4_000;
   private static final int LONGEST_STATE = 200_000;
@@ -79,10 +82,19 @@ record StoreReader(ActorSystem system) {
   ///
   /// @param summary the beginning of its state; for a workflow, what it waits for
   /// @param age the time since its last change; empty if the store does not know it
+  /// @param stuck why a workflow is stuck
   record Entry(
-      String path, String name, Optional<String> label, String summary, Optional<Long> age) {}
+      String path,
+      String name,
+      Optional<String> label,
+      String summary,
+      Optional<Long> age,
+      Optional<StuckKind> stuck) {}
 
-  private StoreAdmin admin() {
+  /// What the store has on one actor.
+  record Found(Optional<Stored> stored, List<ActionLog.Entry> actions) {}
+
+  StoreAdmin admin() {
     return system
         .settings()
         .store()
@@ -91,7 +103,7 @@ record StoreReader(ActorSystem system) {
   }
 
   private String path(ActorId actor) {
-    return Storage.of(system).references().refer(actor).path();
+    return new WorkflowReader(system).path(actor);
   }
 
   private long until(Instant time) {
@@ -103,12 +115,13 @@ record StoreReader(ActorSystem system) {
     int count = Math.clamp(ask.parked(), 1, MOST_ROWS);
     List<StoredFailure> parked = admin.parkedAfter("", count + 1);
     return new Reply.Inventory(
-        groups().toList(),
+        admin.groups(COUNTED).stream().map(StoreReader::group).toList(),
         parked.stream().limit(count).map(this::parked).toList(),
         parked.size() > count,
         admin.reminders(REMINDERS).stream()
             .map(each -> new Due(path(each.actor()), reminder(each.timer())))
-            .toList());
+            .toList(),
+        actions(Optional.empty(), WORKFLOWS));
   }
 
   private Parked parked(StoredFailure work) {
@@ -144,26 +157,53 @@ record StoreReader(ActorSystem system) {
         row.actor().name(),
         row.label(),
         PlainText.of(Texts.cut(summary, SHORT)),
-        row.changed().map(time -> Math.max(0, -until(time))));
+        row.changed().map(time -> Math.max(0, -until(time))),
+        StuckKind.of(admin(), row));
   }
 
-  private Stream<Group> groups() {
-    return admin().groups(COUNTED).stream().map(it -> new Group(it.type(), it.label(), it.count()));
+  private static Group group(StoreAdmin.Group stored) {
+    return new Group(stored.type(), stored.label(), stored.count());
+  }
+
+  private List<ActionLog.Entry> actions(Optional<ActorId> actor, int limit) {
+    return system
+        .settings()
+        .store()
+        .flatMap(Store::admin)
+        .flatMap(StoreAdmin::actions)
+        .map(it -> it.last(actor, limit))
+        .orElse(List.of());
   }
 
   Reply workflows(Question.Workflows ask) {
-    WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), WORKFLOWS);
+    List<StoreAdmin.Group> groups = admin().groups(COUNTED);
+    Optional<NewestFirst> newest =
+        ask.isNewestFirst()
+            ? NewestFirst.read(admin(), groups, ask.filter(), ask.below(), WORKFLOWS)
+            : Optional.empty();
+    WorkflowFilter.Page page =
+        newest
+            .map(it -> new WorkflowFilter.Page(it.rows(), Optional.empty()))
+            .orElseGet(() -> ask.filter().page(admin(), ask.after(), WORKFLOWS));
     return new Reply.Workflows(
-        groups().filter(it -> WorkflowFilter.isPhase(it.label())).toList(),
+        groups.stream()
+            .filter(it -> WorkflowFilter.isPhase(it.label()))
+            .map(StoreReader::group)
+            .toList(),
         page.rows().stream().map(this::entry).toList(),
         page.next(),
-        StoredLimit.all(admin()));
+        StoredLimit.all(admin()),
+        newest.isPresent(),
+        newest.flatMap(NewestFirst::next),
+        WorkflowFilter.phases(),
+        Remedy.forPhase(ask.filter().phase()));
   }
 
   Reply count(Question.CountMatches ask) {
     WorkflowFilter.Page page = ask.filter().page(admin(), ask.after(), MOST_ROWS);
     long count = page.rows().stream().filter(row -> ask.remedy().includes(admin(), row)).count();
-    return new Reply.Mended((int) count, List.of(), page.next());
+    long revived = page.rows().stream().filter(row -> ask.remedy().revives(admin(), row)).count();
+    return new Reply.Mended((int) count, List.of(), page.next(), Optional.of((int) revived));
   }
 
   Reply parkedIds(Question.ParkedIds ask) {
@@ -190,31 +230,39 @@ record StoreReader(ActorSystem system) {
 
   // --- one actor
 
-  /// {@return what the store keeps for the actor of a path; empty if it keeps nothing}
-  Optional<Stored> stored(String path) {
+  /// {@return what the store keeps for the actor of a path}
+  Found stored(String path) {
     Store store = system.settings().store().orElse(null);
     ActorId actor = named(path).orElse(null);
     if (store == null || actor == null) {
-      return Optional.empty();
+      return new Found(Optional.empty(), List.of());
     }
     try {
-      return ForeignCode.call(
-          store, () -> store.read(actor).map(data -> stored(store, actor, data)));
+      Optional<Loaded> data = ForeignCode.call(store, () -> store.read(actor));
+      return ForeignCode.call(store, FOR_DETAILS, () -> found(store, actor, data));
     } catch (ExecutionException e) {
-      return Optional.of(unreadable("The store cannot be read: " + e.getMessage()));
+      return unreadable("The store cannot be read: " + e.getMessage());
     } catch (TimeoutException e) {
-      return Optional.of(unreadable("The store does not answer"));
+      return unreadable("The store does not answer");
     }
   }
 
-  private static Stored unreadable(String why) {
-    return new Stored(
-        Optional.empty(), 0, List.of(), 0, Optional.empty(), Optional.of(why), Optional.empty());
+  private static Found unreadable(String why) {
+    var stored =
+        new Stored(
+            Optional.empty(),
+            0,
+            List.of(),
+            0,
+            Optional.empty(),
+            Optional.of(why),
+            Optional.empty());
+    return new Found(Optional.of(stored), List.of());
   }
 
   /// {@return the type and the name in the path of a named actor} A path contains some characters
   /// of the name as in a URL.
-  private static Optional<ActorId> named(String path) {
+  static Optional<ActorId> named(String path) {
     int colon = path.indexOf(':');
     if (path.lastIndexOf('/') != 0 || colon < 0) {
       return Optional.empty();
@@ -227,20 +275,23 @@ record StoreReader(ActorSystem system) {
     }
   }
 
-  private Stored stored(Store store, ActorId actor, Loaded data) {
-    Optional<Reply.Workflow> workflow =
-        data.state()
+  private Found found(Store store, ActorId actor, Optional<Loaded> data) {
+    Optional<Inspection> workflow =
+        data.flatMap(Loaded::state)
             .flatMap(StoredWorkflow.Status::of)
             .flatMap(_ -> store.admin())
-            .flatMap(admin -> StoredWorkflow.read(admin, actor, EVENTS))
-            .map(
-                read ->
-                    new Reply.Workflow(
-                        actor.type(),
-                        actor.name(),
-                        shortened(read),
-                        Optional.of(Timeline.read(admin(), actor, EVENTS, SHORT)),
-                        Optional.of(system.settings().timeSource().now())));
+            .flatMap(admin -> WorkflowReader.read(admin, actor));
+    Optional<Reply.Workflow> shown =
+        workflow.map(it -> new WorkflowReader(system).shown(actor, it));
+    return new Found(
+        data.map(it -> stored(store, actor, it, shown)),
+        actions(Optional.of(actor), ACTIONS).stream()
+            .filter(action -> workflow.map(it -> it.isObjectOf(action)).orElse(true))
+            .toList());
+  }
+
+  private Stored stored(
+      Store store, ActorId actor, Loaded data, Optional<Reply.Workflow> workflow) {
     return new Stored(
         data.state().map(state -> Texts.cut(state, LONGEST_STATE)),
         data.revision(),
@@ -267,23 +318,6 @@ record StoreReader(ActorSystem system) {
             .map(it -> new RowStore.Row(map, it.key(), Texts.cut(it.json(), SHORT)))
             .toList(),
         rows.size() > MAP_ROWS);
-  }
-
-  private static StoredWorkflow shortened(StoredWorkflow whole) {
-    return new StoredWorkflow(
-        whole.status(),
-        whole.timeline().stream()
-            .map(
-                it ->
-                    new StoredWorkflow.Event(
-                        it.number(),
-                        it.kind(),
-                        it.name(),
-                        it.outcome(),
-                        Texts.cut(it.value(), SHORT)))
-            .toList(),
-        whole.hasMore(),
-        whole.result().map(result -> Texts.cut(result, LONG)));
   }
 
   private Alarm reminder(StoredTimer timer) {

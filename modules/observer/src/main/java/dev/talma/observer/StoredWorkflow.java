@@ -1,14 +1,14 @@
 package dev.talma.observer;
 
 import dev.talma.durable.ActorId;
-import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.Step;
-import dev.talma.observer.stored.WorkflowJson;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.Step;
+import dev.talma.workflow.inspect.WorkflowJson;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// A workflow as its store has it. A tool can read it without the classes of the program, and
 /// without starting it.
@@ -33,15 +33,11 @@ public record StoredWorkflow(
     ///
     /// @param state the state as JSON; its end may be cut off
     public static Optional<Status> of(String state) {
-      return in(WorkflowJson.of(state));
-    }
-
-    private static Optional<Status> in(WorkflowJson state) {
-      return state
-          .phase()
+      WorkflowJson json = WorkflowJson.of(state);
+      return json.phase()
           .map(
               phase ->
-                  new Status(phase, state.detail().orElse(""), state.until(), state.isCancelled()));
+                  new Status(phase, json.detail().orElse(""), json.until(), json.isCancelled()));
     }
 
     /// {@return whether the workflow has not ended}
@@ -72,27 +68,15 @@ public record StoredWorkflow(
   /// @param limit the greatest number of events; below [Integer#MAX_VALUE]
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
   public static Optional<StoredWorkflow> read(StoreAdmin store, ActorId workflow, int limit) {
-    WorkflowJson state = WorkflowJson.read(store, workflow);
-    Optional<Status> status = Status.in(state);
-    List<JournalEntry> entries =
-        status.isEmpty() ? List.of() : store.entries(workflow, 0, limit + 1);
-    if (entries.isEmpty() || !entries.getFirst().tag().startsWith("INPUT ")) {
-      return Optional.empty();
-    }
+    return Inspection.read(store, workflow, read -> read <= limit).map(it -> of(it, limit));
+  }
 
-    boolean hasMore = entries.size() > limit;
-    Optional<Step> stuck =
-        state
-            .pending(entries.size() + 1L)
-            .filter(it -> it.kind().equals("undo"))
-            .filter(_ -> !hasMore && state.isStuck());
-    return Optional.of(
-        new StoredWorkflow(
-            status.orElseThrow(),
-            Stream.concat(entries.stream().limit(limit).map(Step::of), stuck.stream())
-                .map(Event::of)
-                .toList(),
-            hasMore,
-            state.result()));
+  static StoredWorkflow of(Inspection workflow, int limit) {
+    WorkflowStatus status = workflow.status();
+    return new StoredWorkflow(
+        new Status(status.phase().name(), status.detail(), status.until(), workflow.isCancelled()),
+        workflow.entries(limit).stream().map(Event::of).toList(),
+        workflow.hasMoreThan(limit),
+        workflow.result());
   }
 }

@@ -1,6 +1,8 @@
 package dev.talma.observer;
 
 import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.admin.Operable;
 import dev.talma.observation.Problem;
 import dev.talma.observer.Look.Busy;
 import dev.talma.observer.Reply.Trouble;
@@ -15,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /// Lists the [problems][Problem] of a system. Also finds what slows it down, and says it in plain
@@ -46,14 +50,17 @@ final class Troubles {
   ///
   /// @param look the last look at the actors
   /// @param failures the last crashes and deadlocks
-  /// @param system the name of the system
-  /// @param problems the present problems of the system
-  List<Trouble> after(Look look, Failures failures, String system, List<Problem> problems) {
-    List<Trouble> now = new ArrayList<>(problems.stream().map(Troubles::reported).toList());
-    failures.deadlocks().forEach((actors, times) -> now.add(cycle(actors, times, system)));
+  List<Trouble> after(Look look, Failures failures, ActorSystem system, StepTroubles steps) {
+    List<Trouble> now =
+        new ArrayList<>(system.problems().now().stream().map(it -> reported(it, system)).toList());
+    now.addAll(steps.all());
+    Set<String> runners = steps.runners();
+    failures.deadlocks().forEach((actors, times) -> now.add(cycle(actors, times, system.name())));
     Map<ActorRef<?>, Integer> victims = victims(look);
     for (Busy each : look.busy().values()) {
-      if (each.age(look).compareTo(LONG) >= 0 && !isVictim(each, look)) {
+      if (each.age(look).compareTo(LONG) >= 0
+          && !isVictim(each, look)
+          && !runners.contains(each.actor().path())) {
         now.add(stuck(each, look, victims.getOrDefault(each.actor(), 0)));
       } else if (each.waiting() >= 10 * MANY || (each.waiting() >= MANY && each.growth() > 0)) {
         now.add(flooded(each));
@@ -86,8 +93,12 @@ final class Troubles {
   }
 
   private static String key(Trouble trouble) {
-    return "%s %s %s"
-        .formatted(trouble.kind(), trouble.problem(), trouble.actors().stream().sorted().toList());
+    return trouble.kind()
+        + " "
+        + trouble
+            .problem()
+            .map(Object::toString)
+            .orElseGet(() -> trouble.actors().stream().sorted().toList().toString());
   }
 
   private static Trouble shown(Seen seen, long now) {
@@ -101,10 +112,11 @@ final class Troubles {
             was.detail(),
             was.advice(),
             Optional.of((now - seen.nanos) / 1_000_000),
-            was.problem());
+            was.problem(),
+            Optional.empty());
   }
 
-  private static Trouble reported(Problem problem) {
+  private static Trouble reported(Problem problem, ActorSystem system) {
     Problem.Kind kind = problem.kind();
     return new Trouble(
         kind.severity() == Problem.Severity.OUTAGE ? Kind.OUTAGE : Kind.DEGRADED,
@@ -113,7 +125,21 @@ final class Troubles {
         problem.detail(),
         kind.advice(),
         Optional.empty(),
-        Optional.of(new Reply.Reported(kind.name(), problem.subject())));
+        Optional.of(new Reply.Reported(kind.name(), problem.subject())),
+        kind.equals(Problem.Kind.LAGGING_PROJECTION)
+            ? position(problem.subject(), system)
+            : Optional.empty());
+  }
+
+  private static Optional<Long> position(String projection, ActorSystem system) {
+    Operable type = Operable.in(system).get("projection-" + projection);
+    try {
+      return type == null
+          ? Optional.empty()
+          : ForeignCode.call(type, () -> type.failingPosition(system));
+    } catch (ExecutionException | TimeoutException _) {
+      return Optional.empty();
+    }
   }
 
   // --- actors that wait for each other
@@ -138,6 +164,7 @@ final class Troubles {
             .collect(Collectors.joining(" asks ")),
         "None of them can reply, so the last ask fails. Let one of them ask with ctx.ask, which does"
             + " not block the actor, or send a message instead.",
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }
@@ -189,6 +216,7 @@ final class Troubles {
         "Its other messages wait until this one is handled. Do slow work in ctx.async, and give"
             + " calls to other systems a timeout. If such a call must survive a crash, start a workflow for it.",
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -210,6 +238,7 @@ final class Troubles {
         "It gets more messages than it can handle. Spread the work over several actors with a"
             + " router, or let the senders wait with a bounded mailbox.",
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -222,6 +251,7 @@ final class Troubles {
         path + " has crashed " + causes.size() + " times in the last minute",
         "The last exception: " + PlainText.of(Texts.cut(causes.getFirst(), SHORT)),
         "The list of crashes shows the messages that led to each crash.",
+        Optional.empty(),
         Optional.empty(),
         Optional.empty());
   }

@@ -103,7 +103,7 @@ class AgentTest {
   }
 
   private Pulse pulse() {
-    return ask(Pulse.class, new Question.Pulse());
+    return ask(Pulse.class, new Question.Pulse(List.of()));
   }
 
   /// Starts an actor that waits at a gate while it handles each message.
@@ -171,8 +171,8 @@ class AgentTest {
     return Look.at(system.snapshot(), time.toNanos(), before, agent::equals);
   }
 
-  private static List<Trouble> troubles(Look look) {
-    return new Troubles().after(look, new Failures(), "shop", List.of());
+  private List<Trouble> troubles(Look look) {
+    return new Troubles().after(look, new Failures(), system, StepTroubles.of(system));
   }
 
   @Test
@@ -212,7 +212,7 @@ class AgentTest {
     system.spawn("broken", broken).send(new Text("early"));
     system.settle();
     ActorRef<Question> later = system.spawn(Agent.OWN, Agent.create());
-    Pulse pulse = assertInstanceOf(Pulse.class, later.ask(new Question.Pulse(), AGES));
+    Pulse pulse = assertInstanceOf(Pulse.class, later.ask(new Question.Pulse(List.of()), AGES));
     assertEquals(
         List.of("java.lang.IllegalStateException: early"),
         pulse.crashed().stream().map(Crash::cause).toList());
@@ -348,7 +348,7 @@ class AgentTest {
 
   @Test
   void agentDoesNotAnswerForLostNode() {
-    Request<Question, Reply> question = new Question.Pulse();
+    Request<Question, Reply> question = new Question.Pulse(List.of());
     String lost = Agent.nameOn("lost-1", 7);
     assertInstanceOf(Reply.Failed.class, system.actor(Agent.TYPE, lost).ask(question, AGES));
     String own = Agent.nameOn("shop", 7);

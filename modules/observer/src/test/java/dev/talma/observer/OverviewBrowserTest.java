@@ -17,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.openqa.selenium.By;
 
 /// An operator who does not know the shop opens the page during the outage of a supplier.
 @Tag("long")
@@ -59,6 +60,8 @@ class OverviewBrowserTest extends OperatorDesk {
 
       go("#workflows");
       shows("main", "order:eu/1", "order:eu/3", "Changed since (Asia/Tokyo)");
+      assertFalse(text(browser, "main").contains("All that match"));
+      browser.findElement(By.name("name")).sendKeys("eu");
       fill("//main//button[.='Retry now']");
       confirm("This changes 2 workflows."); // without the one that is done
       shows(".notice", "2 done");

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.observer.stored.WorkflowFilter;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
@@ -44,7 +44,12 @@ class WorkflowFilterTest {
 
   private static WorkflowFilter named(String name) {
     return new WorkflowFilter(
-        Optional.of("order"), Optional.empty(), name, Optional.empty(), Optional.empty());
+        Optional.of("order"),
+        Optional.empty(),
+        name,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static List<String> names(WorkflowFilter.Page page) {
@@ -76,7 +81,8 @@ class WorkflowFilterTest {
             Optional.empty(),
             "",
             Optional.of(Instant.ofEpochSecond(1_000_007)),
-            Optional.of(Instant.ofEpochSecond(1_000_010)));
+            Optional.of(Instant.ofEpochSecond(1_000_010)),
+            Optional.empty());
     var first = filter.page(store, WorkflowFilter.START, 2);
     assertEquals(List.of("n1000007", "n1000008"), names(first));
     assertEquals(List.of("n1000009"), names(filter.page(store, first.next().orElseThrow(), 2)));

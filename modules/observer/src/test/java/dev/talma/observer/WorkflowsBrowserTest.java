@@ -36,10 +36,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 
 /// An operator mends a shop on the page.
 @Tag("long")
 class WorkflowsBrowserTest extends OperatorDesk {
+  private static final String GO = "//dialog//button[not(@disabled) and . != 'Close']";
   private static final Limit DEPOT =
       Limit.of("depot").withMaxRunning(10).withRate(100, Duration.ofMinutes(1));
 
@@ -162,7 +164,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       passOutage(shop);
       assertEquals(1_000, inPhase(shop, Phase.STUCK));
       isDown = false;
-      open(shop, "#workflows");
+      open(shop, "#workflows?phase=STUCK&order=name");
       shows("main", "1,000", "order:A1000", "waits for help");
       fill("//button[.='Next →']");
       shows("main", "order:A1025");
@@ -199,9 +201,9 @@ class WorkflowsBrowserTest extends OperatorDesk {
           "4 min so far · 5 attempts");
       fill("//aside//summary[.='Stack trace']");
       shows(".details", "callSupplier(");
-      fill("//button[.='10']", "-1");
+      fill("//button[.='10']", "-1", "");
       shows(".notice", "Not done", "a number from 0");
-      fill("//button[.='10']", "25");
+      fill("//button[.='10']", "25", "a larger contract");
       shows("main", "10 in the code");
       assertEquals("25 at once, 100 in PT1M", DEPOT.status(shop).bounds());
       picture("workflows");
@@ -215,40 +217,49 @@ class WorkflowsBrowserTest extends OperatorDesk {
       assertEquals(List.of(5, 0), List.of(charges.get(), refunds.get()));
       removeTimes();
       go("#workflows/shop/%2Forder:B1-2");
-      shows(".details", "A fork of B1", "have no times");
+      shows(".details", "A fork of /order:B1", "have no times");
       assertEquals(List.of(), errors(browser));
     }
   }
 
   @Test
   @Timeout(300)
-  void operatorAnswersWhatTalmaCannotKnowAndSeesTheKeys() {
+  void operatorAnswersWhatTalmaCannotKnowAndSeesTheKeys() throws IOException {
     try (ActorSystem shop = shop()) {
       var order = orders.on(shop, "A1").start("piano");
       passOutage(shop);
       assertEquals(Cancellation.CANCELLED, order.cancel(Duration.ofDays(1)));
       open(shop, "#workflows/shop/%2Forder:A1");
-      fill("//aside//button[.='Restart']", "standing");
-      String question = dialog().getText();
-      assertTrue(
-          question.matches(
-              "(?s).*new key \\S+ the step \"charge\" was undone.*\"insure\" stands, as you say.*"),
-          question);
-      confirm();
+      fill("//aside//button[.='Restart']");
+      shows("dialog", "1 question is open", "\"insure\" has succeeded after");
+      picture("open-question");
+      fill("//dialog//label[.='standing']");
+      shows(
+          "dialog", "new key ", "the step \"charge\" was undone", "\"insure\" stands, as you say");
+      fill(GO);
       shows(".notice", "Done: Restart, for order:A1");
       Await.until("it is charged again", SOON, () -> charges.get() == 2);
       assertEquals(List.of(), errors(browser));
     }
   }
 
+  private void forkAs(String name) {
+    fill("//li[strong='reserve']/button");
+    shows("dialog", "would run again");
+    browser
+        .findElement(By.cssSelector("dialog [name=name]"))
+        .sendKeys(Keys.chord(Keys.CONTROL, "a"), name);
+    fill(GO);
+  }
+
   private void mendsSingleOrders() {
-    String fork = "//li[strong='reserve']/button";
-    fill(fork, "B1");
+    forkAs("B1");
     shows(".notice", "Not done", "is taken");
-    fill(fork, "A1-b");
-    shows(".details", "Goes on as A1-b");
+    forkAs("A1-b");
+    shows(".details", "Goes on as /order:A1-b");
     go("#workflows/shop/%2Forder:A2");
-    press("//aside//button[.='Restart']");
+    fill("//aside//button[.='Restart']");
+    fill(GO);
     shows(".notice", "Done: Restart, for order:A2");
   }
 

@@ -28,6 +28,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
+import dev.talma.store.internal.memory.MemoryActions;
 import dev.talma.store.internal.memory.MemoryAdmin;
 import dev.talma.store.internal.memory.MemoryCrashMarks;
 import dev.talma.store.internal.memory.MemoryErasure;
@@ -80,7 +81,8 @@ public final class MemoryStore implements Store {
   private final CrashMarks crashMarks = new MemoryCrashMarks(this::call);
   private final MemoryInbox inbox = new MemoryInbox(this::call);
   private final MemoryRowStore maps = new MemoryRowStore(this::call, entries, this::compared);
-  private final MemoryErasure erasure = new MemoryErasure(entries, failures, events, inbox);
+  private final MemoryErasure erasure =
+      new MemoryErasure(entries, failures, events, inbox, new MemoryActions(this::call));
   private long epoch;
   private int commits;
   private int waiting;
@@ -463,6 +465,7 @@ public final class MemoryStore implements Store {
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
     return call(
         () -> {
+          erasure.actions().clean(entries, now);
           for (MemoryRows entry : entries.values()) {
             entry.expire(now);
             entry

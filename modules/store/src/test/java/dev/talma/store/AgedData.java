@@ -19,6 +19,7 @@ final class AgedData {
         select 'account', name, 1, 1, past, far, null, null, '1'::json from names union all
         select 'flow', name, 1, 1, past, null, far, 'DONE', '1' from names;
       insert into talma_ended select 'flow', name, 'DONE', past from names;
+      insert into talma_action select 'flow', name, 'id', 'id', past, '', '', '', '', '', '', 'DONE', '', 'flow', name, far from names;
       insert into talma_timer select 'account', name, 'yearly', far, null, '1' from names;
       insert into talma_entry select 'flow', name, 1, 'step', '1' from names;
       insert into talma_reply (type, name, request, at, sender_type, sender_name, message)

@@ -197,6 +197,7 @@ abstract class DatabaseContract extends StoreFixture {
             + (this instanceof SqliteStoreTest ? "" : " on talma_state"));
     execute("drop table talma_row");
     execute("drop table talma_ended");
+    execute("drop table talma_action");
     execute("alter table talma_state drop column rows_epoch");
     execute("alter table talma_state drop column rows_expire");
     execute("drop view if exists talma_workflows");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorType;
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Attachments;
 import dev.talma.durable.Change;
@@ -375,6 +376,32 @@ final class EachCall implements References {
     var _ = admin.actors("account", Optional.empty(), "", PAGE);
     var _ = admin.actors("flow", Optional.of("DONE"), "", PAGE);
     var _ = admin.read(actor);
+    var _ =
+        admin.newest(new StoreAdmin.Search("flow", "STUCK", "", "", "down", Instant.MAX, ""), PAGE);
+    var _ =
+        admin.newest(
+            new StoreAdmin.Search("flow", "DONE", "n000001", "", "", Instant.MAX, ""), PAGE);
+    ActionLog log = admin.actions().orElseThrow();
+    for (ActorId each : List.of(actor, new ActorId("flow", "n0000007"))) {
+      var action =
+          new ActionLog.Entry(
+              actor.name(),
+              each,
+              "id",
+              OLD.minus(ActionLog.RETENTION),
+              "",
+              "",
+              "",
+              "",
+              "",
+              "",
+              ActionLog.Outcome.UNKNOWN,
+              "");
+      log.add(action, each);
+      log.settle(action, Optional.empty());
+    }
+    var _ = log.last(Optional.of(actor), PAGE);
+    var _ = log.last(Optional.empty(), PAGE);
     var _ = admin.hasData(flow);
     var _ = admin.entries(flow, 0, PAGE);
     var _ = admin.reminders(PAGE);

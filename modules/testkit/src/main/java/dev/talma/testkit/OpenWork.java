@@ -65,17 +65,17 @@ final class OpenWork {
   }
 
   private void read(Store store, ActorType<?> type) {
-    labelled(store, type, "RUNNING").forEach(workflow -> running.add(workflow + " runs"));
+    labelled(store, type, StoredWork.RUNNING).forEach(workflow -> running.add(workflow + " runs"));
     for (ActorId workflow : labelled(store, type, StoreAdmin.STUCK)) {
       Optional<String> why =
           state(store, type, workflow).flatMap(it -> StoredWork.status(it)).map(it -> it.detail());
       stuck.put(workflow, why.orElse("see the log"));
     }
-    labelled(store, type, "LIMIT").stream()
+    labelled(store, type, StoredWork.LIMIT).stream()
         .filter(
             limit -> state(store, type, limit).filter(it -> StoredWork.hasBacklog(it)).isPresent())
         .forEach(busyLimits::add);
-    Set<ActorId> waiting = labelled(store, type, "WAITING");
+    Set<ActorId> waiting = labelled(store, type, StoredWork.WAITING);
     for (ActorId actor : store.due(type.name(), now.plus(FAR), ALL)) {
       Optional<Loaded> data = store.read(actor);
       Instant due =

@@ -13,6 +13,7 @@ import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.actor.WorkflowActor;
 import dev.talma.workflow.internal.actor.WorkflowCompanion;
+import dev.talma.workflow.internal.actor.WorkflowOperations;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Durations;
 import dev.talma.workflow.internal.model.Encoded;
@@ -73,7 +74,7 @@ public final class WorkflowType<I, R> {
     this.body = Objects.requireNonNull(body, "the function");
     this.options = options;
     ActorType<Command> anywhere =
-        ActorType.<Command>of(name, Command.class, this::actor)
+        ActorType.<Command>of(name, Command.class, new WorkflowOperations(name, this::actor))
             .withState(Progress.class)
             .withConstantInitialState()
             .withIdleTimeout(IDLE)

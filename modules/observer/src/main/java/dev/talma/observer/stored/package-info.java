@@ -1,4 +1,4 @@
-/// Reads workflows and limits without their classes, for the page and `talma-cli`. This is no API.
+/// Reads stored maps, for the page and `talma-cli`. This is no API.
 @NullMarked
 package dev.talma.observer.stored;
 

@@ -1,8 +1,10 @@
 // Everything about one actor.
 
+import { actionList } from "./actions.js";
 import { crashed } from "./failures.js";
 import { count, duration, list, number, shownPath, simple, tag } from "./parts.js";
 import { due, json } from "./store.js";
+import { formatted } from "./values.js";
 import { workflow } from "./workflow.js";
 
 const { a, aside, button, code, div, h2, h3, header, p, pre, section, span, strong } = tag;
@@ -17,7 +19,7 @@ export function details(state, act) {
     header(
       null,
       h2(null, shownPath(path), Object.keys(state.nodes).length > 1 && (reply?.row || !isNamed(path)) ? span({ class: "node" }, node) : null),
-      a({ class: "close", href: `#${state.view}`, "aria-label": "Close", title: "Close (Esc)" }, "×"),
+      a({ class: "close", href: `#${state.place}`, "aria-label": "Close", title: "Close (Esc)" }, "×"),
     ),
     reply === null
       ? p({ class: "soft" }, "Asking…")
@@ -27,13 +29,15 @@ export function details(state, act) {
   );
 }
 
-function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored }) {
+function about(state, act, { row, work, message, sender, stack, waiting, asks, owed, timers, stored, actions }) {
   const { node, path } = state.shown;
   const crashes = state
     .pulses()
     .flatMap(([where, pulse]) => pulse.crashed.map((crash) => ({ where, crash })))
     .filter(({ where, crash }) => (isNamed(path) || where === node) && (crash.path === path || (stored?.workflow && crash.path.startsWith(`${path}/`))))
     .slice(0, 3);
+  const lastCrashes = crashes.length === 0 ? null : part("Last crashes", div({ class: "crashes" }, crashes.map(({ where, crash }) => crashed(state, where, crash))));
+  if (stored?.workflow) return div(null, workflow({ state, act, node, shown: stored.workflow }, actions), lastCrashes);
   return div(
     null,
     row === null
@@ -68,17 +72,16 @@ function about(state, act, { row, work, message, sender, stack, waiting, asks, o
           ),
         ),
     timers.length === 0 ? null : part("Timers", alarms(timers)),
-    stored?.workflow ? workflow(state, act, stored.workflow) : null,
-    stored === null || stored.workflow ? null : part("Stored state", state_(stored)),
-    crashes.length === 0 ? null : part("Last crashes", div({ class: "crashes" }, crashes.map(({ where, crash }) => crashed(state, where, crash)))),
-    state.control && row !== null && !stored?.workflow ? control(act) : null,
+    stored === null ? null : part("Stored state", state_(stored)),
+    actions.length === 0 ? null : part("Actions of operators", actionList(actions)),
+    lastCrashes,
+    state.control && row !== null ? control(act) : null,
   );
 }
 
 const isNamed = (path) => /^\/[^/]*:[^/]*$/.test(path);
 
 function absence(path, stored) {
-  if (stored?.workflow) return "No code of this workflow runs now. The store keeps its journal.";
   if (!isNamed(path)) return "No actor runs at this path now.";
   return `This actor does not run now. Its next message starts it${stored?.state ? ", with its stored state" : ""}.`;
 }
@@ -103,15 +106,8 @@ const alarms = (timers) =>
 
 function state_(stored) {
   if (stored.failure) return p(null, stored.failure);
-  let text = stored.state ?? "There is no state.";
-  try {
-    // a number of JavaScript would change a long of 16 digits or more
-    if (!/\d{16}/.test(text)) text = JSON.stringify(JSON.parse(text), null, 2);
-  } catch {
-    // the text is no JSON: show it as it is
-  }
   return [
-    pre(null, text),
+    pre(null, stored.state === null ? "There is no state." : formatted(stored.state)),
     p({ class: "soft" }, `After ${count(stored.revision, "change", "changes")}`, stored.outbox === 0 ? null : ` · ${count(stored.outbox, "message waits for its receiver", "messages wait for their receivers")}`),
     stored.reminders.length === 0 ? null : [h3(null, "Reminders"), alarms(stored.reminders)],
     (stored.maps ?? []).map(firstRows),

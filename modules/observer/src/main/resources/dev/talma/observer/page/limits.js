@@ -1,7 +1,7 @@
 // @ts-check
 // The limits of workflows.
 
-import { changeOne } from "./mend.js";
+import { askReason, changeOne } from "./mend.js";
 import { card, list, number, tag } from "./parts.js";
 
 const { button, span } = tag;
@@ -27,7 +27,8 @@ export function limits(state, act, all) {
     const what = `Change "${title}" of the limit ${name}`;
     const change = () => {
       const value = prompt(`${what}. Write ${bound.startsWith("rate") ? "a rate like 100/1m" : "a number (0 pauses)"}, or none.`, bounds[bound]);
-      return value !== null && changeOne(act, `${what} to ${value}`, () => act.mend(name, { type: "Bounds", limit: name, bounds: { [bound]: value } }));
+      const reason = value === null ? null : askReason(`${what} to ${value}?`);
+      return reason !== null && changeOne(act, `${what} to ${value}`, () => act.mend(name, { type: "Bounds", limit: name, bounds: { [bound]: value } }, reason));
     };
     return [
       state.control ? button({ title: what, onClick: change }, bounds[bound]) : bounds[bound],

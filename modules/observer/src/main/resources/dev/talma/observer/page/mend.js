@@ -38,6 +38,12 @@ async function withNotice(act, what, work) {
 }
 
 /**
+ * Lets the operator confirm a change. Returns the reason, which may be empty; null if the operator gives up.
+ * @param {string} question
+ */
+export const askReason = (question) => prompt(`${question}\n\nYour reason, for the record (optional):`);
+
+/**
  * Makes one change.
  * @param {Act} act
  * @param {string} what
@@ -94,14 +100,16 @@ export function results(act) {
  * A button for a problem that names the failing event of a projection; else nothing.
  * @param {Act} act
  * @param {string} node
- * @param {{ detail: string, problem: { kind: string, subject: string } | null }} trouble
+ * @param {{ position: number | null, problem: { kind: string, subject: string } | null }} trouble
  */
-export function skipEvent(act, node, { detail, problem }) {
-  const position = /, at position (\d+), and tries again/.exec(detail)?.[1];
-  if (problem?.kind !== "lagging_projection" || position === undefined) return null;
+export function skipEvent(act, node, { position, problem }) {
+  if (problem === null || position === null) return null;
   const what = `Skip the event at position ${position} in the projection ${problem.subject}`;
-  const change = { type: "SkipEvent", projection: problem.subject, position: Number(position) };
-  const skip = () => confirm(`${what}? It is never applied.`) && changeOne(act, what, () => act.ask({ type: "Mend", change }, node));
+  const change = { type: "SkipEvent", projection: problem.subject, position };
+  const skip = () => {
+    const reason = askReason(`${what}? It is never applied.`);
+    return reason !== null && changeOne(act, what, () => act.ask({ type: "Mend", change, reason }, node));
+  };
   return button({ class: "danger", onClick: skip }, "Skip event");
 }
 

@@ -5,7 +5,7 @@ import { advice, causes } from "./causes.js";
 import { skipEvent } from "./mend.js";
 import { actor, bytes, card, Chart, count, duration, legend, linked, list, nothing, number, place, shownPath, simple, tag } from "./parts.js";
 import { types } from "./types.js";
-import { filterWorkflows } from "./workflows.js";
+import { addressOf } from "./workflows.js";
 
 const { a, article, div, h1, p, span, strong } = tag;
 
@@ -77,7 +77,7 @@ function work(state, nodes, field, order, none, columns) {
 /** The problems whose causes the view of the store shows. */
 const IN_STORE = { parked_work: "Show the parked work", stuck_workflows: "Show the workflows", overdue_reminders: "Show the reminders" };
 
-const toStuck = (actorType) => ({ href: "#workflows", onClick: () => filterWorkflows({ actorType, phase: "STUCK", name: "", since: "", before: "" }) });
+const toStuck = (actorType) => ({ href: `#${addressOf({ actorType, phase: "STUCK" })}` });
 
 const RANKS = { OUTAGE: 0, DEGRADED: 1 };
 

@@ -6,11 +6,13 @@ import { lookAtCauses } from "./causes.js";
 import { changes, cluster } from "./cluster.js";
 import { details } from "./details.js";
 import { failures } from "./failures.js";
-import { changeOne, results } from "./mend.js";
+import { askReason, changeOne, results } from "./mend.js";
 import { overview, troubles } from "./overview.js";
 import { shownPath, tag, ZONE } from "./parts.js";
+import { rerunDialog } from "./rerun.js";
 import { forgetStore, lookAtStore, store, storeNode } from "./store.js";
-import { filterWorkflows, lookAtWorkflows, workflows } from "./workflows.js";
+import { forgetValues } from "./values.js";
+import { listed, lookAtWorkflows, readFilter, workflows } from "./workflows.js";
 
 const { a, button, div, header, img, input, main, nav, p, span } = tag;
 
@@ -25,6 +27,8 @@ const VIEWS = { overview: "Overview", actors: "Actors", workflows: "Workflows", 
 
 const state = {
   view: "overview",
+  /** The view with its filters, as in the address. */
+  place: "overview",
   /** The last reply of each node. */
   nodes: {},
   /** The replies at the last point of the charts. */
@@ -82,7 +86,7 @@ const askOne = async (question, node) =>
   (await ask(question, node)).nodes[node] ?? { type: "Failed", reason: `${node} is not here any more` };
 
 async function look() {
-  const replies = await ask({ type: "Pulse" });
+  const replies = await ask({ type: "Pulse", listed: state.view === "workflows" ? listed() : [] });
   remember(replies.nodes);
   const texts = changes(state.cluster, replies.cluster);
   state.changes = [...texts.map((text) => ({ time: Date.now(), text })), ...state.changes].slice(0, 100);
@@ -151,7 +155,7 @@ async function lookAtActor() {
   if (!reply.row && /^\/[^/]*:/.test(shown.path)) {
     // a named actor may run on any node
     const all = Object.entries((await ask(question)).nodes);
-    [node, reply] = all.find(([, each]) => each.row) ?? all.find(([, each]) => each.stored) ?? [node, reply];
+    [node, reply] = all.find(([, each]) => each.row) ?? all.find(([name, each]) => name === storeNode(state) && each.stored) ?? all.find(([, each]) => each.stored) ?? [node, reply];
   }
   if (shown === state.shown) {
     shown.node = node;
@@ -203,7 +207,7 @@ async function tick() {
 const act = {
   show,
   ask: askOne,
-  mend: (actorType, change) => askOne({ type: "Mend", change }, storeNode(state, actorType)),
+  mend: (actorType, change, reason) => askOne({ type: "Mend", change, reason }, storeNode(state, actorType)),
   refresh() {
     show();
     return refresh();
@@ -211,8 +215,9 @@ const act = {
   async intervene(action, actorType, name, what) {
     const note = action === "RETRY" ? " It leaves this list for new attempts, and is parked again if they fail." : "";
     const words = `${action[0]}${action.slice(1).toLowerCase()} ${what}`;
-    if (confirm(`${words}?${note}`)) {
-      await changeOne(act, words, () => askOne({ type: "Intervene", action, actorType, name }, storeNode(state, actorType)));
+    const reason = askReason(`${words}?${note}`);
+    if (reason !== null) {
+      await changeOne(act, words, () => askOne({ type: "Intervene", action, actorType, name, reason }, storeNode(state, actorType)));
     }
   },
   async toggle(node, path) {
@@ -248,12 +253,16 @@ function type(event) {
   show();
 }
 
-/** The address of the page names the view and the shown actor. */
+/** The address of the page names the view, its filters, and the shown actor. */
 function navigate() {
-  const [view, node, path] = location.hash.slice(1).split("/").map(decodeURIComponent);
+  const [place, ...rest] = location.hash.slice(1).split("/");
+  const [view, query = ""] = place.split("?");
+  const [node, path] = rest.map(decodeURIComponent);
   if (state.view !== "store") forgetStore();
-  if (state.view !== "workflows") filterWorkflows({});
+  if (view === "workflows" && place !== state.place) readFilter(query);
+  forgetValues();
   state.view = view in VIEWS ? view : "overview";
+  state.place = view in VIEWS ? place : "overview";
   state.shown = path === undefined ? null : { node, path };
   state.details = null;
   show();
@@ -261,12 +270,13 @@ function navigate() {
 }
 
 function key(event) {
+  if (document.querySelector("dialog") !== null) return;
   const isTyping = event.target.matches("input");
   if (event.key === "/" && !isTyping) {
     document.querySelector("input").focus();
     event.preventDefault();
   } else if (event.key === "Escape" && state.shown !== null) {
-    location.hash = state.view;
+    location.hash = state.place;
   } else if (event.key === "Escape" && event.target.type === "search") {
     event.target.value = "";
     type(event);
@@ -328,6 +338,7 @@ function page() {
     main(null, CONTENT[view](state, act), p({ class: "soft zone" }, `Times are in the zone ${ZONE}.`)),
     state.shown === null ? null : details(state, act),
     results(act),
+    rerunDialog(act),
   );
 }
 

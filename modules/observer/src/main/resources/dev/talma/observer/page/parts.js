@@ -44,6 +44,9 @@ export const clock = (time) => new Date(time).toLocaleTimeString("en-GB", { time
  */
 export const shownPath = (path) => path.replace(/%2F|%25/g, decodeURIComponent);
 
+/** @param {number} time */
+export const date = (time) => `${new Date(time).toLocaleString("sv-SE")} ${clock(time).replace(/^\S+ /, "")}`;
+
 /** The name of a class without its package. */
 export const simple = (name) => name.slice(name.lastIndexOf(".") + 1).replaceAll("$", ".");
 
@@ -59,7 +62,7 @@ export const link = (view, node, path) =>
 export function actor(state, node, path) {
   const end = path.lastIndexOf("/") + 1;
   return a(
-    { class: "path", href: link(state.view, node, path), title: path },
+    { class: "path", href: link(state.place, node, path), title: path },
     span({ class: "way" }, shownPath(path.slice(0, end))),
     shownPath(path.slice(end)),
   );

@@ -1,33 +1,48 @@
 // @ts-check
-// Restarts or forks one workflow, after showing which steps run again, and with which keys.
+// Restarts or forks one workflow. A dialog shows which steps run again, and asks what Talma cannot know.
 
 import { changeOne } from "./mend.js";
+import { count, tag } from "./parts.js";
+
+const { button, code, dialog, div, h2, h3, input, label, li, p, pre, ul } = tag;
 
 /**
  * @typedef {import("./store.js").Act} Act
- * @typedef {{ type: "Rerun", workflow: import("./mend.js").ActorId, name: string, step: string, undone: string[],
- *   standing: string[], isPreview: boolean }} Rerun
+ * @typedef {{ key: string, text: string, mayBeUndone: boolean }} Question
+ * @typedef {{ isPossible: boolean, summary: string, steps: string[], questions: Question[] }} Preview
+ * @typedef {{ workflow: import("./mend.js").ActorId, step: string, what: string, effect: string, name: string, reason: string,
+ *   questions: Map<string, Question>, answers: Map<string, string>, preview: Preview | null, isAsking: boolean }} Form
  */
 
-const QUESTION = /^open question (.+?): (.*)$/gm;
+/** @type {Form | null} */
+let open = null;
 
 /**
- * Asks the operator about each step whose effect Talma cannot know.
- * @param {Act} act
- * @param {Rerun} change gets the answers
- * @returns {Promise<string | null>} what the change would do; null if the operator gives up
+ * @param {Form} form
+ * @param {boolean} isPreview
  */
-async function preview(act, change) {
-  for (;;) {
-    const { reason } = await act.mend(change.workflow.type, { ...change, isPreview: true }).catch((failure) => ({ reason: `${failure}` }));
-    const [question] = [...reason.matchAll(QUESTION)];
-    if (question === undefined) return reason;
-    const [, key, facts] = question;
-    const answer = prompt(`Talma cannot know this: ${facts}. Look up ${key} at the other service.\n\nType "undone" if its effect is gone, or "standing" if it stands:`);
-    if (answer === null) return null;
-    const word = answer.trim().toLowerCase();
-    if (word === "undone" || word === "standing") change[word].push(key);
-  }
+function change({ workflow, step, name, answers }, isPreview) {
+  const keys = (/** @type {string} */ word) => [...answers.keys()].filter((key) => answers.get(key) === word);
+  return { type: "Rerun", workflow, name: step && name, step, undone: keys("undone"), standing: keys("standing"), isPreview, takesFields: true };
+}
+
+/**
+ * Asks what the change would do with the present answers. An answer can raise further questions.
+ * @param {Act} act
+ * @param {Form} form
+ */
+async function look(act, form) {
+  const { answers } = form;
+  form.isAsking = true;
+  act.show();
+  /** @type {{ preview?: Preview, reason?: string }} */
+  const reply = await act.mend(form.workflow.type, change(form, true)).catch((failure) => ({ reason: `${failure}` }));
+  if (answers !== form.answers) return;
+  form.preview = reply.preview ?? { isPossible: false, summary: reply.reason ?? "", steps: [], questions: [] };
+  const asked = new Map(form.preview.questions.map((each) => [each.key, each]));
+  form.questions = new Map([...form.questions, ...asked].filter(([key]) => answers.has(key) || asked.has(key)));
+  form.isAsking = false;
+  act.show();
 }
 
 /**
@@ -37,16 +52,62 @@ async function preview(act, change) {
  * @param {string} what
  * @param {string} effect
  */
-export async function rerun(act, workflow, step, what, effect) {
-  /** @type {Rerun} */
-  const change = { type: "Rerun", workflow, name: "", step, undone: [], standing: [], isPreview: false };
-  const steps = await preview(act, change);
-  if (steps === null) return;
-  const question = `${what}? ${effect}\n\n${steps}`;
-  if (step === "") {
-    if (confirm(question)) await changeOne(act, what, () => act.mend(workflow.type, change));
-    return;
-  }
-  const name = prompt(`${question}\n\nThe name of the fork:`, `${workflow.name}-fork`);
-  if (name !== null) await changeOne(act, `${what} as ${name}`, () => act.mend(workflow.type, { ...change, name }));
+export function rerun(act, workflow, step, what, effect) {
+  open = { workflow, step, what, effect, name: `${workflow.name}-fork`, reason: "", questions: new Map(), answers: new Map(), preview: null, isAsking: true };
+  return look(act, open);
+}
+
+/**
+ * @param {Act} act
+ * @param {Form} form
+ * @param {Question} question
+ */
+function asking(act, form, { key, text, mayBeUndone }) {
+  const choice = (/** @type {string} */ word) => {
+    const onChange = () => {
+      form.answers = new Map(form.answers).set(key, word);
+      return look(act, form);
+    };
+    return label(null, input({ type: "radio", name: key, checked: form.answers.get(key) === word, onChange }), word);
+  };
+  return li({ key }, div({ class: "cause" }, text), div({ class: "actions" }, code({ class: "soft" }, key), choice("standing"), mayBeUndone ? choice("undone") : null));
+}
+
+/** @param {HTMLDialogElement | null} element */
+const showModal = (element) => {
+  if (element?.open === false) element.showModal();
+};
+
+/** @param {Act} act */
+export function rerunDialog(act) {
+  const form = open;
+  if (form === null) return null;
+  const { workflow, step, what, preview, questions } = form;
+  const close = () => {
+    open = null;
+    act.show();
+  };
+  const go = () => {
+    close();
+    return changeOne(act, step === "" ? what : `${what} as ${form.name}`, () => act.mend(workflow.type, change(form, false), form.reason));
+  };
+  const field = (/** @type {"name" | "reason"} */ name) =>
+    input({ name, value: form[name], onInput: (/** @type {{ target: HTMLInputElement }} */ event) => (form[name] = event.target.value) });
+  const left = preview?.questions.length ?? 0;
+  return dialog(
+    { ref: showModal, onClose: close, "aria-label": what },
+    h2(null, what),
+    p({ class: "soft" }, form.effect),
+    questions.size === 0
+      ? null
+      : [
+          h3(null, "What Talma cannot know"),
+          p({ class: "soft" }, "Look up each key at the other service. Does the effect stand, or is it undone?"),
+          ul({ class: "questions" }, [...questions.values()].map((each) => asking(act, form, each))),
+        ],
+    h3({ class: preview?.isPossible === false ? "error" : "" }, left > 0 ? `${count(left, "question is", "questions are")} open` : (preview?.summary ?? "Asking…")),
+    preview?.steps.length ? pre(null, preview.steps.join("\n")) : null,
+    div({ class: "filters" }, step === "" ? null : label(null, "The name of the fork", field("name")), label(null, "Your reason, for the record (optional)", field("reason"))),
+    div({ class: "actions" }, button({ disabled: form.isAsking || !preview?.isPossible, onClick: go }, step === "" ? "Restart" : "Fork"), button({ class: "plain", onClick: close }, "Close")),
+  );
 }

@@ -1,7 +1,8 @@
 // @ts-check
 // What the store keeps: parked work, workflows, stored actors and reminders.
 
-import { changeAll } from "./mend.js";
+import { actionList } from "./actions.js";
+import { askReason, changeAll } from "./mend.js";
 import { actor, brief, card, count, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
 
 const { article, button, code, div, p, pre, span, strong, wbr } = tag;
@@ -12,16 +13,16 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
  * @typedef {{ id: string, actorType: string, receiver: string, sender: string | null, reminder: string | null,
  *   message: string, error: string, attempts: number, isPartlyDone: boolean, age: number, trace: string | null }} Parked
  * @typedef {{ id: string, actorType: string, receiverType: string, isPartlyDone: boolean }} ParkedId
- * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null }} Entry
+ * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null, stuck: string | null }} Entry
  * @typedef {{ type: "Failed", reason: string }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
- *   reminders: { path: string, reminder: Alarm }[] }} Inventory
+ *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[] }} Inventory
  * @typedef {{ type: "Entries", entries: Entry[], hasMore: boolean }} Entries
- * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[] }} Pulse
- * @typedef {{ view: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
+ * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[], steps?: Record<string, import("./workflow.js").Running> }} Pulse
+ * @typedef {{ view: string, place: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
  * @typedef {"RETRY" | "DISCARD"} Action
  * @typedef {{ refresh: () => Promise<void>, show: () => void, ask: (question: object, node: string) => Promise<any>,
- *   mend: (actorType: string, change: object) => Promise<any>,
+ *   mend: (actorType: string, change: object, reason?: string) => Promise<any>,
  *   intervene: (action: Action, actorType: string, name: string, what: string) => Promise<void> }} Act
  */
 
@@ -96,7 +97,8 @@ export function store(state, act) {
   if (inventory.type === "Failed") {
     return article({ class: "trouble bad" }, p(null, strong(null, "The store cannot be read")), p(null, inventory.reason));
   }
-  return div(null, parkedWork(state, act, inventory), storedActors(state, act, inventory.groups), reminders(state, inventory));
+  const actions = inventory.actions.length === 0 ? null : card("Last actions of operators", null, actionList(inventory.actions));
+  return div(null, parkedWork(state, act, inventory), storedActors(state, act, inventory.groups), reminders(state, inventory), actions);
 }
 
 // --- parked work
@@ -118,7 +120,8 @@ function parkedWork(state, act, { parked, hasMoreParked }) {
       const all = await allParked(act, type).catch((failure) => alert(`The parked work cannot be listed: ${failure.message}`));
       if (all === undefined) return;
       const items = count(all.filter((work) => !work.isPartlyDone).length, "item", "items");
-      if (confirm(`${what}? This retries ${items}. Partly done work stays parked.`)) await changeAll(act, what, retries(act, all));
+      const reason = askReason(`${what}? This retries ${items}. Partly done work stays parked.`);
+      if (reason !== null) await changeAll(act, what, retries(act, all, reason));
     };
     return button({ onClick }, `Retry all${type && ` for ${type}`}`);
   };
@@ -184,13 +187,14 @@ async function allParked(act, receiverType) {
 /**
  * @param {Act} act
  * @param {ParkedId[]} all
+ * @param {string} reason
  */
-async function* retries(act, all) {
+async function* retries(act, all, reason) {
   yield { type: "Mended", done: 0, refusals: all.filter((work) => work.isPartlyDone).map(({ id }) => `The work ${id} is partly done. Retry it by itself`) };
   for (const actorType of new Set(all.map((work) => work.actorType))) {
     const ids = all.filter((work) => work.actorType === actorType && !work.isPartlyDone).map(({ id }) => id);
     for (let from = 0; from < ids.length; from += BATCH) {
-      yield await act.mend(actorType, { type: "RetryParked", actorType, ids: ids.slice(from, from + BATCH) });
+      yield await act.mend(actorType, { type: "RetryParked", actorType, ids: ids.slice(from, from + BATCH) }, reason);
     }
   }
 }
@@ -206,7 +210,7 @@ export const chip = (group, isChosen, onClick) =>
   button(
     { key: `${group.actorType} ${group.label}`, class: "chip", "aria-pressed": isChosen, onClick },
     group.actorType,
-    group.label === null ? null : span({ class: `state ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
+    group.label === null ? null : span({ class: `state phase ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
     strong(null, `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`),
   );
 

@@ -1,11 +1,13 @@
 // @ts-check
-// The timeline of one workflow, and its actions.
+// The page of one workflow: where it stands, what can be done, and its timeline.
 
-import { changeOne } from "./mend.js";
-import { clock, count, duration, stackTrace, tag } from "./parts.js";
+import { actionEntry } from "./actions.js";
+import { askReason, changeOne } from "./mend.js";
+import { actor, count, date, duration, stackTrace, tag } from "./parts.js";
 import { rerun } from "./rerun.js";
+import { value } from "./values.js";
 
-const { button, code, div, h3, li, ol, p, pre, section, span, strong } = tag;
+const { button, code, div, h3, li, ol, p, section, span, strong } = tag;
 
 /**
  * @typedef {{ number: number, kind: string, name: string, outcome: string, value: string, begin?: string | null,
@@ -14,14 +16,18 @@ const { button, code, div, h3, li, ol, p, pre, section, span, strong } = tag;
  * @typedef {{ status: Status, timeline: Step[], hasMore: boolean, result: string | null }} Stored
  * @typedef {{ steps: Step[], open: Step[], progress: string | null, origin: string | null, fork: string | null,
  *   trace: string | null }} Timeline
- * @typedef {{ actorType: string, name: string, stored: Stored, timeline: Timeline | null, now: string | null }} Workflow
+ * @typedef {{ kind: string, name: string, attempt: number, age: number, isSeen: boolean }} Running
+ * @typedef {{ action: string, step: string, suffix: string }} Remedy
+ * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[] }, relatives: Record<string, string[]>,
+ *   children: number, running: Running[], leftOut: number, isWhole: boolean }} Facts
+ * @typedef {{ actorType: string, name: string, stored: Stored, timeline: Timeline | null, now: string | null, facts: Facts }} Workflow
  * @typedef {{ first: number, last: number, now: number }} Scale
- * @typedef {import("./store.js").Act} Act
+ * @typedef {{ state: import("./store.js").State, act: import("./store.js").Act, node: string, shown: Workflow }} View
+ * @typedef {import("./actions.js").Action} Action
  */
 
-const OPEN = ["RUNNING", "WAITING", "STUCK"];
 const UNFINISHED = ["open", "failing", "stuck"];
-const FORKABLE = ["step", "ask", "async", "start", "sleep", "receive", "await"];
+const [RESULT, PROGRESS] = [-1, -2];
 
 /** @type {Record<string, string>} */
 const KINDS = {
@@ -46,92 +52,121 @@ export const ACTIONS = {
 };
 
 /**
- * @param {import("./store.js").State} state
- * @param {Act} act
- * @param {Workflow} shown
+ * @param {View} view
+ * @param {Action[]} actions the newest first
  */
-export function workflow(state, act, shown) {
-  const { status, hasMore, result } = shown.stored;
-  const { timeline } = shown;
-  const [steps, open] = timeline === null ? [shown.stored.timeline, []] : [timeline.steps, timeline.open];
+export function workflow(view, actions) {
+  const { stored, timeline, now: time } = view.shown;
+  const [steps, open] = timeline === null ? [stored.timeline, []] : [timeline.steps, timeline.open];
   const all = [...steps, ...open];
-  const now = shown.now === null ? Date.now() : Date.parse(shown.now);
+  const now = time === null ? Date.now() : Date.parse(time);
   const times = all.flatMap((step) => period(step, now));
   const scale = { first: Math.min(...times), last: Math.max(...times), now };
-  const canChange = state.control && !timeline?.fork;
-  const row = (/** @type {Step} */ step) => entry(step, scale, canChange ? forkButton(act, shown, step) : null);
+  const phase = stored.status.phase.toLowerCase();
   return section(
     null,
-    canChange ? actions(act, shown, all) : null,
-    timeline?.origin ? p(null, "A fork of ", code(null, timeline.origin)) : null,
-    timeline?.fork ? p(null, "Goes on as ", code(null, timeline.fork)) : null,
-    timeline?.progress ? [h3(null, "Progress"), pre(null, timeline.progress)] : null,
+    head(view, now, actions.find(({ outcome }) => outcome !== "REFUSED")),
+    view.state.control ? buttons(view, all) : null,
+    stored.result === null ? null : [h3(null, "Result"), value(view, RESULT, stored.result, true)],
+    timeline?.progress ? [h3(null, "Progress"), value(view, PROGRESS, timeline.progress, true)] : null,
     h3(null, "Timeline", times.length === 0 ? null : span({ class: "note" }, `${duration(scale.last - scale.first)} from ${date(scale.first)}`)),
     all.every((step) => step.begin) ? null : p({ class: "soft" }, "Entries without a bar have no times, because an older Talma has stored them."),
-    ol(
-      { class: "chain timeline" },
-      steps.map(row),
-      hasMore ? li({ class: "soft" }, "… talma-cli shows the further entries") : null,
-      open.map(row),
-      li(
-        { class: `now ${status.phase.toLowerCase()}` },
-        strong(null, status.phase.toLowerCase()),
-        OPEN.includes(status.phase) && status.isCancelled ? span({ class: "note" }, "asked to cancel") : null,
-        status.until === null ? null : span({ class: "note" }, `${status.phase === "STUCK" ? "next try" : "goes on"} within ${duration(Math.max(0, Date.parse(status.until) - now))}`),
-        div({ class: "cause" }, status.detail),
-        stackTrace(timeline?.trace),
-      ),
+    ol({ class: "chain timeline" }, story(view, steps, open, scale, actions), li({ class: `now ${phase}` }, strong(null, phase))),
+  );
+}
+
+// --- the head
+
+/** @param {Running} step */
+export const attempt = ({ kind, name, attempt: number, age, isSeen }) =>
+  `the ${name === "" ? "first step" : `${kind} "${name}"`}, attempt ${number}, ${isSeen ? "has run" : "runs or is due"} for ${duration(age)}`;
+
+/**
+ * @param {View} view
+ * @param {number} now
+ * @param {Action | undefined} last
+ */
+function head({ state, node, shown: { stored, timeline, facts } }, now, last) {
+  const { phase, detail, until, isCancelled } = stored.status;
+  /** @type {(title: string, role: string, name?: string | null) => unknown} */
+  const relatives = (title, role, name) => {
+    const links = facts.relatives[role]?.map((path) => [actor(state, node, path), " "]) ?? (name ? [code(null, name)] : []);
+    const more = role === "child" && facts.children > links.length ? `and ${facts.children - links.length} more` : null;
+    return links.length === 0 ? null : p({ class: "relatives" }, span({ class: "soft" }, `${title} `), links, more);
+  };
+  return div(
+    { class: "head" },
+    p(
+      null,
+      strong({ class: `state phase ${phase.toLowerCase()}` }, phase.toLowerCase()),
+      facts.isOpen && isCancelled ? span({ class: "note" }, "asked to cancel") : null,
+      until === null ? null : span({ class: "note" }, `${phase === "STUCK" ? "next try" : "goes on"} within ${duration(Math.max(0, Date.parse(until) - now))}`),
     ),
-    result === null ? null : pre(null, result),
+    detail === "" ? null : p({ class: "cause" }, detail),
+    facts.running.map((step) => p(null, span({ class: "soft" }, "Now: "), strong({ class: "cause" }, attempt(step)))),
+    stackTrace(timeline?.trace),
+    last === undefined ? null : p({ class: "cause" }, span({ class: "soft" }, "Last action: "), `${last.verb}, by ${last.operator}`, last.reason && `: ${last.reason}`),
+    relatives("Parent", "parent"),
+    relatives("Children", "child"),
+    relatives("A fork of", "origin", timeline?.origin),
+    relatives("Goes on as", "fork", timeline?.fork),
   );
 }
 
 // --- actions
 
 /**
- * @param {Act} act
- * @param {Workflow} workflow
+ * @param {View} view
  * @param {Step[]} steps
  */
-function actions(act, { actorType, name, stored: { status } }, steps) {
-  const isOpen = OPEN.includes(status.phase);
-  const undo = steps.find(({ kind, outcome }) => kind === "undo" && outcome === "stuck")?.name;
-  const canGoBack = undo === undefined && !steps.some(({ kind }) => kind === "pivot");
-  const offer = (/** @type {string} */ action, step = "") => {
+function buttons(view, steps) {
+  const { act, shown } = view;
+  const workflow = { type: shown.actorType, name: shown.name };
+  const offer = (/** @type {Remedy} */ remedy) => {
+    const { action, step } = remedy;
     const { title, effect } = ACTIONS[action];
-    const what = `${title}${step ? ` "${step}"` : ""}, for ${actorType}:${name}`;
-    const change = { type: "OneWorkflow", workflow: { type: actorType, name }, remedy: { action, step, suffix: "" } };
-    const onClick = () =>
-      action === "restart"
-        ? rerun(act, change.workflow, "", what, effect)
-        : confirm(`${what}? ${effect}`) && changeOne(act, what, () => act.mend(actorType, change));
-    return button({ class: action === "abandon" ? "danger" : "", title: effect, onClick }, title);
+    const what = `${title}${step ? ` "${step}"` : ""}, for ${workflow.type}:${workflow.name}`;
+    const onClick = () => {
+      if (action === "fork") return fork(view, step, steps.find(({ number }) => `#${number}` === step)?.name ?? step);
+      if (action === "restart") return rerun(act, workflow, "", what, effect);
+      const reason = askReason(`${what}? ${effect}`);
+      return reason !== null && changeOne(act, what, () => act.mend(workflow.type, { type: "OneWorkflow", workflow, remedy }, reason));
+    };
+    return button({ key: action, class: action === "abandon" ? "danger" : "", title: effect, onClick }, title);
   };
-  return div(
-    { class: "actions all" },
-    isOpen ? offer("retry") : null,
-    (canGoBack || undo === "children") && status.phase !== "DONE" ? offer("restart") : null,
-    undo === undefined ? null : offer("skip-undo", undo),
-    isOpen && canGoBack ? offer("cancel") : null,
-    isOpen ? offer("abandon") : null,
-  );
+  return div({ class: "actions all" }, shown.facts.offers.remedies.map(offer));
 }
 
 /**
- * @param {Act} act
- * @param {Workflow} workflow
- * @param {Step} step
+ * @param {View} view
+ * @param {string} step `#` and its number
+ * @param {string} title its name
  */
-function forkButton(act, { actorType, name }, step) {
-  const what = `Fork ${actorType}:${name} from "${step.name}"`;
-  const onClick = () => rerun(act, { type: actorType, name }, `#${step.number}`, what, ACTIONS.fork.effect);
-  return FORKABLE.includes(step.kind) && step.number > 0 ? button({ class: "plain fork", onClick }, "Fork from here") : null;
-}
+const fork = ({ act, shown: { actorType, name } }, step, title) =>
+  rerun(act, { type: actorType, name }, step, `Fork ${actorType}:${name} from "${title}"`, ACTIONS.fork.effect);
 
 // --- entries
 
-/** @param {number} time */
-const date = (time) => new Date(time).toLocaleString("sv-SE") + " " + clock(time).replace(/^\S+ /, "");
+/**
+ * The steps, with each action before the first step that has begun after it.
+ * @param {View} view
+ * @param {Step[]} steps
+ * @param {Step[]} open
+ * @param {Scale} scale
+ * @param {Action[]} actions
+ */
+function story(view, steps, open, scale, actions) {
+  const { leftOut, isWhole } = view.shown.facts;
+  const left = actions.toReversed();
+  const gap = (/** @type {string} */ what) => li({ class: "soft" }, `… talma-cli shows ${what}`);
+  const rows = [...steps, ...open].flatMap((step, place) => [
+    leftOut > 0 && place === steps.length / 2 ? gap(`the ${count(leftOut, "entry", "entries")} in between`) : null,
+    ...left.splice(0, left.filter(({ time }) => step.begin && Date.parse(time) < Date.parse(step.begin)).length).map(actionEntry),
+    entry(view, step, scale),
+    !isWhole && place === steps.length - 1 ? gap("the further entries") : null,
+  ]);
+  return [...rows.filter(Boolean), ...left.map(actionEntry)];
+}
 
 /**
  * The begin and the end of a step; nothing if it has no times.
@@ -160,21 +195,22 @@ function bar(step, { first, last, now }) {
 }
 
 /**
+ * @param {View} view
  * @param {Step} step
  * @param {Scale} scale
- * @param {unknown} fork
  */
-function entry(step, scale, fork) {
-  const { number, kind, name, outcome, value } = step;
+function entry(view, step, scale) {
+  const { number, kind, name, outcome } = step;
+  const canFork = view.state.control && view.shown.facts.offers.forkPoints.includes(number);
   const isWell = outcome === "ok" || outcome === "open";
   return li(
     { key: number || undefined, class: isWell ? outcome : "end" },
-    fork,
+    canFork ? button({ class: "plain fork", onClick: () => fork(view, `#${number}`, name) }, "Fork from here") : null,
     span({ class: "soft" }, `${number > 0 ? `#${number} ` : ""}${KINDS[kind] ?? kind} `),
     kind === "input" ? null : strong({ class: "cause" }, name),
     outcome === "ok" ? null : span({ class: isWell ? "note" : "note error" }, outcome),
     step.begin ? bar(step, scale) : null,
-    value === "" ? null : div(null, code(null, value)),
+    step.value === "" ? null : value(view, number, step.value, outcome === "ok"),
     stackTrace(step.trace),
   );
 }

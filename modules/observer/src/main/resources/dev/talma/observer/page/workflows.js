@@ -2,10 +2,10 @@
 // Finds workflows, and changes all that match.
 
 import { limits } from "./limits.js";
-import { changeAll } from "./mend.js";
+import { askReason, changeAll } from "./mend.js";
 import { actor, brief, card, count, duration, list, nothing, tag, ZONE } from "./parts.js";
 import { chip, storeNode } from "./store.js";
-import { ACTIONS } from "./workflow.js";
+import { ACTIONS, attempt } from "./workflow.js";
 
 const { button, div, input, label, option, p, select, span } = tag;
 
@@ -16,36 +16,55 @@ const { button, div, input, label, option, p, select, span } = tag;
  * @typedef {import("./store.js").Group} Group
  * @typedef {import("./mend.js").ActorId} ActorId
  * @typedef {{ type: "Workflows", groups: Group[], entries: import("./store.js").Entry[], next: ActorId | null,
- *   limits: import("./limits.js").Limit[] }} Found
- * @typedef {{ actorType: string, phase: string, name: string, since: string, before: string }} Fields
+ *   limits: import("./limits.js").Limit[], isNewestFirst: boolean, below: object | null, phases: string[], actions: string[] }} Found
+ * @typedef {{ actorType: string, phase: string, name: string, cause: string, since: string, before: string, order: string }} Fields
+ * @typedef {{ after: ActorId, below: object | null }} Place
  */
 
-const PHASES = ["RUNNING", "WAITING", "STUCK", "DONE", "FAILED", "CANCELLED", "ABANDONED"];
+/** @type {Fields} */
+const NONE = { actorType: "", phase: "", name: "", cause: "", since: "", before: "", order: "" };
 const MOST_COUNTED_PAGES = 100;
 const START = { type: "", name: "" };
+
+/** A search that takes longer than `SLOW` milliseconds is repeated only after `REST` times its duration. */
+const [SLOW, REST] = [300, 10];
 
 /** What this view shows. */
 const shown = {
   node: "",
-  /** @type {Fields} */
-  fields: { actorType: "", phase: "", name: "", since: "", before: "" },
-  /** The list begins after the last of these places. The others lead back. */
-  after: [START],
+  fields: NONE,
+  /** @type {Place[]} The list begins after the last of these places. The others lead back. */
+  after: [],
+  restsUntil: 0,
   /** @type {Found | Failed | null} The reply for the present filter. */
   found: null,
   /** @type {Found | null} The last good reply, whose counts and limits outlast a change of the filter. */
   outline: null,
 };
 
-/** @param {Partial<Fields>} fields */
-export function filterWorkflows(fields) {
-  Object.assign(shown, { fields: { ...shown.fields, ...fields }, after: [START], found: null });
+/**
+ * The place of this view in the address.
+ * @param {Partial<Fields>} fields
+ */
+export function addressOf(fields) {
+  const query = `${new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== ""))}`;
+  return query === "" ? "workflows" : `workflows?${query}`;
 }
 
+/** @param {string} query the part of the address after its `?` */
+export function readFilter(query) {
+  const given = new URLSearchParams(query);
+  const fields = Object.fromEntries(Object.keys(NONE).map((name) => [name, given.get(name) ?? ""]));
+  Object.assign(shown, { fields, after: [{ after: START, below: null }], found: null });
+}
+
+/** The paths of the workflows in the list. */
+export const listed = () => (shown.found?.type === "Workflows" ? shown.found.entries.map(({ path }) => path) : []);
+
 /** @param {Fields} fields */
-function filter({ actorType, phase, name, since, before }) {
+function filter({ actorType, phase, name, cause, since, before }) {
   const instant = (/** @type {string} */ local) => (local === "" ? null : new Date(local).toISOString());
-  return { actorType: actorType || null, phase: phase || null, name, since: instant(since), before: instant(before) };
+  return { actorType: actorType || null, phase: phase || null, name, cause: cause || null, since: instant(since), before: instant(before) };
 }
 
 /**
@@ -55,11 +74,15 @@ function filter({ actorType, phase, name, since, before }) {
 export async function lookAtWorkflows(state, ask) {
   const { fields, after } = shown;
   const node = storeNode(state);
+  const begin = Date.now();
+  if (shown.found !== null && begin < shown.restsUntil) return;
   /** @type {Found | Failed} */
   const found =
     node === undefined
       ? { type: "Failed", reason: "No node with a store answers." }
-      : await ask({ type: "Workflows", filter: filter(fields), after: after.at(-1) }, node);
+      : await ask({ type: "Workflows", filter: filter(fields), ...after.at(-1), isNewestFirst: fields.order === "" }, node);
+  const took = Date.now() - begin;
+  shown.restsUntil = took > SLOW ? begin + REST * took : 0;
   if (after === shown.after) Object.assign(shown, { node, found, outline: found.type === "Failed" ? shown.outline : found });
 }
 
@@ -76,7 +99,7 @@ export function workflows(state, act) {
     card(
       "Workflows",
       state.control ? null : "This page only looks. To mend workflows, you need the right of control, or talma-cli",
-      filters(act),
+      filters(state, act),
       found === null ? nothing("Asking…") : found.type === "Failed" ? p({ class: "error" }, found.reason) : matches(state, act, found),
     ),
     outline === null || outline.limits.length === 0 ? null : limits(state, act, outline.limits),
@@ -85,11 +108,16 @@ export function workflows(state, act) {
 
 let typed = 0;
 
-/** @param {Act} act */
-function filters(act) {
+/**
+ * @param {State} state
+ * @param {Act} act
+ */
+function filters(state, act) {
   const { fields, outline } = shown;
   const choose = (/** @type {Partial<Fields>} */ changed) => {
-    filterWorkflows(changed);
+    state.place = addressOf({ ...shown.fields, ...changed });
+    history.replaceState(null, "", [`#${state.place}`, ...location.hash.split("/").slice(1)].join("/"));
+    readFilter(state.place.split("?")[1] ?? "");
     clearTimeout(typed);
     typed = setTimeout(act.refresh, 200);
     act.show();
@@ -109,10 +137,12 @@ function filters(act) {
     div(
       { class: "filters" },
       label(null, "Type", select(field("actorType"), any(), types().map((type) => option({ value: type }, type)))),
-      label(null, "Phase", select(field("phase"), any(), PHASES.map((phase) => option({ value: phase }, phase.toLowerCase())))),
+      label(null, "Phase", select(field("phase"), any(), outline?.phases.map((phase) => option({ value: phase }, phase.toLowerCase())))),
       label(null, "Name begins with", input({ ...field("name"), placeholder: "* stands for any text" })),
+      label(null, "Cause contains", input({ ...field("cause"), placeholder: "a part of the error" })),
       label(null, `Changed since (${ZONE})`, input({ ...field("since"), type: "datetime-local" })),
       label(null, `Changed before (${ZONE})`, input({ ...field("before"), type: "datetime-local" })),
+      label(null, "Order", select(field("order"), option({ value: "" }, "newest first"), option({ value: "name" }, "by name"))),
     ),
   ];
 }
@@ -122,32 +152,36 @@ function filters(act) {
  * @param {Act} act
  * @param {Found} found
  */
-function matches(state, act, { entries, next }) {
-  const turn = (/** @type {ActorId[]} */ after) => () => {
+function matches(state, act, { entries, next, below, actions, isNewestFirst }) {
+  const hasMore = next !== null || below !== null;
+  const isFiltered = addressOf({ ...shown.fields, order: "" }) !== addressOf({});
+  const steps = Object.assign({}, ...Object.values(state.nodes).map((pulse) => pulse.steps));
+  const turn = (/** @type {Place[]} */ after) => () => {
     Object.assign(shown, { after, found: null });
     return act.refresh();
   };
-  const all = Object.entries(ACTIONS).map(([action, { title }]) =>
-    button({ class: action === "abandon" ? "danger" : "", onClick: () => mendAll(act, action) }, title));
+  const all = actions.map((action) =>
+    button({ key: action, class: action === "abandon" ? "danger" : "", onClick: () => mendAll(act, action) }, ACTIONS[action].title));
   const none = shown.after.length > 1 ? "No further workflow matches." : "No workflow matches.";
   return [
-    state.control && (entries.length > 0 || next !== null) ? div({ class: "actions all" }, span({ class: "soft" }, "All that match:"), all) : null,
+    isNewestFirst || shown.fields.order !== "" ? null : p({ class: "soft" }, "This store or node sorts only by name."),
+    state.control && isFiltered && (entries.length > 0 || hasMore) ? div({ class: "actions all" }, span({ class: "soft" }, "All that match:"), all) : null,
     entries.length === 0
-      ? nothing(next === null ? none : `No match up to ${next.type}:${next.name}. The next page searches further.`)
+      ? nothing(hasMore ? "No match so far. The next page searches further." : none)
       : list(
           [["Workflow", "words"], ["Phase", ""], ["Where it stands", "words minor"], ["Changed", "number minor"]],
           entries.map(({ path, label: phase, summary, age }) => ({
             key: path,
             cells: [
               actor(state, shown.node, path),
-              span({ class: `state ${phase?.toLowerCase()}` }, phase?.toLowerCase()),
-              span({ class: "cause" }, brief(summary)),
-              age === null ? "" : `${duration(age)} ago`,
+              span({ class: `state phase ${phase?.toLowerCase()}` }, phase?.toLowerCase()),
+              span({ class: "cause" }, path in steps ? attempt(steps[path]) : brief(summary)),
+              age === null || path in steps ? "" : `${duration(age)} ago`,
             ],
           })),
         ),
     shown.after.length > 1 ? button({ class: "plain", onClick: turn(shown.after.slice(0, -1)) }, "← Back") : null,
-    next === null ? null : button({ class: "plain", onClick: turn([...shown.after, next]) }, "Next →"),
+    hasMore ? button({ class: "plain", onClick: turn([...shown.after, { after: next ?? START, below }]) }, "Next →") : null,
   ];
 }
 
@@ -157,7 +191,7 @@ function matches(state, act, { entries, next }) {
  */
 async function mendAll(act, action) {
   const { fields } = shown;
-  const { actorType, phase, name, since, before } = fields;
+  const { actorType, phase, name, cause, since, before } = fields;
   const { title, effect, question } = ACTIONS[action];
   const step = question === undefined ? "" : prompt(question);
   const suffix = action === "fork" && step !== null ? prompt("Each fork gets the name of its origin, and this suffix:", "-fork") : "";
@@ -166,14 +200,14 @@ async function mendAll(act, action) {
     phase.toLowerCase(),
     `workflows of ${actorType ? `the type ${actorType}` : "all types"}`,
     name && `named ${name}*`,
+    cause && `whose cause contains "${cause}"`,
     since && `changed since ${since} ${ZONE}`,
     before && `changed before ${before} ${ZONE}`,
   ].filter(Boolean).join(" ");
   if (step === null || suffix === null) return;
   const remedy = { action, step, suffix };
-  const revives = phase === "" && (action === "restart" || action === "fork");
-  const cancelled = revives ? ` Of the cancelled ones, which would run again: ${await extent(act, { ...fields, phase: "CANCELLED" }, remedy)}` : "";
-  if (confirm(`${what}? ${await extent(act, fields, remedy)}${cancelled} ${effect}`)) await changeAll(act, what, batches(act, fields, remedy));
+  const reason = askReason(`${what}? ${await extent(act, fields, remedy)} ${effect}`);
+  if (reason !== null) await changeAll(act, what, batches(act, fields, remedy, reason));
 }
 
 /**
@@ -183,17 +217,22 @@ async function mendAll(act, action) {
  * @param {{ action: string, step: string, suffix: string }} remedy
  */
 async function extent(act, fields, remedy) {
-  let total = 0;
+  let [total, revived] = [0, 0];
+  const sums = () => {
+    const cancelled = Number.isNaN(revived) ? " A restart or a fork lets cancelled ones run again." : revived > 0 ? ` Cancelled among them, which would run again: ${revived}.` : "";
+    return `${count(total, "workflow", "workflows")}.${cancelled}`;
+  };
   for (let after = START, pages = 0; after; pages++) {
-    if (pages === MOST_COUNTED_PAGES) return `This changes at least ${count(total, "workflow", "workflows")}.`;
+    if (pages === MOST_COUNTED_PAGES) return `This changes at least ${sums()}`;
     const reply = await act
       .ask({ type: "CountMatches", filter: filter(fields), after, remedy }, shown.node)
       .catch((failure) => ({ type: "Failed", reason: failure.message }));
     if (reply.type === "Failed") return `Their number is unknown: ${reply.reason}.`;
     total += reply.done;
+    revived += reply.revived ?? NaN; // an older node does not count them
     after = reply.next;
   }
-  return `This changes ${count(total, "workflow", "workflows")}.`;
+  return `This changes ${sums()}`;
 }
 
 /**
@@ -201,11 +240,12 @@ async function extent(act, fields, remedy) {
  * @param {Act} act
  * @param {Fields} fields
  * @param {{ action: string, step: string, suffix: string }} remedy
+ * @param {string} reason
  */
-async function* batches(act, fields, remedy) {
+async function* batches(act, fields, remedy, reason) {
   for (const actorType of fields.actorType === "" ? types() : [fields.actorType]) {
     for (let after = START; after; ) {
-      const reply = await act.mend(actorType, { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy });
+      const reply = await act.mend(actorType, { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy }, reason);
       yield reply;
       after = reply.next;
     }

@@ -1,6 +1,7 @@
 package dev.talma.workflow.inspect;
 
 import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.limit.LimitActor;
 import dev.talma.workflow.internal.limit.Permits;
 import dev.talma.workflow.internal.model.ActivityReader;
 import dev.talma.workflow.internal.model.Progress;
@@ -9,6 +10,11 @@ import java.util.Optional;
 /// Tells the testkit what the stored state of a workflow or a limit means. No actor starts, because
 /// that would hide work that nothing continues.
 public final class StoredWork {
+  // Labels. The compiler copies these constants, so the testkit can use them without this module.
+  public static final String RUNNING = "RUNNING";
+  public static final String WAITING = "WAITING";
+  public static final String LIMIT = LimitActor.LABEL;
+
   private StoredWork() {}
 
   /// {@return the status in the state of a workflow; empty for any other state}

@@ -1,4 +1,5 @@
-/// What the testkit reads in stored states. Exported to the testkit only.
+/// Reads stored workflows and limits for the observer, `talma-cli` and the testkit, without the
+/// classes of a program. Begin at `Inspection`. This is no API.
 @NullMarked
 package dev.talma.workflow.inspect;
 

@@ -1,5 +1,7 @@
 package dev.talma.internal.durable.jobs;
 
+import dev.talma.ActorType;
+import dev.talma.admin.Operable;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
@@ -115,11 +117,9 @@ final class StoreMonitor {
         parked.update(found.get().backlog.parked(), now);
         overdue.update(found.get().backlog.overdue(), now);
         stuck.update(
-            found.get().backlog.stuck(),
-            now,
-            type -> call(admin -> StuckCause.of(admin, type)).orElse(""));
+            found.get().backlog.stuck(), now, type -> call(admin -> cause(admin, type)).orElse(""));
         found.get().requested.stream()
-            .filter(it -> own.contains(it.type()) || isForProjection(it))
+            .filter(it -> own.contains(it.type()) || operable(it.type()).isPresent())
             .forEach(this::take);
       }
       if (writer.adapter.store() instanceof Vacuumed store) {
@@ -138,9 +138,20 @@ final class StoreMonitor {
     }
   }
 
-  /// The type of a projection into tables is not durable.
-  private boolean isForProjection(Intervention wanted) {
-    return wanted.type().startsWith("projection-") && host.type(wanted.type()) != null;
+  /// Such a type need not be durable: that of a projection into tables is not.
+  private Optional<Operable> operable(String type) {
+    return Optional.<ActorType<?>>ofNullable(host.type(type)).flatMap(Operable::of);
+  }
+
+  /// {@return a sentence about one stuck actor, which continues the count; may be the empty text}
+  private String cause(StoreAdmin admin, String type) {
+    List<StoreAdmin.Row> first = admin.actors(type, Optional.of(StoreAdmin.STUCK), "", 1);
+    return operable(type)
+        .filter(_ -> !first.isEmpty())
+        .map(it -> it.cause(admin, first.getFirst()))
+        .filter(it -> !it.isEmpty())
+        .map(it -> ". The cause for \"%s\": %s".formatted(first.getFirst().actor().name(), it))
+        .orElse("");
   }
 
   /// All nodes see an intervention, and the node that removes it carries it out.

@@ -3,6 +3,7 @@ package dev.talma.store.internal.memory;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
@@ -200,6 +201,11 @@ public final class MemoryAdmin implements StoreAdmin {
   @Override
   public Optional<String> takeAnswer(Intervention intervention) {
     return calls.call(() -> Optional.ofNullable(answers.remove(intervention)));
+  }
+
+  @Override
+  public Optional<ActionLog> actions() {
+    return Optional.of(erasure.actions());
   }
 
   @Override

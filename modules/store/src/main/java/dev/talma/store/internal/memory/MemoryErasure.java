@@ -22,7 +22,8 @@ public record MemoryErasure(
     Map<ActorId, MemoryRows> entries,
     Map<String, StoredFailure> failures,
     MemoryEvents events,
-    MemoryInbox inbox) {
+    MemoryInbox inbox,
+    MemoryActions actions) {
   private static final RequestNote ERASED =
       new RequestNote(ErasedRows.KIND, Optional.empty(), Optional.empty());
 
@@ -30,6 +31,7 @@ public record MemoryErasure(
     MemoryRows rows = rowsOf(actor);
     return rows.state != null
         || rows.label.isPresent()
+        || actions.hasTexts(actor)
         || !rows.maps.isEmpty()
         || !(rows.timers.isEmpty() && rows.outbox.isEmpty() && rows.journal.isEmpty())
         || rows.replies.values().stream()
@@ -64,6 +66,7 @@ public record MemoryErasure(
     failuresOf(actor).toList().forEach(each -> failures.remove(each.id()));
     inbox.messages.values().removeIf(each -> each.target().equals(actor));
     events.apply(actor, new EventChange(events.lastNumbers(List.of(actor)).getFirst(), List.of()));
+    actions.erase(actor);
     entries.put(actor, empty);
     return hadData;
   }

@@ -134,6 +134,7 @@ final class Cleaning {
     boolean more = delete("old replies", replies, CLEAN_REPLIES, repliesBefore, types);
     more |= delete("the ids of old messages", handled, CLEAN_HANDLED, messagesBefore, types);
     more |= delete("expired states", expired, CLEAN_STATES, after(now), types);
+    more |= sessions.write("delete old actions", session -> ActionRows.clean(session, now));
     return more;
   }
 

@@ -72,7 +72,7 @@ public final class ErasedRows {
         }
       }
     }
-    return false;
+    return ActionRows.hasTexts(session, actor);
   }
 
   static boolean erase(Session session, ActorId actor, Instant now) throws SQLException {
@@ -90,6 +90,7 @@ public final class ErasedRows {
     int _ = session.write("delete from talma_indexed" + OWN, type, name);
     int _ = session.write("delete from talma_ended" + OWN, type, name);
     EventRows.erase(session, actor);
+    ActionRows.erase(session, actor);
     return hadData;
   }
 

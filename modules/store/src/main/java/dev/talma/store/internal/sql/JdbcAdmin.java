@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql;
 
+import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
@@ -99,6 +100,17 @@ public final class JdbcAdmin implements StoreAdmin {
         "list workflows",
         List.of(),
         session -> RecentWorkflows.page(session, type, label, since, after, limit));
+  }
+
+  @Override
+  public Optional<List<Row>> newest(Search search, int limit) {
+    return Optional.of(
+        show("list workflows", List.of(), session -> NewestWorkflows.page(session, search, limit)));
+  }
+
+  @Override
+  public Optional<ActionLog> actions() {
+    return hasTables.getAsBoolean() ? Optional.of(new ActionRows(reads, writes)) : Optional.empty();
   }
 
   @Override

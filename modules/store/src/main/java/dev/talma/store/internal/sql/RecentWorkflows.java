@@ -16,6 +16,9 @@ import java.util.TreeSet;
 /// Implements [StoreAdmin#recent]. An index of the last change would slow down each change. So this
 /// class collects the workflows that are open, or have ended since a time, from three other indexes.
 final class RecentWorkflows {
+  /// The labels of the workflows that `talma_ended` lacks.
+  static final List<String> OPEN_LABELS = List.of("RUNNING", "WAITING", StoreAdmin.STUCK);
+
   /// With more such workflows, a list reads all workflows in their order.
   private static final int MOST = 10_000;
 
@@ -45,7 +48,7 @@ final class RecentWorkflows {
     }
     NavigableSet<String> names = new TreeSet<>(RowStore.ORDER);
     Session.RowReader reader = row -> names.add(row.getString(1));
-    for (String phase : List.of("RUNNING", "WAITING", StoreAdmin.STUCK)) {
+    for (String phase : OPEN_LABELS) {
       session.read(OPEN, reader, type, phase, MOST);
     }
     session.read(WAKING, reader, type, MOST);

@@ -225,6 +225,33 @@ public final class Tables {
   /// An older release deletes an expired state without its rows, so a trigger deletes them.
   private static final String READERS_JOINS_AND_EXPIRY = "$readers;\n$joins;\n$expiry";
 
+  /// See [ActionRows].
+  private static final String ACTIONS =
+      """
+      create table if not exists talma_action (
+        type $name not null,
+        name $name not null,
+        id $name not null,
+        instance text not null,
+        at $instant not null,
+        operator text not null,
+        verb text not null,
+        what text not null,
+        reason text not null,
+        status_before text not null,
+        trace text not null,
+        outcome text not null,
+        refusal text not null,
+        owner_type $name not null,
+        owner_name $name not null,
+        expires $instant not null,
+        primary key (type, name, id)
+      );
+      create index if not exists talma_action_at on talma_action (at, id);
+      create index if not exists talma_action_owner on talma_action (owner_type, owner_name);
+      create index if not exists talma_action_expires on talma_action (expires)\
+      """;
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
       List.of(
@@ -237,7 +264,8 @@ public final class Tables {
           MAPS,
           ENDS_AND_NEXT_STEPS,
           FUNCTIONS,
-          READERS_JOINS_AND_EXPIRY + ";\n$instances");
+          READERS_JOINS_AND_EXPIRY + ";\n$instances",
+          ACTIONS);
 
   private static final String BEGIN =
       """

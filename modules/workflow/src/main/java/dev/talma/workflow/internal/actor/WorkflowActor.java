@@ -204,6 +204,10 @@ public final class WorkflowActor {
 
   private void run(Action action) {
     switch (action) {
+      case Action.Save save -> {
+        stored.run(save);
+        companion.failing.saved(self, save.state());
+      }
       case Action.OnStore change -> stored.run(change);
       case Action.OnRun order -> runners.run(order);
       case Action.Notice notice -> log(notice);

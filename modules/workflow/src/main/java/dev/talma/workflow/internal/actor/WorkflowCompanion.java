@@ -55,6 +55,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   final LocalRuns runs;
   final RunQueue queue;
   final Deadlocks deadlocks;
+  final FailingSteps failing = new FailingSteps();
 
   private final Definition<?, ?> type;
   private final ActorSystem system;

@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Forecast;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,13 +15,15 @@ import java.util.Set;
 ///
 /// @param answers how the ancestors stand, by their names
 record Ancestors(Map<String, Command.Standing> answers) {
-  /// {@return the open question about a parent} It begins with the parent's name.
-  Optional<String> question(String child, String parent) {
+  /// {@return the open question about a parent}
+  Optional<Forecast.Question> question(String child, String parent) {
     return doubt(child, parent, new HashSet<>())
         .map(
             why ->
-                "%s: %s. To run the child nevertheless, name its parent as standing"
-                    .formatted(PlainText.of(parent), why));
+                new Forecast.Question(
+                    parent,
+                    why + ". To run the child nevertheless, name its parent as standing",
+                    false));
   }
 
   private Optional<String> doubt(String child, String parent, Set<String> seen) {

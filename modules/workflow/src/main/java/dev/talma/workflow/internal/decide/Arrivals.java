@@ -29,8 +29,8 @@ record Arrivals(WorkflowState state, FunctionScheduler function, Recipients reci
       return new Command.Answer(
           Optional.of(reason()),
           Optional.of(
-              PlainText.of(
-                  "The message \"" + deliver.id() + "\" was not delivered. " + why.get())));
+              PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why.get())),
+          Optional.empty());
     }
     function.arrive(
         Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message())

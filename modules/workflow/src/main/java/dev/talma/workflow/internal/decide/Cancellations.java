@@ -100,4 +100,12 @@ record Cancellations(
         ? Cancellation.PENDING
         : state.history.cancellation(state.phase());
   }
+
+  /// Whether a caller's cancellation would reach the function.
+  boolean canCancel() {
+    return state.isOpen()
+        && pivot().isEmpty()
+        && !state.history.hasEnding()
+        && (state.phase() == Phase.STUCK || state.cancels().byCaller() == 0);
+  }
 }

@@ -51,7 +51,7 @@ record Fork(List<Entry> journal) {
     return thrown < 0 ? journal.size() : thrown;
   }
 
-  private static boolean canBeNamed(Call call) {
+  static boolean canBeNamed(Call call) {
     return call.kind().isOfFunction()
         && !Set.of(Kind.JOIN, Kind.ADD_UNDO, Kind.CANCEL, Kind.CHANGED).contains(call.kind());
   }

@@ -7,6 +7,7 @@ import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Forecast;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;
 import java.util.ArrayList;
@@ -63,8 +64,19 @@ final class Keys {
       return switch (key) {
         case SAME -> "same key %s: %s %s".formatted(effect.key(), effect.words(), why);
         case NEW -> "new key %s: %s %s".formatted(nextKey(), effect.words(), why);
-        case OPEN -> "open question %s: %s %s".formatted(effect.key(), effect.words(), why);
+        case OPEN -> Forecast.OPEN + question();
       };
+    }
+
+    Forecast.Question question() {
+      return new Forecast.Question(
+          effect.key(),
+          effect.words() + " " + why,
+          !(effect.isStart() && effect.outcome() == Outcome.SUCCEEDED));
+    }
+
+    boolean isUndone() {
+      return key == Key.NEW && isTakenBack;
     }
 
     String nextKey() {
@@ -234,7 +246,7 @@ final class Keys {
 
   private Optional<String> keptButUndone() {
     return choices.stream()
-        .filter(it -> it.effect.place() < place && it.key == Key.NEW && it.isTakenBack)
+        .filter(it -> it.effect.place() < place && it.isUndone())
         .findFirst()
         .map(
             it ->
@@ -251,13 +263,28 @@ final class Keys {
                     || (it.key == Key.OPEN && it.effect.outcome() == Outcome.SUCCEEDED));
   }
 
+  /// {@return each open question about a step or a message}
+  List<Forecast.Question> open() {
+    return Stream.concat(
+            concerned().filter(it -> it.key == Key.OPEN).map(Choice::question),
+            messages.questions().stream())
+        .toList();
+  }
+
+  /// {@return the place of the first step that was taken back} No fork can keep that step.
+  int firstUndone() {
+    return choices.stream()
+        .filter(Choice::isUndone)
+        .mapToInt(it -> it.effect.place())
+        .min()
+        .orElse(Effect.UNREACHED);
+  }
+
   private Optional<String> questions() {
     List<String> open =
         Stream.concat(
-                concerned()
-                    .filter(it -> it.key == Key.OPEN)
-                    .map(it -> it.effect.words() + " " + it.why),
-                messages.questions().stream())
+                concerned().filter(it -> it.key == Key.OPEN).map(it -> it.question().text()),
+                messages.questions().stream().map(Forecast.Question::toString))
             .toList();
     return Optional.of(
             "Talma cannot know whether the effects of these steps stand: %s. Check that, and name each step as undone or as standing. StepOptions.undoneBy and neverUndone answer this in the code"
@@ -265,15 +292,19 @@ final class Keys {
         .filter(_ -> !open.isEmpty());
   }
 
-  /// {@return a line for each step that runs again, with its key}
+  /// {@return a line with the key for the first steps that run again, and for each open question}
   List<String> preview() {
     List<Choice> shown = concerned().filter(it -> it.effect.outcome() != Outcome.NONE).toList();
     List<String> lines =
         new ArrayList<>(shown.stream().limit(MOST_SHOWN).map(Choice::toString).toList());
-    if (shown.size() > MOST_SHOWN) {
-      lines.add("and " + (shown.size() - MOST_SHOWN) + " more steps");
+    shown.stream()
+        .skip(MOST_SHOWN)
+        .filter(it -> it.key == Key.OPEN)
+        .forEach(it -> lines.add(it.toString()));
+    if (shown.size() > lines.size()) {
+      lines.add("and " + (shown.size() - lines.size()) + " more steps");
     }
-    messages.questions().stream().limit(MOST_SHOWN).forEach(it -> lines.add("open question " + it));
+    messages.questions().forEach(it -> lines.add(Forecast.OPEN + it));
     return lines;
   }
 

@@ -51,7 +51,9 @@ final class Lifecycle {
         && state.phase() == Phase.NOT_STARTED
         && start.caller().filter(Command.Caller::isRepeat).isPresent()) {
       return new Command.Answer(
-          Optional.of(NotDeliveredException.Reason.NOT_STARTED), Optional.of(state.explainEnd()));
+          Optional.of(NotDeliveredException.Reason.NOT_STARTED),
+          Optional.of(state.explainEnd()),
+          Optional.empty());
     }
     Optional<String> refusal = start(start.input(), start.id(), event);
     start.caller().filter(_ -> refusal.isEmpty()).ifPresent(this::startedBy);

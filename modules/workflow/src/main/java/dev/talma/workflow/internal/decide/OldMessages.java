@@ -1,8 +1,8 @@
 package dev.talma.workflow.internal.decide;
 
-import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Forecast;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 final class OldMessages {
   private final Command.Rerun request;
   private final List<Entry> unread;
-  private final List<String> questions = new ArrayList<>();
+  private final List<Forecast.Question> questions = new ArrayList<>();
 
   /// @param place how many entries stand before the first step that runs again
   /// @param undone the first step that was taken back
@@ -33,9 +33,11 @@ final class OldMessages {
             && !isAmong(each, request.undone())
             && !isAmong(each, request.standing())) {
           questions.add(
-              "%s: the message \"%s\" came after %s, which was undone. As undone, it is dropped. As standing, it is received again"
-                  .formatted(
-                      PlainText.of(each.messageId()), each.messageClass(), undone.get().words()));
+              new Forecast.Question(
+                  each.messageId(),
+                  "the message \"%s\" came after %s, which was undone. As undone, it is dropped. As standing, it is received again"
+                      .formatted(each.messageClass(), undone.get().words()),
+                  true));
         }
       }
     }
@@ -57,8 +59,7 @@ final class OldMessages {
         .collect(Collectors.toSet());
   }
 
-  /// {@return the open questions} Each begins with the id of its message.
-  List<String> questions() {
+  List<Forecast.Question> questions() {
     return questions;
   }
 }

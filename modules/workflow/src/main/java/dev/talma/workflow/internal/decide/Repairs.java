@@ -3,12 +3,14 @@ package dev.talma.workflow.internal.decide;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Pending;
 import java.util.List;
 import java.util.Optional;
 
@@ -104,5 +106,23 @@ record Repairs(
     } else {
       skip((Command.SkipUndo) ended.request());
     }
+  }
+
+  /// Whether a retry would bring an attempt or a run forward.
+  boolean canRetry() {
+    return state.isOpen()
+        && (state.status().phase() == Phase.STUCK
+            || state.activity() instanceof Activity.BackingOff
+            || state.progress().failingCalls().findAny().isPresent());
+  }
+
+  /// {@return the undo that can be skipped}
+  Optional<String> stuckUndo() {
+    return state
+        .progress()
+        .pending()
+        .map(Pending::toCall)
+        .filter(it -> it.kind() == Kind.UNDO && isStuckAt(it))
+        .map(Call::name);
   }
 }

@@ -10,6 +10,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
+import dev.talma.workflow.internal.model.Forecast;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Decides on restarts and forks. A refused request changes nothing.
@@ -85,27 +87,29 @@ record Reruns(
       answer(message, Optional.empty());
       return;
     }
-    Optional<String> obstacle = obstacle(request);
+    Optional<String> obstacle = obstacle().or(() -> obstacleAtStep(request));
     if (obstacle.isPresent()) {
       answer(message, obstacle.map(why -> refused(request, why)));
       return;
     }
     Plan plan = plan(request);
-    List<String> questions =
+    List<Forecast.Question> questions =
         parents().stream()
             .filter(it -> !state.isOpen() && !request.standing().contains(it))
             .flatMap(it -> new Ancestors(parents).question(firstName(), it).stream())
             .toList();
+    List<Forecast.Question> children = new ArrayList<>(outdatedFailures(plan, request));
+    failed.stream()
+        .filter(it -> !request.standing().contains(it))
+        .forEach(
+            it ->
+                below
+                    .refusal(it)
+                    .ifPresent(why -> children.add(new Forecast.Question(it, why, false))));
     Optional<String> refusal =
         plan.keys
             .refusal()
-            .or(() -> outdatedFailure(plan, request))
-            .or(
-                () ->
-                    failed.stream()
-                        .filter(it -> !request.standing().contains(it))
-                        .flatMap(it -> below.refusal(it).stream())
-                        .findFirst())
+            .or(() -> children.stream().findFirst().map(Forecast.Question::text))
             .or(
                 () ->
                     questions.stream()
@@ -114,9 +118,15 @@ record Reruns(
             .map(why -> refused(request, why));
     if (request.isPreview()) {
       List<String> lines = new ArrayList<>(plan.keys.preview());
-      questions.forEach(it -> lines.add("open question " + it));
+      children.forEach(it -> lines.add(Forecast.OPEN + it));
+      questions.forEach(it -> lines.add(Forecast.OPEN + it));
       lines.addAll(new Ancestors(parents).advice());
-      answer(message, Optional.of(preview(refusal, lines)));
+      state.reply(
+          request,
+          preview(
+              refusal,
+              lines,
+              Stream.of(plan.keys.open(), children, questions).flatMap(List::stream).toList()));
     } else if (refusal.isPresent()) {
       answer(message, refusal);
     } else if (name.isEmpty()) {
@@ -151,14 +161,17 @@ record Reruns(
         .toList();
   }
 
-  private Optional<String> outdatedFailure(Plan plan, Command.Rerun request) {
+  private List<Forecast.Question> outdatedFailures(Plan plan, Command.Rerun request) {
     return failedStarts(plan.fork.kept(plan.place, state.progress().id(), Set.of())).stream()
         .filter(it -> state.mended.contains(it) && !request.standing().contains(it))
-        .findFirst()
         .map(
             it ->
-                "it would keep the failure of \"%s\", which may have run again since. Fork it from the start of that workflow, or name that start as standing"
-                    .formatted(PlainText.of(it)));
+                new Forecast.Question(
+                    it,
+                    "it would keep the failure of \"%s\", which may have run again since. Fork it from the start of that workflow, or name that start as standing"
+                        .formatted(PlainText.of(it)),
+                    false))
+        .toList();
   }
 
   private List<String> parents() {
@@ -209,12 +222,39 @@ record Reruns(
     return plan(Command.Rerun.of("", Optional.empty())).keys.standing();
   }
 
+  boolean canRestart() {
+    return obstacle().or(() -> obstacleAtStep(Command.Rerun.of("", Optional.empty()))).isEmpty();
+  }
+
+  /// {@return the numbers of the entries from which a fork can go on}
+  List<Integer> forkPoints() {
+    if (obstacle().isPresent()) {
+      return List.of();
+    }
+    Plan plan = plan(Command.Rerun.of("", Optional.empty()));
+    List<Call> calls =
+        Stream.concat(
+                plan.fork.journal().stream().limit(plan.fork.ending()).map(Entry::call),
+                state
+                    .progress()
+                    .pending()
+                    .filter(_ -> !plan.fork.hasEnding())
+                    .map(Pending::toCall)
+                    .stream())
+            .toList();
+    return IntStream.rangeClosed(
+            plan.fork.pivot() + 1, Math.min(calls.size() - 1, plan.keys.firstUndone()))
+        .filter(it -> Fork.canBeNamed(calls.get(it)))
+        .mapToObj(it -> it + 1)
+        .toList();
+  }
+
   private boolean hasFinishedUndos() {
     return state.phase() == Phase.FAILED || state.phase() == Phase.CANCELLED;
   }
 
   /// {@return why no step of the workflow may run again}
-  private Optional<String> obstacle(Command.Rerun request) {
+  private Optional<String> obstacle() {
     if (state.phase() == Phase.NOT_STARTED) {
       return Optional.of("there is no such workflow");
     }
@@ -232,6 +272,11 @@ record Reruns(
       return Optional.of(
           "its fork \"" + PlainText.of(lineage().fork().get()) + "\" has taken its place");
     }
+    return Optional.empty();
+  }
+
+  private Optional<String> obstacleAtStep(Command.Rerun request) {
+    Fork fork = fork();
     if (state.phase() == Phase.DONE && request.fork().isEmpty()) {
       return Optional.of("it is done. A fork would keep its result");
     }
@@ -247,13 +292,20 @@ record Reruns(
     return "The workflow %s %s %s: %s".formatted(state.rules.name(), verb, what, why);
   }
 
-  private String preview(Optional<String> refusal, List<String> steps) {
+  /// The text is the result of `Intervention.attempt`.
+  private Command.Answer preview(
+      Optional<String> refusal, List<String> steps, List<Forecast.Question> questions) {
     String first =
         refusal.orElse(
             steps.isEmpty()
                 ? "No step that %s has made would run again".formatted(state.rules.name())
                 : "These steps of %s would run again".formatted(state.rules.name()));
-    return Stream.concat(Stream.of(first), steps.stream()).collect(Collectors.joining("\n"));
+    String text = Stream.concat(Stream.of(first), steps.stream()).collect(Collectors.joining("\n"));
+    List<String> decided = steps.stream().filter(it -> !it.startsWith(Forecast.OPEN)).toList();
+    return new Command.Answer(
+        Optional.empty(),
+        Optional.of(text),
+        Optional.of(new Forecast(refusal.isEmpty(), first, decided, questions)));
   }
 
   // --- the new run

@@ -2,7 +2,9 @@ package dev.talma.workflow.internal.decide;
 
 import dev.talma.Done;
 import dev.talma.Request;
+import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Pending;
@@ -90,6 +92,20 @@ public final class WorkflowMachine {
     }
     function.settle();
     return state.end();
+  }
+
+  /// {@return what an operator can do} This needs no event, so a tool can ask it of a stored workflow.
+  public Options options() {
+    boolean rests =
+        state.status().phase() != WorkflowStatus.Phase.RUNNING
+            || state.activity() instanceof Activity.Queued;
+    return new Options(
+        repairs.canRetry(),
+        rests ? reruns.forkPoints() : List.of(),
+        rests && reruns.canRestart(),
+        repairs.stuckUndo(),
+        cancellations.canCancel(),
+        cancellations.outcome());
   }
 
   private void reported(int slot, RunNews news) {

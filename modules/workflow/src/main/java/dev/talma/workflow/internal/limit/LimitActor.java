@@ -9,6 +9,7 @@ import dev.talma.Context;
 import dev.talma.Mailbox;
 import dev.talma.ReplyTo;
 import dev.talma.TalmaException;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.Limit;
@@ -37,8 +38,8 @@ import org.slf4j.LoggerFactory;
 /// each older permit whether it still needs it. That question also repeats a lost offer.
 public final class LimitActor {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-  static final String NAME = "limit";
-  static final String LABEL = "LIMIT";
+  public static final String NAME = "limit";
+  public static final String LABEL = "LIMIT";
   private static final Duration AUDIT = Duration.ofSeconds(2);
 
   /// After this time, an offer to a workflow that does not answer goes to the end of the backlog.
@@ -105,7 +106,8 @@ public final class LimitActor {
 
   public static ActorType<LimitCommand> type(String name, LimitRules rules) {
     Actor<LimitCommand> actor = new Declared(name, rules);
-    return ActorType.of(name, LimitCommand.class, () -> actor)
+    return ActorType.of(
+            name, LimitCommand.class, new LimitOperations(new ActorId(name, NAME), actor))
         .withState(Permits.State.class)
         .durable()
         .withJournal()

@@ -10,10 +10,10 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.LimitCommand.Ticket;
+import dev.talma.workflow.internal.model.Phases;
 import dev.talma.workflow.internal.type.Definition;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +26,6 @@ import java.util.stream.Stream;
 /// *Threading*: any thread. The methods wait for the store and for the workflows.
 public record RetiredLimits(Definition<?, ?> type, ActorSystem system, Store store) {
   private static final int PAGE = 200;
-  private static final Set<String> WAITING = Set.of("WAITING", StoreAdmin.STUCK, "RUNNING");
 
   /// {@return the names of the limits that only the store has}
   public List<String> names() {
@@ -70,7 +69,7 @@ public record RetiredLimits(Definition<?, ?> type, ActorSystem system, Store sto
     }
     List<JournalHead> heads = store.journals(own.stream().map(Ticket::workflow).toList());
     IntStream.range(0, own.size())
-        .filter(i -> heads.get(i).label().filter(WAITING::contains).isPresent())
+        .filter(i -> heads.get(i).label().filter(Phases::isOpen).isPresent())
         .mapToObj(own::get)
         .map(
             it ->

@@ -21,9 +21,13 @@ public sealed interface Command extends Pinned {
   ///
   /// @param reason present if a message or the repeat of a start is refused
   /// @param refusal why nothing has changed; empty if the request has succeeded
-  record Answer(Optional<NotDeliveredException.Reason> reason, Optional<String> refusal) {
+  /// @param forecast present for a preview, unless it is refused outright, or an older node answers
+  record Answer(
+      Optional<NotDeliveredException.Reason> reason,
+      Optional<String> refusal,
+      Optional<Forecast> forecast) {
     public Answer(Optional<String> refusal) {
-      this(Optional.empty(), refusal);
+      this(Optional.empty(), refusal, Optional.empty());
     }
   }
 

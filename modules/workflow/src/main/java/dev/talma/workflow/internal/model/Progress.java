@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The stored state of a workflow.
 ///
@@ -139,6 +140,13 @@ public record Progress(
   /// {@return the call after so many calls, if it has waited or may have begun}
   public Optional<Call> openCall(long place) {
     return pending.map(Pending::toCall).or(() -> frontierAt(place).call());
+  }
+
+  /// {@return the open calls whose last attempt has failed}
+  public Stream<Pending> failingCalls() {
+    return Stream.concat(
+            pending.stream(), parts().branches().values().stream().map(Branch.Stored::pending))
+        .filter(it -> it.failure().isPresent());
   }
 
   public End end() {

@@ -45,6 +45,11 @@ public record Remains(
     return marks;
   }
 
+  /// Whether a value is one of the [#marks()].
+  public static boolean isMark(Encoded value) {
+    return !of(List.of(value)).equals(NONE);
+  }
+
   static Remains of(List<Encoded> marks) {
     return new Remains(
         marks.contains(Encoded.CHILD_PIVOT),

@@ -217,8 +217,12 @@ final class Attempts<T> {
   /// @param isOwn whether the attempt gets a new transaction
   private Optional<Encoded> attempt(WorkGate.Turn turn, boolean isOwn) {
     context.requireRunning();
+    long begin = calls.time.nanoTime();
     Object attempt =
-        context.run.beginAttempt(call, options.isInterruptible()).orElseThrow(context::stop);
+        context
+            .run
+            .beginAttempt(call, options.isInterruptible(), pending, begin)
+            .orElseThrow(context::stop);
     if (hasUndo && calls.replay.made() > 0) {
       context.tie(calls.replay.made());
     }
@@ -237,7 +241,7 @@ final class Attempts<T> {
             });
     calls.inside = Optional.of(before);
     calls.attempts = before.attempts() + 1;
-    long begin = calls.time.nanoTime();
+
     Span span = flow.instruments().begin(call);
     T result = null;
     Throwable thrown = null;

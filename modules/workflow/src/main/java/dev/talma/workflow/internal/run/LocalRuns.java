@@ -13,6 +13,7 @@ import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.RunNews;
 import dev.talma.workflow.internal.tx.StepSweep;
+import dev.talma.workflow.internal.model.StepInProgress;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
@@ -99,6 +100,15 @@ public final class LocalRuns {
   /// Whether an attempt whose code has not returned has the permit of a ticket.
   public boolean usesPermit(String ticket) {
     return attempts.stream().anyMatch(it -> it.ticket().equals(ticket));
+  }
+
+  /// {@return the attempts whose code runs now}
+  public List<StepInProgress> running() {
+    List<Run> all;
+    synchronized (this) {
+      all = List.copyOf(runs);
+    }
+    return all.stream().flatMap(it -> it.attempt(time).stream()).toList();
   }
 
   // --- the first call

@@ -11,8 +11,10 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.GuardedBy;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.StepInProgress;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +43,8 @@ public final class Run {
   }
 
   /// The attempt whose time limit runs.
-  private record Attempt(Object identity, Thread thread, boolean isInterruptible) {}
+  private record Attempt(
+      Object identity, Thread thread, boolean isInterruptible, Pending step, long begin) {}
 
   /// The message of a runner: all that it has reported is stored.
   ///
@@ -98,12 +101,13 @@ public final class Run {
   // --- for the runner
 
   /// {@return the identity of a new attempt; empty if the run may begin no step}
-  synchronized Optional<Object> beginAttempt(Call call, boolean isInterruptible) {
+  synchronized Optional<Object> beginAttempt(
+      Call call, boolean isInterruptible, Pending step, long begin) {
     if (phase != Phase.LIVE || (isInterruptible && isCancelled)) {
       return Optional.empty();
     }
     unstored.begin(call);
-    attempt = new Attempt(new Object(), Thread.currentThread(), isInterruptible);
+    attempt = new Attempt(new Object(), Thread.currentThread(), isInterruptible, step, begin);
     return Optional.of(attempt.identity);
   }
 
@@ -205,6 +209,19 @@ public final class Run {
   /// {@return the step that runs now}
   public synchronized Optional<Call> step() {
     return unstored.step();
+  }
+
+  /// {@return the attempt whose code runs now}
+  synchronized Optional<StepInProgress> attempt(TimeSource time) {
+    String path = Optional.ofNullable(runner).map(ActorRef::path).orElse("");
+    return Optional.ofNullable(attempt)
+        .map(
+            it ->
+                new StepInProgress(
+                    workflow.id(),
+                    it.step,
+                    time.now().minusNanos(time.nanoTime() - it.begin),
+                    path));
   }
 
   /// Whether the runner asks a limit with this ticket, or has a permit for it.

@@ -4,7 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.observation.Problem;
-import java.util.Set;
+import dev.talma.workflow.internal.model.Phases;
 import java.util.regex.Pattern;
 
 /// Reports the types of started workflows that are missing in `withTypes`. After a restart of the
@@ -16,8 +16,6 @@ public final class ChildTypes {
           Problem.Severity.DEGRADED,
           "The type of a child workflow is not declared",
           "Give its actors() to withTypes, or make it a bean.");
-
-  private static final Set<String> OPEN = Set.of("RUNNING", "WAITING", StoreAdmin.STUCK);
 
   /// How many workflows of each other type and phase a search reads.
   private static final int SAMPLE = 100;
@@ -49,7 +47,7 @@ public final class ChildTypes {
         Pattern.compile(
             "\"type\": ?\"%1$s\"|\"parents\": ?\\{[^}]*\"%1$s:".formatted(Pattern.quote(parent)));
     for (StoreAdmin.Group group : store.groups(1)) {
-      if (group.label().filter(OPEN::contains).isPresent()
+      if (group.label().filter(Phases::isOpen).isPresent()
           && !isDeclared(system, group.type())
           && store.actors(group.type(), group.label(), "", SAMPLE).stream()
               .flatMap(it -> store.read(it.actor()).flatMap(Loaded::state).stream())

@@ -1,17 +1,20 @@
-package dev.talma.internal;
+package dev.talma.admin;
 
 import dev.talma.durable.Intervention;
+import dev.talma.spi.PlainText;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A change for which [Intervention.Action] has no constant, because a new one would break the
-/// switches of programs. It is a `DISCARD` whose name has the verb and the URL-encoded arguments,
-/// with slashes between them. No id of parked work has a slash.
+/// A change of one actor. If [Intervention.Action] has no constant for it, it is a `DISCARD` whose
+/// name has the verb and the URL-encoded arguments, with slashes between them. A new constant would
+/// break the switches of programs, and no id of parked work has a slash.
 ///
 /// @param verb the change
 /// @param arguments the name of the actor, and what the verb needs
@@ -19,6 +22,8 @@ public record Operation(Verb verb, List<String> arguments) {
   /// The names of the constants are stored.
   public enum Verb {
     ERASE(1, "erase the actor %s:%s"),
+    CANCEL(1, "cancel the workflow %s:%s"),
+    ABANDON(1, "abandon the workflow %s:%s"),
     RETRY(1, "retry the workflow %s:%s"),
     RESTART(1, "restart the workflow %s:%s"),
     FORK(3, "fork the workflow %s:%s as \"%s\", from the step \"%s\""),
@@ -45,10 +50,14 @@ public record Operation(Verb verb, List<String> arguments) {
     }
   }
 
-  /// {@return the operation in an intervention; empty if its action says all}
+  /// {@return the operation in an intervention; empty for parked work}
   public static Optional<Operation> of(Intervention wanted) {
-    if (wanted.action() != Intervention.Action.DISCARD) {
+    if (wanted.action() == Intervention.Action.RETRY) {
       return Optional.empty();
+    }
+    if (wanted.action() != Intervention.Action.DISCARD) {
+      return Optional.of(
+          new Operation(Verb.valueOf(wanted.action().name()), List.of(wanted.name())));
     }
     String[] parts = wanted.name().split("/", -1);
     try {
@@ -69,5 +78,22 @@ public record Operation(Verb verb, List<String> arguments) {
       return Rerun.of(this).describe(type);
     }
     return verb.words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray());
+  }
+
+  /// {@return one word for the change, such as `skip-undo`}
+  public String word() {
+    Verb plain = verb;
+    if (verb == Verb.RERUN) {
+      plain = Rerun.of(this).isFork() ? Verb.FORK : Verb.RESTART;
+    }
+    return plain.name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /// {@return the exception for a type that does not have this operation}
+  public IllegalArgumentException notFor(String type) {
+    String kind =
+        Map.of(Verb.CHANGE_LIMIT, "limit that takes these bounds", Verb.SKIP_EVENT, "projection")
+            .getOrDefault(verb, "workflow");
+    return new IllegalArgumentException("The type \"" + PlainText.of(type) + "\" is no " + kind);
   }
 }

@@ -1,8 +1,12 @@
-package dev.talma.observer.stored;
+package dev.talma.workflow.inspect;
 
+import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
+import dev.talma.durable.Loaded;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.internal.limit.LimitActor;
+import dev.talma.workflow.internal.model.LimitRules;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 
 /// A limit of workflows, as its store has it.
 ///
@@ -19,6 +23,7 @@ import java.util.regex.Pattern;
 /// @param declared the bounds in the code
 /// @param permits how many permits are taken or offered
 /// @param waiting the length of the backlog
+@KnownAs("dev.talma.observer.stored.StoredLimit")
 public record StoredLimit(
     String name,
     Map<String, String> bounds,
@@ -28,42 +33,43 @@ public record StoredLimit(
   private static final List<String> BOUNDS =
       List.of("running", "runningPerKey", "rate", "ratePerKey");
   private static final String NONE = "none";
-  private static final Pattern HOLDER = Pattern.compile("/holders/\\d+/serial");
 
   /// {@return all limits of a store}
   public static List<StoredLimit> all(StoreAdmin store) {
     return store.groups(1).stream()
-        .filter(it -> it.label().equals(Optional.of("LIMIT")))
+        .filter(it -> it.label().equals(Optional.of(LimitActor.LABEL)))
         .flatMap(it -> read(store, it.type()).stream())
         .toList();
   }
 
   /// {@return a limit; empty if there is none with this name}
   public static Optional<StoredLimit> read(StoreAdmin store, String name) {
-    Map<String, String> state = JsonValues.ofState(store, new ActorId(name, "limit"));
-    return Optional.ofNullable(state.get("/waiting"))
+    return store
+        .read(new ActorId(name, LimitActor.NAME))
+        .flatMap(Loaded::state)
+        .flatMap(it -> StoredJson.read(StoredJson.LIMITS, it))
         .map(
-            waiting ->
+            it ->
                 new StoredLimit(
                     name,
-                    boundsAt(state, "/rules/"),
-                    boundsAt(state, "/declared/"),
-                    state.keySet().stream().filter(HOLDER.asMatchPredicate()).count(),
-                    Long.parseLong(waiting)));
+                    boundsOf(it.rules()),
+                    boundsOf(it.declared()),
+                    it.holders().size(),
+                    it.waiting()));
   }
 
-  private static Map<String, String> boundsAt(Map<String, String> state, String path) {
+  private static Map<String, String> boundsOf(LimitRules rules) {
+    Function<LimitRules.Rate, String> rate =
+        it -> it.count() + "/" + it.time().toString().substring(2).toLowerCase(Locale.ROOT);
+    List<Optional<?>> values =
+        List.of(
+            rules.running(),
+            rules.runningPerKey(),
+            rules.rate().map(rate),
+            rules.ratePerKey().map(rate));
     Map<String, String> bounds = new LinkedHashMap<>();
-    for (String bound : BOUNDS) {
-      String time = state.get(path + bound + "/time");
-      bounds.put(
-          bound,
-          time == null
-              ? state.getOrDefault(path + bound, NONE)
-              : state.get(path + bound + "/count")
-                  + "/"
-                  + time.substring(2).toLowerCase(Locale.ROOT));
-    }
+    BOUNDS.forEach(
+        it -> bounds.put(it, values.get(bounds.size()).map(Object::toString).orElse(NONE)));
     return bounds;
   }
 

@@ -1,8 +1,12 @@
-package dev.talma.observer.stored;
+package dev.talma.workflow.inspect;
 
+import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.internal.model.Phases;
+import java.util.List;
 import java.util.Optional;
 
 /// What an operator does to one workflow, or to all that match.
@@ -10,7 +14,43 @@ import java.util.Optional;
 /// @param action `retry`, `restart`, `fork`, `cancel`, `abandon` or `skip-undo`
 /// @param step the step of a fork, or the undo to skip; else the empty text
 /// @param suffix makes the name of a fork from that of its origin; else the empty text
+@KnownAs("dev.talma.observer.stored.Remedy")
 public record Remedy(String action, String step, String suffix) {
+  /// The actions, in the order in which tools offer them: the safest way forward first.
+  static final List<String> ACTIONS =
+      List.of("retry", "fork", "restart", "skip-undo", "cancel", "abandon");
+
+  /// {@return the actions that a workflow in a phase may take; all if the phase is empty}
+  public static List<String> forPhase(Optional<String> phase) {
+    return ACTIONS.stream()
+        .filter(
+            action ->
+                phase
+                    .map(
+                        it ->
+                            fits(action, it)
+                                && (!action.equals("skip-undo") || it.equals(StoreAdmin.STUCK)))
+                    .orElse(true))
+        .toList();
+  }
+
+  private static boolean fits(String action, String phase) {
+    return switch (action) {
+      case "fork" -> true;
+      case "restart" -> !phase.equals(WorkflowStatus.Phase.DONE.name());
+      default -> Phases.isOpen(phase);
+    };
+  }
+
+  public boolean takesStep() {
+    return action.equals("fork") || action.equals("skip-undo");
+  }
+
+  /// Whether an action for all matches would let this workflow run again after its cancellation.
+  public boolean revives(StoreAdmin store, StoreAdmin.Row row) {
+    return row.label().equals(Optional.of(WorkflowStatus.Phase.CANCELLED.name()))
+        && includes(store, row);
+  }
 
   /// {@return the change of a workflow}
   ///
@@ -46,13 +86,11 @@ public record Remedy(String action, String step, String suffix) {
   /// that the action has made, and must not fork them again.
   public boolean includes(StoreAdmin store, StoreAdmin.Row row) {
     String name = row.actor().name();
-    return switch (action) {
-      case "restart" -> !row.label().equals(Optional.of("DONE"));
-      case "fork" ->
-          !name.endsWith(suffix)
-              || !name.substring(0, name.length() - suffix.length())
-                  .equals(WorkflowJson.read(store, row.actor()).origin().orElse(null));
-      default -> row.label().filter(WorkflowJson::isOpen).isPresent();
-    };
+    if (action.equals("fork") && name.endsWith(suffix)) {
+      return !WorkflowJson.read(store, row.actor())
+          .flatMap(it -> it.parts().lineage().origin())
+          .equals(Optional.of(name.substring(0, name.length() - suffix.length())));
+    }
+    return row.label().filter(it -> fits(action, it)).isPresent();
   }
 }

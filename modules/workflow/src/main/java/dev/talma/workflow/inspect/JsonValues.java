@@ -1,8 +1,5 @@
-package dev.talma.observer.stored;
+package dev.talma.workflow.inspect;
 
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Loaded;
-import dev.talma.durable.StoreAdmin;
 import java.util.HashMap;
 import java.util.Map;
 import tools.jackson.core.JacksonException;
@@ -11,15 +8,11 @@ import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
-/// Reads stored JSON.
+/// Reads JSON whose end may be cut off.
 final class JsonValues {
   private static final JsonFactory JSON = new JsonFactory();
 
   private JsonValues() {}
-
-  static Map<String, String> ofState(StoreAdmin store, ActorId actor) {
-    return of(store.read(actor).flatMap(Loaded::state).orElse(""));
-  }
 
   /// {@return the texts, numbers and booleans in a JSON text, by their paths}
   static Map<String, String> of(String json) {

@@ -1,11 +1,14 @@
-package dev.talma.observer.stored;
+package dev.talma.workflow.inspect;
 
+import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.internal.model.Phases;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /// Selects stored workflows. An empty component selects all.
@@ -13,12 +16,15 @@ import java.util.Optional;
 /// @param name the beginning of the name, in which `*` stands for any text
 /// @param since the earliest time of the last change
 /// @param before the last change is before this time
+/// @param cause a part of the detail of the status, in any case. An older node ignores it
+@KnownAs("dev.talma.observer.stored.WorkflowFilter")
 public record WorkflowFilter(
     Optional<String> actorType,
     Optional<String> phase,
     String name,
     Optional<Instant> since,
-    Optional<Instant> before) {
+    Optional<Instant> before,
+    Optional<String> cause) {
   /// The place before all workflows.
   public static final ActorId START = new ActorId("", "");
 
@@ -40,7 +46,12 @@ public record WorkflowFilter(
 
   /// {@return whether a label is that of a workflow}
   public static boolean isPhase(Optional<String> label) {
-    return label.filter(WorkflowJson::isPhase).isPresent();
+    return label.flatMap(Phases::of).isPresent();
+  }
+
+  /// {@return the phases that a filter can select}
+  public static List<String> phases() {
+    return Phases.STORED.stream().map(Enum::name).toList();
   }
 
   /// {@return the types that have stored workflows, sorted}
@@ -57,8 +68,7 @@ public record WorkflowFilter(
   /// next one. The type, the phase and the beginning of the name follow an index.
   public Page page(StoreAdmin store, ActorId after, int count) {
     List<StoreAdmin.Row> found = new ArrayList<>();
-    // All stores sort these characters alike, and escape none of them.
-    String prefix = name.replaceFirst("(?s)[^\\w .:/@+-].*", "");
+    String prefix = prefix();
     ActorId last = after;
     int read = 0;
     for (String type : actorType.map(List::of).orElseGet(() -> types(store))) {
@@ -72,7 +82,7 @@ public record WorkflowFilter(
                 ? store.recent(type, phase, since.get(), from, CHUNK)
                 : store.actors(type, phase, from, CHUNK);
         for (StoreAdmin.Row row : rows) {
-          boolean isMatch = matches(row);
+          boolean isMatch = matches(store, row);
           if (read++ == MOST_READ || (isMatch && found.size() == count)) {
             return new Page(found, Optional.of(last));
           }
@@ -89,16 +99,28 @@ public record WorkflowFilter(
     return new Page(found, Optional.empty());
   }
 
+  /// All stores sort these characters alike, and escape none of them.
+  String prefix() {
+    return name.replaceFirst("(?s)[^\\w .:/@+-].*", "");
+  }
+
   private static String justBefore(String prefix) {
     int end = prefix.length() - 1;
     return end < 0 ? "" : prefix.substring(0, end) + (char) (prefix.charAt(end) - 1) + "~";
   }
 
-  private boolean matches(StoreAdmin.Row row) {
+  boolean matches(StoreAdmin store, StoreAdmin.Row row) {
     return isPhase(row.label())
         && hasName(row.actor().name())
         && since.map(it -> !changed(row).isBefore(it)).orElse(true)
-        && before.map(it -> changed(row).isBefore(it)).orElse(true);
+        && before.map(it -> changed(row).isBefore(it)).orElse(true)
+        && cause
+            .map(
+                it ->
+                    detail(store, row)
+                        .toLowerCase(Locale.ROOT)
+                        .contains(it.toLowerCase(Locale.ROOT)))
+            .orElse(true);
   }
 
   private static Instant changed(StoreAdmin.Row row) {
@@ -126,7 +148,7 @@ public record WorkflowFilter(
   public static String detail(StoreAdmin store, StoreAdmin.Row row) {
     return row.state()
         .flatMap(state -> WorkflowJson.of(state).detail())
-        .or(() -> WorkflowJson.read(store, row.actor()).detail())
+        .or(() -> WorkflowJson.read(store, row.actor()).map(it -> it.status().detail()))
         .orElse("");
   }
 }

@@ -1,7 +1,7 @@
-package dev.talma.internal;
+package dev.talma.admin;
 
+import dev.talma.admin.Operation.Verb;
 import dev.talma.durable.Intervention;
-import dev.talma.internal.Operation.Verb;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ public record Rerun(
                     "Only a restart or a fork runs steps again, and this is: " + wanted));
   }
 
-  static Rerun of(Operation operation) {
+  public static Rerun of(Operation operation) {
     List<String> given =
         Stream.concat(operation.arguments().stream(), Stream.generate(() -> "")).limit(6).toList();
     return new Rerun(
@@ -51,6 +51,10 @@ public record Rerun(
     return new Rerun(workflow, fork, step, undoneSteps, standingSteps, isPreview);
   }
 
+  public boolean isFork() {
+    return !(fork + step).isEmpty();
+  }
+
   public Rerun asPreview() {
     return new Rerun(workflow, fork, step, undone, standing, true);
   }
@@ -58,9 +62,9 @@ public record Rerun(
   /// {@return the change} Without answers, it has a verb that older nodes know.
   public Intervention toIntervention(String type, String by) {
     if (undone.isEmpty() && standing.isEmpty() && !isPreview) {
-      return fork.isEmpty() && step.isEmpty()
-          ? Verb.RESTART.of(type, by, workflow)
-          : Verb.FORK.of(type, by, workflow, fork, step);
+      return isFork()
+          ? Verb.FORK.of(type, by, workflow, fork, step)
+          : Verb.RESTART.of(type, by, workflow);
     }
     return Verb.RERUN.of(
         type,

@@ -1,0 +1,46 @@
+package dev.talma.admin;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.internal.Interventions;
+import java.util.Map;
+import java.util.Optional;
+
+/// The [factory][ActorType#factory()] of a type whose actors an operator can change. The core knows
+/// neither their messages nor their states.
+///
+/// *Threading*: any thread. The methods may wait for the store and for an actor.
+public interface Operable {
+  /// Where an actor stands before a change. See [dev.talma.durable.ActionLog.Entry].
+  record Before(String instance, String status, String trace) {}
+
+  /// {@return the operations of a type; empty if it has none}
+  static Optional<Operable> of(ActorType<?> type) {
+    Object factory = type.factory();
+    return factory instanceof Operable operable ? Optional.of(operable) : Optional.empty();
+  }
+
+  /// {@return the operations of the types that a system knows, by their names}
+  static Map<String, Operable> in(ActorSystem system) {
+    return Interventions.operables(system);
+  }
+
+  boolean has(Operation.Verb verb);
+
+  /// {@return where an actor stands; empty if it does not exist}
+  Optional<Before> before(ActorSystem system, String name);
+
+  /// Makes a change. {@return why nothing has changed; empty if the change is stored}
+  Optional<String> perform(ActorSystem system, Operation operation);
+
+  /// {@return why an actor with the label [StoreAdmin#STUCK] is stuck}
+  default String cause(StoreAdmin store, StoreAdmin.Row stuck) {
+    return "";
+  }
+
+  /// {@return the position that [Operation.Verb#SKIP_EVENT] would accept now}
+  default Optional<Long> failingPosition(ActorSystem system) {
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,128 @@
+package dev.talma.observer;
+
+import dev.talma.ActorSystem;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Storage;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.LiveStep;
+import dev.talma.workflow.inspect.Step;
+import dev.talma.workflow.inspect.Timeline;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/// Answers the questions about one workflow, and about the steps that this node runs.
+///
+/// *Threading*: any thread.
+record WorkflowReader(ActorSystem system) {
+  // The numbers of values that belong to no step.
+  static final int RESULT = -1;
+  static final int PROGRESS = -2;
+
+  private static final int EVENTS = 500;
+  private static final int MOST_LISTED = 100;
+  private static final int SHORT = 300;
+  private static final int LONG = 4_000;
+  private static final int PART = 250_000;
+
+  /// The page asks every two seconds, so a very long journal is shown without its end.
+  private static final Duration FOR_JOURNAL = Duration.ofMillis(700);
+
+  String path(ActorId actor) {
+    return Storage.of(system).references().refer(actor).path();
+  }
+
+  static Optional<Inspection> read(StoreAdmin store, ActorId actor) {
+    long end = System.nanoTime() + FOR_JOURNAL.toNanos();
+    return Inspection.read(store, actor, read -> read <= EVENTS || end - System.nanoTime() > 0);
+  }
+
+  Reply.Workflow shown(ActorId actor, Inspection workflow) {
+    Timeline whole = workflow.timeline();
+    Timeline shown = whole.shortened(EVENTS, whole.steps().size() <= MOST_LISTED ? LONG : SHORT);
+    Function<Optional<String>, List<String>> sibling =
+        name -> paths(name.map(it -> new ActorId(actor.type(), it)).stream().toList());
+    List<LiveStep> here =
+        LiveStep.running(system).stream().filter(it -> it.workflow().equals(actor)).toList();
+    var facts =
+        new Reply.Facts(
+            workflow.whyNotOpen().isEmpty(),
+            workflow.offers(),
+            Map.of(
+                "parent",
+                paths(workflow.parents()),
+                "child",
+                paths(workflow.children()),
+                "origin",
+                sibling.apply(whole.origin()),
+                "fork",
+                sibling.apply(whole.fork())),
+            workflow.children().size(),
+            (here.isEmpty() ? workflow.running() : here)
+                .stream().limit(MOST_LISTED).map(this::running).toList(),
+            whole.steps().size() - shown.steps().size(),
+            !workflow.hasMoreThan(Integer.MAX_VALUE));
+    return new Reply.Workflow(
+        actor.type(),
+        actor.name(),
+        shortened(StoredWorkflow.of(workflow, EVENTS)),
+        Optional.of(shown),
+        Optional.of(system.settings().timeSource().now()),
+        Optional.of(facts));
+  }
+
+  private List<String> paths(List<ActorId> actors) {
+    return actors.stream().limit(MOST_LISTED).map(this::path).toList();
+  }
+
+  private static StoredWorkflow shortened(StoredWorkflow whole) {
+    return new StoredWorkflow(
+        whole.status(),
+        whole.timeline().stream()
+            .map(
+                it ->
+                    new StoredWorkflow.Event(
+                        it.number(),
+                        it.kind(),
+                        it.name(),
+                        it.outcome(),
+                        Texts.cut(it.value(), SHORT)))
+            .toList(),
+        whole.hasMore(),
+        whole.result().map(result -> Texts.cut(result, LONG)));
+  }
+
+  Reply.Running running(LiveStep step) {
+    long age = Duration.between(step.since(), system.settings().timeSource().now()).toMillis();
+    return new Reply.Running(
+        step.kind(), step.name(), step.attempt(), Math.max(0, age), !step.runner().isEmpty());
+  }
+
+  static Reply value(StoreAdmin store, Question.Value ask) {
+    String text =
+        Inspection.read(store, ask.workflow(), _ -> ask.number() > 0)
+            .flatMap(it -> value(it, ask.number()))
+            .orElse("");
+    if (ask.from() < 0 || ask.from() >= text.length()) {
+      return new Reply.Failed("The store no longer has this value");
+    }
+    int end = Math.min(text.length(), ask.from() + PART);
+    end -= end < text.length() && Character.isLowSurrogate(text.charAt(end)) ? 1 : 0;
+    return new Reply.Value(text.substring(ask.from(), end), end < text.length());
+  }
+
+  private static Optional<String> value(Inspection workflow, long number) {
+    Timeline timeline = workflow.timeline();
+    if (number < 0) {
+      return number == RESULT ? workflow.result() : timeline.progress();
+    }
+    return Stream.concat(timeline.steps().stream(), timeline.open().stream())
+        .filter(it -> it.number() == number)
+        .map(Step::value)
+        .findFirst();
+  }
+}

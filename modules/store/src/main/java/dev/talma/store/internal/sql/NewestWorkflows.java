@@ -1,0 +1,104 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.durable.RowStore;
+import dev.talma.durable.StoreAdmin.Row;
+import dev.talma.durable.StoreAdmin.Search;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/// Implements [dev.talma.durable.StoreAdmin#newest]. An index of the last change would slow down
+/// each commit, so the database sorts the selected rows. Only many ended workflows follow the index
+/// of `talma_ended`.
+final class NewestWorkflows {
+  private static final int MANY = 10_000;
+
+  private static final String SELECTED =
+      "s.type = ? and s.label = ? and s.name >= ? and s.name < ?";
+  private static final String STATE =
+      "substr(cast(s.body as text), 1, %d)".formatted(AdminRows.LONGEST_STATE);
+
+  /// The states are read after the sort, for one page.
+  private static final String SORTED =
+      """
+      select n.type, n.name, n.label, n.changed,
+        (select %s from talma_state as s where s.type = n.type and s.name = n.name)
+      from (select s.type, s.name, s.label, s.changed from talma_state as s
+        where %s and s.name like ? and (? = '' or lower(cast(s.body as text)) like ?)
+          and s.changed <= ? and (s.changed < ? or s.name > ?) %s
+        order by s.changed desc, s.name limit ?) as n\
+      """;
+
+  /// A workflow has no mark if it has ended under release 3 or earlier.
+  private static final String UNMARKED =
+      "and not exists (select 1 from talma_ended as e where e.type = s.type and e.name = s.name and e.label = s.label)";
+
+  private static final String MARKED =
+      """
+      select n.type, n.name, n.label, n.at,
+        (select %s from talma_state as s where s.type = n.type and s.name = n.name)
+      from (select * from talma_ended as e
+        where e.type = ? and e.label = ? and e.name like ? and e.at <= ? and (e.at < ? or e.name > ?)
+          and (select s.label = e.label and (? = '' or lower(cast(s.body as text)) like ?)
+            from talma_state as s where s.type = e.type and s.name = e.name)
+        order by e.at desc, e.name limit ?) as n\
+      """
+          .formatted(STATE);
+
+  private NewestWorkflows() {}
+
+  static List<Row> page(Session session, Search search, int limit) throws SQLException {
+    String type = Texts.write(search.type());
+    String label = Texts.write(search.label());
+    String first = search.prefix();
+    String end = first + Character.toString(Character.MAX_CODE_POINT);
+    String name = first + "%" + search.inName() + "%";
+    String state = "%" + search.inState() + "%";
+    Instant until = search.until();
+    String after = Texts.write(search.after());
+    boolean usesMarks =
+        !RecentWorkflows.OPEN_LABELS.contains(label)
+            && session.finds(
+                "select 1 from talma_state as s where "
+                    + SELECTED
+                    + " order by s.name limit 1 offset "
+                    + MANY,
+                type,
+                label,
+                first,
+                end)
+            && session.finds("$exists", "talma_ended");
+
+    List<Row> rows = new ArrayList<>();
+    Session.RowReader reader = row -> rows.add(AdminRows.row(session, row));
+    if (usesMarks) {
+      session.read(
+          MARKED, reader, type, label, name, until, until, after, search.inState(), state, limit);
+    }
+    if (rows.size() < limit) {
+      session.read(
+          SORTED.formatted(STATE, SELECTED, usesMarks ? UNMARKED : ""),
+          reader,
+          type,
+          label,
+          first,
+          end,
+          name,
+          search.inState(),
+          state,
+          until,
+          until,
+          after,
+          limit);
+    }
+    return rows.stream()
+        .sorted(
+            Comparator.comparing((Row it) -> it.changed().orElseThrow())
+                .reversed()
+                .thenComparing(it -> Texts.write(it.actor().name()), RowStore.ORDER))
+        .limit(limit)
+        .toList();
+  }
+}

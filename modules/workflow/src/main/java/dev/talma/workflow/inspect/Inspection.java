@@ -1,0 +1,311 @@
+package dev.talma.workflow.inspect;
+
+import dev.talma.durable.ActionLog;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.JournalEntry;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.Cancellation;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.decide.History;
+import dev.talma.workflow.internal.decide.Options;
+import dev.talma.workflow.internal.decide.Rules;
+import dev.talma.workflow.internal.decide.WorkflowMachine;
+import dev.talma.workflow.internal.model.Activity;
+import dev.talma.workflow.internal.model.ActivityReader;
+import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Call.Kind;
+import dev.talma.workflow.internal.model.Durations;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.Recipient;
+import dev.talma.workflow.internal.model.StepInProgress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// One stored workflow, as tools show it. Reading it starts no actor.
+public final class Inspection {
+  private static final int PAGE = 500;
+  private static final Set<Kind> WITH_CODE = Set.of(Kind.STEP, Kind.ASK, Kind.START, Kind.UNDO);
+
+  private final ActorId workflow;
+  private final Progress state;
+  private final List<Entry> journal;
+  private final boolean isWhole;
+
+  private Inspection(ActorId workflow, Progress state, List<Entry> journal, boolean isWhole) {
+    this.workflow = workflow;
+    this.state = state;
+    this.journal = journal;
+    this.isWhole = isWhole;
+  }
+
+  /// {@return a workflow with its whole journal; empty if the store has none with this name}
+  public static Optional<Inspection> read(StoreAdmin store, ActorId workflow) {
+    return read(store, workflow, _ -> true);
+  }
+
+  /// {@return a workflow with at least the first page of its journal}
+  ///
+  /// @param wantsMore takes the number of entries so far
+  public static Optional<Inspection> read(
+      StoreAdmin store, ActorId workflow, IntPredicate wantsMore) {
+    Optional<Progress> state = WorkflowJson.read(store, workflow);
+    List<Entry> journal = new ArrayList<>();
+    boolean hasMore = state.isPresent();
+    for (long last = 0; hasMore && (last == 0 || wantsMore.test(journal.size())); ) {
+      List<JournalEntry> page = store.entries(workflow, last, PAGE);
+      for (JournalEntry each : page) {
+        while (++last < each.number()) {
+          journal.add(damaged("missing", ""));
+        }
+        journal.add(entry(each));
+      }
+      hasMore = page.size() == PAGE;
+    }
+    return journal.isEmpty() || journal.getFirst().call().kind() != Kind.INPUT
+        ? Optional.empty()
+        : Optional.of(new Inspection(workflow, state.orElseThrow(), journal, !hasMore));
+  }
+
+  /// An operator needs the tools most if a row was changed by hand.
+  private static Entry entry(JournalEntry stored) {
+    try {
+      return Entry.of(stored);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+      return damaged("unreadable", stored.tag());
+    }
+  }
+
+  private static Entry damaged(String word, String tag) {
+    return new Entry(new Call(Kind.STEP, tag), new Encoded("!" + word, "null"));
+  }
+
+  public WorkflowStatus status() {
+    return state.status();
+  }
+
+  /// Whether the workflow was asked to cancel.
+  public boolean isCancelled() {
+    return state.isCancelled();
+  }
+
+  /// {@return the result as JSON}
+  public Optional<String> result() {
+    return state.result().map(Encoded::json);
+  }
+
+  public boolean hasMoreThan(int entries) {
+    return !isWhole || journal.size() > entries;
+  }
+
+  /// {@return the first entries as they are stored, and then the undo at which the workflow is stuck}
+  public List<Step> entries(int limit) {
+    Optional<Step> undo =
+        state
+            .pending()
+            .filter(
+                it ->
+                    it.toCall().kind() == Kind.UNDO
+                        && state.phase() == Phase.STUCK
+                        && !hasMoreThan(limit))
+            .map(it -> Step.of(journal.size() + 1L, it, true));
+    return Stream.concat(
+            IntStream.range(0, Math.min(limit, journal.size()))
+                .mapToObj(it -> Step.of(it + 1L, journal.get(it))),
+            undo.stream())
+        .toList();
+  }
+
+  public Timeline timeline() {
+    return Timeline.of(state, journal, isWhole);
+  }
+
+  /// Whether an action was not meant for an earlier workflow with this name.
+  public boolean isObjectOf(ActionLog.Entry action) {
+    return action.instance().isEmpty()
+        ? action.actor().equals(workflow)
+        : action.instance().equals(state.id());
+  }
+
+  // --- relatives
+
+  public List<ActorId> parents() {
+    Stream<ActorId> waiting =
+        state.recipients().stream()
+            .filter(Recipient.Parent.class::isInstance)
+            .map(Recipient::actor);
+    return (state.ties().parents().isEmpty()
+            ? waiting
+            : state.ties().parents().values().stream().flatMap(Inspection::named))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /// {@return the workflows that this one has started, in order}
+  public List<ActorId> children() {
+    return journal.stream()
+        .filter(Entry::isStart)
+        .flatMap(it -> named(it.call().name()))
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<ActorId> named(String text) {
+    String[] parts = text.split(":", 2);
+    return parts.length == 2 ? Stream.of(new ActorId(parts[0], parts[1])) : Stream.empty();
+  }
+
+  // --- what runs
+
+  /// {@return the steps that run, or are due, as far as the store knows} Each begins at the earliest
+  /// possible time. The first attempt of a workflow's first step may have no name.
+  public List<LiveStep> running() {
+    if (!isWhole || !state.isOpen()) {
+      return List.of();
+    }
+    List<Pending> calls = new ArrayList<>();
+    Activity activity = ActivityReader.of(state);
+    if (activity instanceof Activity.Running || activity instanceof Activity.Finishing) {
+      state
+          .pending()
+          .or(this::firstAttempt)
+          .filter(it -> WITH_CODE.contains(it.toCall().kind()))
+          .ifPresent(calls::add);
+    }
+    Collection<Branch.Stored> branches = state.parts().branches().values();
+    branches.stream().filter(it -> it.pause().isEmpty()).forEach(it -> calls.add(it.pending()));
+    // The state lacks a parallel step in its first attempt, but also most of those in a long queue.
+    if (branches.stream().allMatch(it -> it.numbers().isEmpty())) {
+      Set<String> known =
+          branches.stream().map(it -> it.pending().toCall().name()).collect(Collectors.toSet());
+      timeline().steps().stream()
+          .filter(it -> it.outcome().equals("open") && !known.contains(it.name()))
+          .forEach(
+              it ->
+                  it.begin()
+                      .ifPresent(
+                          time ->
+                              calls.add(
+                                  Pending.of(
+                                      new Call(Kind.STEP, it.name()),
+                                      "",
+                                      time,
+                                      Optional.empty()))));
+    }
+    return calls.stream()
+        .flatMap(
+            it ->
+                it
+                    .until()
+                    .or(it::since)
+                    .map(
+                        time ->
+                            LiveStep.of(
+                                new StepInProgress(workflow, it, time, ""), it.attempts() + 1))
+                    .stream())
+        .toList();
+  }
+
+  private Optional<Pending> firstAttempt() {
+    Optional<Call> next = Optional.empty();
+    for (Entry entry : journal) {
+      next = entry.next(next);
+    }
+    long calls = Entry.callsIn(journal);
+    return state
+        .knowing(calls, next)
+        .openCall(calls)
+        .or(() -> Optional.of(new Call(Kind.STEP, "")).filter(_ -> calls == 0))
+        .flatMap(
+            call ->
+                Entry.endOfLastCall(journal)
+                    .map(time -> Pending.of(call, "", time, Optional.empty())));
+  }
+
+  // --- what an operator can do
+
+  private Options options() {
+    var rules =
+        new Rules(
+            workflow,
+            Integer.MAX_VALUE,
+            Optional.empty(),
+            Durations.LONGEST,
+            true,
+            Duration.ZERO,
+            StoredJson.VALUES);
+    return new WorkflowMachine(rules, state, new History(journal.size(), _ -> journal), Map.of())
+        .options();
+  }
+
+  public Offers offers() {
+    try {
+      if (isWhole) {
+        return Offers.of(options(), state.isOpen());
+      }
+    } catch (NoSuchElementException _) {
+      // a damaged journal has received a message that it lacks
+    }
+    return Offers.guessed(state.phase().name(), timeline());
+  }
+
+  /// {@return why only a restart or a fork can change the workflow}
+  public Optional<String> whyNotOpen() {
+    return Optional.of("The workflow " + workflow + " has ended as " + state.phase())
+        .filter(_ -> !state.isOpen());
+  }
+
+  /// {@return why a request to cancel is of no use} A repeated one is harmless.
+  public Optional<String> whyNoCancel() {
+    Options options = options();
+    if (!state.isOpen() || options.canCancel()) {
+      return whyNotOpen();
+    }
+    return journal.stream().anyMatch(it -> it.value().is(Encoded.PIVOT))
+        ? Optional.of(
+            "The workflow " + workflow + " has passed its point of no return, and goes on")
+        : options
+            .stuckUndo()
+            .map(
+                it ->
+                    "The workflow %s runs its undos already, and is stuck at the undo \"%s\". Repair its cause, or call skip-undo"
+                        .formatted(workflow, it));
+  }
+
+  /// {@return why an undo cannot be skipped}
+  public Optional<String> whyNoSkip(String undo) {
+    if (!state.isOpen() || options().stuckUndo().equals(Optional.of(undo))) {
+      return whyNotOpen();
+    }
+    return Optional.of(
+        "The workflow %s is not stuck at the undo \"%s\". It is %s: %s"
+            .formatted(workflow, undo, state.phase(), status().detail()));
+  }
+
+  /// {@return what has become of the cancellation of this workflow}
+  public Cancellation cancellation() {
+    return options().cancellation();
+  }
+
+  /// Whether the outcome of a cancellation is known, or waits for an operator.
+  public boolean hasSettled() {
+    Options options = options();
+    return state.phase() != Phase.RUNNING
+        && (options.cancellation() != Cancellation.PENDING || options.stuckUndo().isPresent());
+  }
+}

@@ -1,0 +1,63 @@
+package dev.talma.workflow.inspect;
+
+import dev.talma.workflow.internal.decide.Options;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The actions that a tool offers for one workflow.
+///
+/// @param remedies the safest first. A fork names the last step from which it is possible
+/// @param forkPoints the numbers of the steps from which a fork is possible
+public record Offers(List<Remedy> remedies, List<Integer> forkPoints) {
+  private static final Set<String> FORKABLE =
+      Set.of("step", "ask", "async", "start", "sleep", "receive", "await");
+
+  static Offers of(Options options, boolean isOpen) {
+    return of(
+        action ->
+            switch (action) {
+              case "retry" -> options.canRetry();
+              case "restart" -> options.canRestart();
+              case "cancel" -> options.canCancel();
+              default -> isOpen;
+            },
+        options.forkPoints(),
+        options.stuckUndo());
+  }
+
+  private static Offers of(
+      Predicate<String> isPossible, List<Integer> forkPoints, Optional<String> undo) {
+    List<Remedy> remedies = new ArrayList<>();
+    for (String action : Remedy.ACTIONS) {
+      Optional<String> step =
+          switch (action) {
+            case "fork" -> forkPoints.reversed().stream().findFirst().map(it -> "#" + it);
+            case "skip-undo" -> undo;
+            default -> Optional.of("").filter(_ -> isPossible.test(action));
+          };
+      step.ifPresent(it -> remedies.add(new Remedy(action, it, "")));
+    }
+    return new Offers(remedies, forkPoints);
+  }
+
+  /// {@return what the phase allows, if the whole journal is not at hand} The workflow may refuse.
+  public static Offers guessed(String phase, Timeline timeline) {
+    if (timeline.fork().isPresent()) {
+      return new Offers(List.of(), List.of());
+    }
+    return of(
+        Remedy.forPhase(Optional.of(phase))::contains,
+        Stream.concat(timeline.steps().stream(), timeline.open().stream())
+            .filter(it -> it.number() > 0 && FORKABLE.contains(it.kind()))
+            .map(it -> Math.toIntExact(it.number()))
+            .toList(),
+        timeline.open().stream()
+            .filter(it -> it.kind().equals("undo") && it.outcome().equals("stuck"))
+            .map(Step::name)
+            .findFirst());
+  }
+}

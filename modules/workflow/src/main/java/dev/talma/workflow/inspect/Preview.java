@@ -1,0 +1,69 @@
+package dev.talma.workflow.inspect;
+
+import dev.talma.ActorSystem;
+import dev.talma.admin.Operable;
+import dev.talma.admin.Operation;
+import dev.talma.durable.Intervention;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Forecast;
+import dev.talma.workflow.internal.type.LiveType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// What a restart or a fork would do.
+///
+/// @param isPossible whether it would be carried out as it is asked
+/// @param summary otherwise the refusal
+/// @param steps a line for each of the first steps that would run again, and advice
+/// @param questions all that the operator still has to answer
+public record Preview(
+    boolean isPossible, String summary, List<String> steps, List<OpenQuestion> questions) {
+  private static final Pattern QUESTION = Pattern.compile(Forecast.OPEN + "(.+?): (.*)");
+
+  /// Something that Talma cannot know.
+  ///
+  /// @param key what the operator names in [Intervention#withSteps]
+  /// @param mayBeUndone false if the only answer is "standing"
+  public record OpenQuestion(String key, String text, boolean mayBeUndone) {}
+
+  /// {@return the preview of a restart or a fork} The exceptions are those of [Intervention#attempt].
+  public static Preview of(Intervention rerun, ActorSystem system) {
+    Operation operation = Operation.of(rerun.asPreview()).orElseThrow();
+    if (!(Operable.in(system).get(rerun.type()) instanceof LiveType type)) {
+      throw operation.notFor(rerun.type());
+    }
+    Command.Answer answer = type.answer(system, operation);
+    return answer.forecast().map(Preview::of).orElseGet(() -> ofText(answer.refusal().orElse("")));
+  }
+
+  private static Preview of(Forecast forecast) {
+    return new Preview(
+        forecast.isPossible(),
+        forecast.summary(),
+        forecast.steps(),
+        forecast.questions().stream()
+            .map(it -> new OpenQuestion(it.key(), it.text(), it.mayBeUndone()))
+            .toList());
+  }
+
+  /// {@return the preview in the text that an older node sends, or in an outright refusal}
+  public static Preview ofText(String text) {
+    List<String> steps = new ArrayList<>();
+    List<OpenQuestion> questions = new ArrayList<>();
+    for (String line : text.lines().skip(1).toList()) {
+      Matcher question = QUESTION.matcher(line);
+      if (question.matches()) {
+        questions.add(new OpenQuestion(question.group(1), question.group(2), true));
+      } else {
+        steps.add(line);
+      }
+    }
+    return new Preview(
+        text.startsWith("These steps of ") || text.startsWith("No step that "),
+        text.lines().findFirst().orElse(""),
+        steps,
+        questions);
+  }
+}

@@ -1,0 +1,109 @@
+package dev.talma.workflow.inspect;
+
+import dev.talma.codec.KnownAs;
+import dev.talma.workflow.internal.model.Call;
+import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Entry;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Remains;
+import dev.talma.workflow.internal.model.Timing;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/// An entry of a workflow's journal, or a call without a result.
+///
+/// @param number its place, from 1; 0 for an open call whose place is not known
+/// @param outcome `ok`, `failed`, `timeout`, `cancelled` or `skipped`; without a result, `open`,
+///   `failing`, `stuck` or `unknown`
+/// @param value the result as JSON, or the exception; may be an empty text
+/// @param begin empty if `95c412dd` has stored it
+/// @param millis the time until the result; empty if there is none
+@KnownAs("dev.talma.observer.stored.Step")
+public record Step(
+    long number,
+    String kind,
+    String name,
+    String outcome,
+    String value,
+    Optional<Instant> begin,
+    Optional<Long> millis,
+    int attempts,
+    Optional<String> trace) {
+  static Step of(long number, Entry entry) {
+    Encoded value = entry.value();
+    boolean isNote = entry.isNote() || Remains.isMark(value);
+    boolean isOk =
+        !value.isMark()
+            || isNote
+            || (entry.call().kind() == Call.Kind.SLEEP && value.is(Encoded.TIMED_OUT));
+    Optional<Failure> failure =
+        Optional.of(value).filter(Encoded::isFailure).map(StoredJson.VALUES::failure);
+    String mark = (value.isFailure() ? Encoded.FAILED : value.type()).replaceFirst("^!", "");
+    return new Step(
+        number,
+        isNote ? mark : words(entry.call()),
+        entry.call().name(),
+        isOk ? "ok" : mark,
+        value.isMark() || value.is(Encoded.NOTHING) ? text(failure) : value.json(),
+        entry.timing().map(it -> Instant.ofEpochMilli(it.begin())),
+        entry.timing().map(Timing::millis),
+        entry.timing().filter(_ -> !isNote).map(Timing::attempts).orElse(0),
+        failure.flatMap(Failure::trace));
+  }
+
+  /// @param isStuck whether the workflow is stuck
+  static Step of(long number, Pending call, boolean isStuck) {
+    String failing =
+        call.until().isEmpty() || (isStuck && call.toCall().kind() == Call.Kind.UNDO)
+            ? "stuck"
+            : "failing";
+    return new Step(
+        number,
+        words(call.toCall()),
+        call.toCall().name(),
+        call.failure().isEmpty() ? "open" : failing,
+        text(call.failure()),
+        call.since(),
+        Optional.empty(),
+        call.attempts(),
+        call.failure().flatMap(Failure::trace));
+  }
+
+  /// Whether the value is JSON, and not the text of an exception.
+  public boolean hasResult() {
+    return outcome.equals("ok");
+  }
+
+  static String words(Call call) {
+    return call.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  private static String text(Optional<Failure> failure) {
+    return failure.map(it -> it.exception() + ": " + it.message()).orElse("");
+  }
+
+  /// {@return this start of a parallel step, with what has become of the step}
+  Step with(Step end) {
+    return new Step(
+        number,
+        kind,
+        name,
+        end.outcome,
+        end.value,
+        end.begin.or(() -> begin),
+        end.millis,
+        end.attempts,
+        end.trace);
+  }
+
+  Step withoutResult(String word) {
+    return new Step(number, kind, name, word, "", begin, Optional.empty(), 0, trace);
+  }
+
+  Step cut(int longest) {
+    return new Step(
+        number, kind, name, outcome, Timeline.cut(value, longest), begin, millis, attempts, trace);
+  }
+}

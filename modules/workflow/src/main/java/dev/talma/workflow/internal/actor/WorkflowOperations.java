@@ -1,0 +1,149 @@
+package dev.talma.workflow.internal.actor;
+
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.AskException;
+import dev.talma.Request;
+import dev.talma.admin.Operable;
+import dev.talma.admin.Operation;
+import dev.talma.admin.Operation.Verb;
+import dev.talma.admin.Rerun;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.inspect.WorkflowFilter;
+import dev.talma.workflow.inspect.WorkflowJson;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.StepInProgress;
+import dev.talma.workflow.internal.type.LiveType;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+
+/// The factory of a workflow type. It turns the changes of operators into commands.
+public record WorkflowOperations(String type, Function<String, Actor<Command>> actors)
+    implements Function<String, Actor<Command>>, Operable, LiveType {
+  private static final Set<Verb> RERUNS = Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN);
+  private static final Set<Verb> FOR_OPEN =
+      Set.of(Verb.RETRY, Verb.SKIP_UNDO, Verb.CANCEL, Verb.ABANDON);
+
+  @Override
+  public Actor<Command> apply(String name) {
+    return actors.apply(name);
+  }
+
+  @Override
+  public boolean has(Verb verb) {
+    return RERUNS.contains(verb) || FOR_OPEN.contains(verb);
+  }
+
+  @Override
+  public Optional<Before> before(ActorSystem system, String name) {
+    return system
+        .settings()
+        .store()
+        .flatMap(Store::admin)
+        .flatMap(it -> WorkflowJson.read(it, new ActorId(type, name)))
+        .map(
+            state -> {
+              Optional<Failure> failure =
+                  state
+                      .parts()
+                      .bug()
+                      .or(() -> state.failingCalls().findFirst().flatMap(Pending::failure));
+              WorkflowStatus status =
+                  state.isOpen() && state.status().detail().isEmpty()
+                      ? ask(system, name, state.status())
+                      : state.status();
+              return new Before(
+                  state.id(),
+                  status.toString(),
+                  failure.map(it -> it.trace().orElseGet(it::toString)).orElse(""));
+            });
+  }
+
+  /// Only the actor knows the step that runs now. An action must not fail for lack of that name.
+  private WorkflowStatus ask(ActorSystem system, String name, WorkflowStatus stored) {
+    try {
+      return actor(system, name).ask(new Command.Show(), Duration.ofSeconds(1));
+    } catch (AskException _) {
+      return stored;
+    }
+  }
+
+  @Override
+  public Optional<String> perform(ActorSystem system, Operation operation) {
+    return answer(system, operation).refusal();
+  }
+
+  /// Reads the label first, so that a wrong name starts no actor.
+  @Override
+  public Command.Answer answer(ActorSystem system, Operation operation) {
+    var workflow = new ActorId(type, operation.arguments().getFirst());
+    Optional<String> phase =
+        system.settings().store().orElseThrow().journals(List.of(workflow)).getFirst().label();
+    if (phase.isEmpty()) {
+      return new Command.Answer(Optional.of("The store has no workflow " + workflow));
+    }
+    if (FOR_OPEN.contains(operation.verb()) && !Phases.isOpen(phase.get())) {
+      return new Command.Answer(
+          Optional.of("The workflow " + workflow + " has ended as " + phase.get()));
+    }
+    return actor(system, workflow.name()).ask(command(operation));
+  }
+
+  private Request<Command, Command.Answer> command(Operation operation) {
+    String id = UUID.randomUUID().toString();
+    Rerun rerun = Rerun.of(operation);
+    var fork = new Command.ForkAs(rerun.fork(), rerun.step());
+    return switch (operation.verb()) {
+      case RETRY -> new Command.RetryNow();
+      case SKIP_UNDO -> new Command.SkipUndo(operation.arguments().get(1), id);
+      case CANCEL -> new Command.Cancel();
+      case ABANDON -> new Command.Abandon();
+      case RESTART -> new Command.RestartNow(id);
+      case FORK -> fork;
+      case RERUN ->
+          new Command.Rerun(
+              id,
+              Optional.of(fork).filter(_ -> rerun.isFork()),
+              rerun.undone(),
+              rerun.standing(),
+              rerun.isPreview());
+      case ERASE, CHANGE_LIMIT, SKIP_EVENT -> throw operation.notFor(type);
+    };
+  }
+
+  @SuppressWarnings("unchecked") // this is the factory of that type
+  private ActorRef<Command> actor(ActorSystem system, String name) {
+    return (ActorRef<Command>) Storage.of(system).references().refer(new ActorId(type, name));
+  }
+
+  @Override
+  public String cause(StoreAdmin store, StoreAdmin.Row stuck) {
+    return WorkflowFilter.detail(store, stuck);
+  }
+
+  @Override
+  public List<StepInProgress> running(ActorSystem system) {
+    return companion(system).runs.running();
+  }
+
+  @Override
+  public List<StepInProgress> failing(ActorSystem system) {
+    return companion(system).failing.all(Storage.of(system), system.settings().timeSource().now());
+  }
+
+  private WorkflowCompanion companion(ActorSystem system) {
+    return (WorkflowCompanion) Storage.of(system).companion(type);
+  }
+}
