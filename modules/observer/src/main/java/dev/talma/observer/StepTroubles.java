@@ -1,5 +1,6 @@
 package dev.talma.observer;
 
+import java.time.Duration;
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.observer.Reply.Trouble;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// @param running see [LiveStep#running]
 record StepTroubles(WorkflowReader reader, List<LiveStep> running) {
-  private static final int MOST_GROUPS = 5;
+  private static final Duration SLOW = Duration.ofSeconds(10); private static final int MOST_GROUPS = 5;
   private static final int MOST_NAMED = 5;
   private static final int SHORT = 300;
 
@@ -43,7 +44,7 @@ record StepTroubles(WorkflowReader reader, List<LiveStep> running) {
 
   List<Trouble> all() {
     Stream<LiveStep> slow =
-        running.stream().filter(it -> reader.running(it).age() >= Troubles.LONG.toMillis());
+        running.stream().filter(it -> reader.running(it).age() >= SLOW.toMillis());
     return Stream.concat(
             groups(LiveStep.failing(reader.system()).stream()).map(this::failing),
             groups(slow).map(this::slow))

@@ -31,8 +31,8 @@ final class Modules {
           entry("opentelemetry", Set.of("core")),
           entry("cluster", Set.of("core", "codec")),
           entry("micrometer", Set.of("core", "cluster")),
-          entry("cli", Set.of("core", "cluster", "store", "observer")),
-          entry("observer", Set.of("core", "codec", "cluster")),
+          entry("cli", Set.of("core", "cluster", "store", "observer", "workflow")),
+          entry("observer", Set.of("core", "codec", "cluster", "workflow")),
           entry(
               "spring",
               Set.of(
@@ -61,8 +61,7 @@ final class Modules {
 
   /// The packages of core, below `dev.talma`.
   private static final Set<String> CORE_PACKAGES =
-      Set.of(
-          "admission",
+      Set.of("admin", "admission",
           "durable",
           "internal",
           "jdbc",
