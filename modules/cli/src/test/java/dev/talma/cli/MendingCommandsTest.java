@@ -1,6 +1,7 @@
 package dev.talma.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -192,6 +193,21 @@ class MendingCommandsTest {
   }
 
   @Test
+  void operatorHearsTheOutcomeOfCancellationAndFindsItsRecord() {
+    startStuck("a", "b");
+    run("workflows list --cause DOWN").prints("waits for help");
+    run("workflows all cancel order --cause declined").fails(3, "Nothing matches");
+    run("workflows cancel order a --reason ticket-815 --json").prints("\"cancellation\":\"");
+    await(Phase.CANCELLED, "a");
+    run("workflows show order a")
+        .prints("actions:", "talma-cli, ", "ticket-815", "STUCK: the step \"ship\" waits for help");
+    run("actions show order b").fails(3, "No action");
+    run("state erase order a").prints("Done");
+    assertFalse(
+        run("actions show order a --json").prints("\"verb\":\"cancel\"").contains("ticket"));
+  }
+
+  @Test
   void operatorMendsAllThatMatch() {
     startStuck("a", "a1-2", "b1", "b2", "c", "d");
     run("workflows all abandon order").fails(2, "Select workflows");
@@ -245,6 +261,7 @@ class MendingCommandsTest {
     isDown = false;
     run("parked retry-all --error declined").fails(3, "Nothing matches");
     run("parked retry-all mail --error down").prints("Done: 2.");
+    run("actions list --json").prints("mail:good", "down down", "skip-event", "unknown customer");
     Await.until(
         "the mails are sent",
         () -> {

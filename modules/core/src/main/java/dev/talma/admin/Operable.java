@@ -1,5 +1,6 @@
 package dev.talma.admin;
 
+import dev.talma.durable.ActorId;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.StoreAdmin;
@@ -31,7 +32,10 @@ public interface Operable {
   /// {@return where an actor stands; empty if it does not exist}
   Optional<Before> before(ActorSystem system, String name);
 
-  /// Makes a change. {@return why nothing has changed; empty if the change is stored}
+  /// {@return the other actors that a change reaches, and where they stand} Each gets an entry, too.
+default Map<ActorId, Before> others(ActorSystem system, Operation operation) { return Map.of(); }
+
+/// Makes a change. {@return why nothing has changed; empty if the change is stored}
   Optional<String> perform(ActorSystem system, Operation operation);
 
   /// {@return why an actor with the label [StoreAdmin#STUCK] is stuck}

@@ -38,7 +38,7 @@ public interface ActionLog {
   /// @param what the action with its arguments
   /// @param reason see [Intervention#withReason]
   /// @param before the status or the error before the action
-  /// @param trace the stack trace of that error
+  /// @param trace the stack trace of that error, and the errors of parallel steps
   /// @param outcome what has become of the action
   /// @param refusal why nothing has changed
   record Entry(
@@ -67,8 +67,8 @@ public interface ActionLog {
   /// Stores an entry, before its action begins.
   ///
   /// @param entry the entry
-  /// @param owner the sender of a parked message, whose erasure clears the texts, too; otherwise
-  ///   the actor of the entry
+  /// @param owner the actor that the operator has named, or the sender of a parked message. Its
+///   erasure clears the texts, too
   void add(Entry entry, ActorId owner);
 
   /// Stores the outcome of an entry, unless its actor was erased meanwhile.

@@ -1,5 +1,7 @@
 package dev.talma.internal;
 
+import java.util.function.BiConsumer;
+import java.util.ArrayList;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -112,16 +114,17 @@ public final class Interventions {
     if (operation.verb() == Verb.ERASE) {
       ActorId erased = ActionLog.erased(actor);
       return recorded(
-          entry(erased, operation.word(), "", new Operable.Before("", "", "")),
+          List.of(entry(erased, operation.word(), "", new Operable.Before("", "", ""))),
           erased,
           () -> unless(Erasure.erase(system, actor), "The store has no data of " + actor));
     }
     Operable operable = operable(operation);
     Supplier<Optional<String>> change = () -> operable.perform(system, operation);
-    return operable
-        .before(system, actor.name())
-        .map(it -> recorded(entry(actor, operation.word(), wanted.toString(), it), actor, change))
-        .orElseGet(change);
+    List<ActionLog.Entry> entries = new ArrayList<>();
+BiConsumer<ActorId, Operable.Before> add = (each, before) -> entries.add(entry(each, operation.word(), wanted.toString(), before));
+operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
+operable.others(system, operation).forEach(add);
+return recorded(entries, actor, change);
   }
 
   private Optional<String> changeParkedWork() {
@@ -138,7 +141,7 @@ public final class Interventions {
     }
     var before = new Operable.Before("", work.summary(), work.trace().orElse(""));
     return recorded(
-        entry(work.receiver(), isRetry ? "retry" : "discard", wanted.toString(), before),
+        List.of(entry(work.receiver(), isRetry ? "retry" : "discard", wanted.toString(), before)),
         work.owner(),
         change);
   }
@@ -174,28 +177,28 @@ public final class Interventions {
     return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
   }
 
-  /// The entry is stored first, so no crash leaves a change without one.
+  /// The entries are stored first, so no crash leaves a change without one.
   private Optional<String> recorded(
-      ActionLog.Entry entry, ActorId owner, Supplier<Optional<String>> change) {
+      List<ActionLog.Entry> entries, ActorId owner, Supplier<Optional<String>> change) {
     ActionLog log = admin().flatMap(StoreAdmin::actions).orElse(null);
     if (log == null) {
       return change.get();
     }
-    log.add(entry, owner);
+    entries.forEach(it -> log.add(it, owner));
     try {
       Optional<String> refusal = change.get();
-      settle(log, entry, refusal);
+      settle(log, entries, refusal);
       return refusal;
     } catch (IllegalArgumentException | IllegalStateException refused) {
-      settle(log, entry, Optional.of(String.valueOf(refused.getMessage())));
+      settle(log, entries, Optional.of(String.valueOf(refused.getMessage())));
       throw refused;
     }
   }
 
   /// The entry of an erasure gets no text that could have the name of its actor.
-  private static void settle(ActionLog log, ActionLog.Entry entry, Optional<String> refusal) {
+  private static void settle(ActionLog log, List<ActionLog.Entry> entries, Optional<String> refusal) {
     try {
-      log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why)));
+      for (ActionLog.Entry entry : entries) { log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why))); }
     } catch (StoreException outage) { // the caller must still hear the outcome
       LOG.debug("The outcome of an operator's action is not recorded", outage);
     }

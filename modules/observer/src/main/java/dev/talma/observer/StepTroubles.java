@@ -1,11 +1,11 @@
 package dev.talma.observer;
 
-import java.time.Duration;
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.observer.Reply.Trouble;
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.inspect.LiveStep;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 ///
 /// @param running see [LiveStep#running]
 record StepTroubles(WorkflowReader reader, List<LiveStep> running) {
-  private static final Duration SLOW = Duration.ofSeconds(10); private static final int MOST_GROUPS = 5;
+  private static final Duration SLOW = Duration.ofSeconds(10);
+  private static final int MOST_GROUPS = 20;
   private static final int MOST_NAMED = 5;
   private static final int SHORT = 300;
 

@@ -386,8 +386,7 @@ final class EachCall implements References {
       var action =
           new ActionLog.Entry(
               actor.name(),
-              each,
-              "id",
+              each, "1",
               OLD.minus(ActionLog.RETENTION),
               "",
               "",

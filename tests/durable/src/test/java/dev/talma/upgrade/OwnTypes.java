@@ -3,6 +3,7 @@ package dev.talma.upgrade;
 import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.codec.SchemaFile;
+import dev.talma.observer.ObserverProtocol;
 import dev.talma.store.Projection;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.WorkflowType;
@@ -25,6 +26,7 @@ final class OwnTypes {
         Path.of(args[0]),
         WorkflowType.of("workflow", String.class, String.class, (input, _) -> input).actors(),
         Limit.of("limit").actors(),
+        new ObserverProtocol().types().getFirst(),
         Projection.sending("events", source, String.class, (_, _) -> {}).actors());
   }
 }

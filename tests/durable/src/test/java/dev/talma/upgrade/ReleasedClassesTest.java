@@ -29,6 +29,7 @@ class ReleasedClassesTest {
     assertEquals(0, released.onExit().join().exitValue());
     assertTrue(Files.readString(file).contains("dev.talma.store.ProjectionCommand"));
 
+    assertTrue(Files.readString(file).contains("dev.talma.observer.Question"));
     OwnTypes.main(file.toString());
   }
 }

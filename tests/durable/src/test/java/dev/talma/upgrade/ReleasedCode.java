@@ -29,7 +29,7 @@ public final class ReleasedCode {
   static final String COMMIT = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
 
   private static final List<String> MODULES =
-      List.of("core", "codec", "store", "cluster", "workflow");
+      List.of("core", "codec", "store", "cluster", "workflow", "observer");
   private static final Path ROOT = Path.of("../..");
 
   /// The folder with the classes and resources of the release.
@@ -38,7 +38,7 @@ public final class ReleasedCode {
   private ReleasedCode() {}
 
   private static Path classesOf(String commit) {
-    return Path.of("target", "released-" + commit, "classes").toAbsolutePath();
+    return Path.of("target", "released-" + commit, String.join("-", MODULES)).toAbsolutePath();
   }
 
   /// {@return a class path with the release, the tests and the libraries} Skips the test if the
@@ -60,7 +60,7 @@ public final class ReleasedCode {
       assumeTrue(
           hasCommit(commit),
           "this checkout has no git history with the last release. In a shallow clone, run `git fetch --unshallow`");
-      compile(commit, path, work);
+      try (Stream<Path> optional = Files.list(Path.of("target", "optional-libraries"))) { compile(commit, optional.map(it -> File.pathSeparator + it).reduce(path, String::concat), work); }
     }
     return String.join(
         File.pathSeparator, classesOf(commit).toString(), locationOf(Jobs.class), path);

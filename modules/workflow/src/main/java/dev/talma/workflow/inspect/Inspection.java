@@ -94,7 +94,12 @@ public final class Inspection {
     return new Entry(new Call(Kind.STEP, tag), new Encoded("!" + word, "null"));
   }
 
-  public WorkflowStatus status() {
+  @SuppressWarnings("exports") // only this module calls it
+public Progress state() { return state; }
+
+private History history() { return new History(journal.size(), _ -> journal); }
+
+public WorkflowStatus status() {
     return state.status();
   }
 
@@ -165,7 +170,13 @@ public final class Inspection {
         .toList();
   }
 
-  private static Stream<ActorId> named(String text) {
+  /// {@return the children that a cancellation would reach}
+public List<ActorId> openChildren() { return history().openChildren(state.id()).stream().flatMap(Inspection::named).toList(); }
+
+/// Whether the workflow would accept a cancellation.
+public boolean takesCancel() { return state.isOpen() && !history().isPastPivot(); }
+
+private static Stream<ActorId> named(String text) {
     String[] parts = text.split(":", 2);
     return parts.length == 2 ? Stream.of(new ActorId(parts[0], parts[1])) : Stream.empty();
   }
@@ -249,7 +260,7 @@ public final class Inspection {
             true,
             Duration.ZERO,
             StoredJson.VALUES);
-    return new WorkflowMachine(rules, state, new History(journal.size(), _ -> journal), Map.of())
+    return new WorkflowMachine(rules, state, history(), Map.of())
         .options();
   }
 

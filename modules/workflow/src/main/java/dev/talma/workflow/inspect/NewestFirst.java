@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 ///   have a next one
 public record NewestFirst(List<Row> rows, Optional<Place> next) {
   /// How many rows are read for each group, if the store's search is less exact than the filter.
-  private static final int CANDIDATES = 500;
+  private static final int CANDIDATES = 200;
 
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 .:@+-]+");
 

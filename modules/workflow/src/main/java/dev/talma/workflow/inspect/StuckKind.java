@@ -23,9 +23,7 @@ public enum StuckKind {
     if (!row.label().equals(Optional.of(StoreAdmin.STUCK))) {
       return Optional.empty();
     }
-    return row.state()
-        .flatMap(it -> StoredJson.read(StoredJson.STATES, it))
-        .or(() -> WorkflowJson.read(store, row.actor()))
+    return WorkflowJson.read(store, row)
         .map(StuckKind::of);
   }
 

@@ -1,5 +1,7 @@
 package dev.talma.workflow.inspect;
 
+import java.util.function.Predicate;
+import dev.talma.workflow.internal.model.Progress;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
@@ -16,7 +18,7 @@ import java.util.Optional;
 /// @param name the beginning of the name, in which `*` stands for any text
 /// @param since the earliest time of the last change
 /// @param before the last change is before this time
-/// @param cause a part of the detail of the status, in any case. An older node ignores it
+/// @param cause a part of the status or of a present exception, in any case. An older node ignores it
 @KnownAs("dev.talma.observer.stored.WorkflowFilter")
 public record WorkflowFilter(
     Optional<String> actorType,
@@ -30,6 +32,9 @@ public record WorkflowFilter(
 
   private static final int MOST_READ = 5_000;
   private static final int CHUNK = 250;
+
+/// Reading a whole state takes about as long as so many rows of a list.
+private static final int ROWS_FOR_STATE = 20;
 
   /// Some matching workflows, sorted by type and name.
   ///
@@ -83,7 +88,7 @@ public record WorkflowFilter(
                 : store.actors(type, phase, from, CHUNK);
         for (StoreAdmin.Row row : rows) {
           boolean isMatch = matches(store, row);
-          if (read++ == MOST_READ || (isMatch && found.size() == count)) {
+          read += cause.isPresent() && isOpen(row) ? ROWS_FOR_STATE : 1; if (read > MOST_READ || (isMatch && found.size() == count)) {
             return new Page(found, Optional.of(last));
           }
           if (isMatch) {
@@ -114,14 +119,14 @@ public record WorkflowFilter(
         && hasName(row.actor().name())
         && since.map(it -> !changed(row).isBefore(it)).orElse(true)
         && before.map(it -> changed(row).isBefore(it)).orElse(true)
-        && cause
-            .map(
-                it ->
-                    detail(store, row)
-                        .toLowerCase(Locale.ROOT)
-                        .contains(it.toLowerCase(Locale.ROOT)))
-            .orElse(true);
-  }
+        && cause.map(it -> hasCause(store, row, it.toLowerCase(Locale.ROOT))).orElse(true); }
+
+/// The frames of a stack trace do not count: `pay` would match each step of a package `payment`.
+private static boolean hasCause(StoreAdmin store, StoreAdmin.Row row, String part) {
+ Predicate<String> matches = text -> text.toLowerCase(Locale.ROOT).contains(part);
+ return matches.test(detail(store, row)) || (isOpen(row) && WorkflowJson.read(store, row).stream().flatMap(Progress::failures).flatMap(it -> it.trace().orElseGet(it::toString).lines()).filter(it -> !it.startsWith("\tat ")).anyMatch(matches)); }
+
+private static boolean isOpen(StoreAdmin.Row row) { return row.label().filter(Phases::isOpen).isPresent(); }
 
   private static Instant changed(StoreAdmin.Row row) {
     return row.changed()

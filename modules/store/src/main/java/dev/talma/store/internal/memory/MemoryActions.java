@@ -107,7 +107,7 @@ public final class MemoryActions implements ActionLog {
         it ->
             !it.instance().isEmpty()
                 && Optional.ofNullable(actors.get(it.actor()))
-                    .flatMap(rows -> rows.label)
+                    .filter(rows -> rows.state != null && rows.state.contains(it.instance()))
                     .isPresent();
     all.values()
         .removeIf(

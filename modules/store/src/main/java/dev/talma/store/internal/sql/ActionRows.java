@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql;
 
+import org.jspecify.annotations.Nullable;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import java.sql.ResultSet;
@@ -22,7 +23,7 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   private static final String EXPIRED =
       """
       select a.type, a.name, a.id, a.instance,
-        (select s.label from talma_state as s where s.type = a.type and s.name = a.name)
+        (select substr(cast(s.body as text), 1, 200) from talma_state as s where s.type = a.type and s.name = a.name)
       from talma_action as a where a.expires <= ? order by a.expires limit ? $skip\
       """;
 
@@ -149,7 +150,7 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
     session.read(
         EXPIRED,
         row ->
-            (row.getString(4).isEmpty() || row.getString(5) == null ? old : kept)
+            (isOfStoredWorkflow(row.getString(4), row.getString(5)) ? kept : old)
                 .add(row.getString(1), row.getString(2), row.getString(3)),
         now,
         MOST_CLEANED);
@@ -158,4 +159,7 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
         POSTPONE, kept.plus("next timestamptz", _ -> Texts.write(now.plus(Duration.ofDays(1)))));
     return old.values.size() + kept.values.size() == MOST_CLEANED;
   }
+
+/// The state of a workflow begins with its id.
+private static boolean isOfStoredWorkflow(String instance, @Nullable String state) { return !instance.isEmpty() && state != null && state.contains(instance); }
 }

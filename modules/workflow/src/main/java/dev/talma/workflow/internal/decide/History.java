@@ -134,7 +134,7 @@ public final class History {
   }
 
   /// Whether the workflow has passed a pivot, or knows that a child has.
-  boolean isPastPivot() {
+  public boolean isPastPivot() {
     return has(Encoded.PIVOT) || has(Encoded.TOO_LATE);
   }
 
@@ -183,7 +183,7 @@ public final class History {
   /// {@return the children whose ends have not arrived}
   ///
   /// @param id see `Workflow.id()`
-  List<String> openChildren(String id) {
+  public List<String> openChildren(String id) {
     Map<String, String> open = new LinkedHashMap<>();
     Map<Call, Integer> starts = new HashMap<>();
     for (Entry entry : entries()) {

@@ -149,7 +149,10 @@ public record Progress(
         .filter(it -> it.failure().isPresent());
   }
 
-  public End end() {
+  /// {@return the exceptions that keep the workflow from going on}
+public Stream<Failure> failures() { return Stream.concat(parts().bug().stream(), failingCalls().flatMap(it -> it.failure().stream())); }
+
+public End end() {
     return new End(status, result, remains);
   }
 

@@ -1,0 +1,128 @@
+package dev.talma.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.cluster.Cluster;
+import dev.talma.observer.ObserverPage;
+import dev.talma.support.JavaProcess;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The page of a new node asks a node of the last release, and the other way round.
+@Tag("long")
+@Timeout(value = 10, unit = TimeUnit.MINUTES) // the release may have to be compiled
+class ReleasedObserverTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final String CANCEL = "'remedy':{'action':'cancel','step':'','suffix':''}";
+  private static final String START = "'after':{'type':'','name':''}";
+
+  @Test
+  void pagesWorkInBothDirections(@TempDir Path folder) throws Exception {
+    String url = TestPostgres.newDatabase("select 1").getUrl() + "&user=postgres";
+    String released = ReleasedCode.classPath(folder);
+    Process old =
+        JavaProcess.start(released, ObservedNode.class, ProcessBuilder.Redirect.INHERIT, url);
+    try (Cluster node = ObservedNode.join("new", url)) {
+      assertTrue(node.awaitMembers(2, PATIENCE));
+      ObserverPage page = ObserverPage.of(node);
+      UnaryOperator<String> ofOld = question -> ObservedNode.ask(page, "old", question);
+      String first = startOn("old", node);
+      awaitReply(ofOld, details(first), "'action':'retry'");
+      assertContains(
+          "'type':'Failed'",
+          ofOld.apply(
+              "{'type':'Mend','change':{'type':'Matches','filter':{'name':'','cause':'other'},"
+                  + START
+                  + ","
+                  + CANCEL
+                  + "}}"));
+      cancel(ofOld, first);
+      assertContains("'mayBeUndone':true", ofOld.apply(preview(first)));
+      assertContains("'mayBeUndone':true", ObservedNode.ask(page, "new", preview(first)));
+
+      String second = startOn("new", node);
+      cancel(question -> ask(old, question), second);
+      assertContains("open question", ask(old, preview(second)));
+      assertContains("'mayBeUndone':true", ofOld.apply(preview(second)));
+      awaitReply(
+          question -> ObservedNode.ask(page, "new", question), details(second), "'verb':'cancel'");
+      old.outputWriter().close();
+      assertTrue(old.waitFor(PATIENCE));
+    } finally {
+      old.destroyForcibly();
+    }
+  }
+
+  private static String startOn(String owner, Cluster node) {
+    Supplier<Optional<String>> search =
+        () ->
+            IntStream.range(0, 100)
+                .mapToObj(it -> owner + it)
+                .filter(
+                    it ->
+                        node.owner(ObservedNode.ORDERS.actors(), it)
+                            .filter(member -> member.name().equals(owner))
+                            .isPresent())
+                .findFirst();
+    String name =
+        Await.value("the node has names", PATIENCE, search::get, Optional::isPresent).orElseThrow();
+    var order = ObservedNode.ORDERS.on(node, name).start("tea");
+    Await.until("the order is stuck", PATIENCE, () -> order.status().phase() == Phase.STUCK);
+    return name;
+  }
+
+  private static void cancel(UnaryOperator<String> page, String name) {
+    awaitReply(page, "{'type':'Pulse'}", "'hasStore':true");
+    awaitReply(page, "{'type':'Inventory','parked':1}", "'label':'STUCK'");
+    awaitReply(
+        page,
+        "{'type':'Workflows','isNewestFirst':true,'filter':{'name':''}," + START + "}",
+        "no road");
+    assertContains(
+        "'type':'Done'",
+        page.apply(
+            "{'type':'Mend','change':{'type':'OneWorkflow','workflow':{'type':'order','name':'%s'},%s}}"
+                .formatted(name, CANCEL)));
+    awaitReply(page, details(name), "'phase':'CANCELLED'");
+  }
+
+  private static String details(String name) {
+    return "{'type':'Details','path':'/order:" + name + "'}";
+  }
+
+  private static String preview(String name) {
+    return "{'type':'Mend','change':{'type':'Rerun','workflow':{'type':'order','name':'%s'},'name':'','step':'','undone':[],'standing':[],'isPreview':true,'takesFields':true}}"
+        .formatted(name);
+  }
+
+  private static String ask(Process old, String question) {
+    try {
+      old.outputWriter().append(question).append('\n').flush();
+      return old.inputReader().readLine();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void awaitReply(UnaryOperator<String> page, String question, String part) {
+    Await.untilPasses(PATIENCE, () -> assertContains(part, page.apply(question)));
+  }
+
+  private static void assertContains(String part, String reply) {
+    assertTrue(reply.contains(part), reply);
+  }
+}

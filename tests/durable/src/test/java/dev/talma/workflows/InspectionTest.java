@@ -1,0 +1,129 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.Store;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.LiveStep;
+import dev.talma.workflow.inspect.Preview;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// What tools learn of a workflow.
+@ParameterizedClass
+@MethodSource("oneSetup")
+class InspectionTest extends Office {
+  private static final ActorId JOB = new ActorId("job", "1");
+
+  private Inspection read() {
+    return Inspection.read(system().settings().store().flatMap(Store::admin).orElseThrow(), JOB)
+        .orElseThrow();
+  }
+
+  private List<String> offers() {
+    return read().offers().remedies().stream()
+        .map(it -> (it.action() + " " + it.step()).strip())
+        .toList();
+  }
+
+  private static void fail(String key) throws IOException {
+    throw new IOException("down");
+  }
+
+  @Test
+  void offersFollowTheRulesOfTheRequests() {
+    start(
+        (input, flow) -> {
+          flow.run(
+              "charge",
+              _ -> {},
+              StepOptions.undo(
+                  (_, _) -> {
+                    throw new WorkflowFailedException("no refund");
+                  }));
+          flow.sleep("rest", Duration.ofDays(1));
+          flow.pivot("packed");
+          flow.sleep("transport", Duration.ofDays(1));
+          return input;
+        });
+    await(Phase.WAITING, "rest");
+    assertEquals(List.of("fork #3", "restart", "cancel", "abandon"), offers());
+    job().cancel();
+    await(Phase.STUCK, "no refund");
+    assertEquals(List.of("retry", "skip-undo charge", "abandon"), offers());
+    job().skipUndo("charge");
+    await(Phase.CANCELLED, "");
+    job().restart(Set.of(), Set.of("charge"));
+    pass(await(Phase.WAITING, "rest"));
+    await(Phase.WAITING, "transport");
+    assertEquals(List.of("fork #5", "abandon"), offers());
+    assertEquals(List.of(5), read().offers().forkPoints());
+    job().fork("2", "#5");
+    assertEquals(List.of(), offers());
+  }
+
+  @Test
+  void nodeAndStoreNameTheRunningAttempt() {
+    start(
+        (input, flow) -> {
+          flow.run(
+              "ship",
+              Retry.forever(),
+              key -> {
+                effect("attempt");
+                if (effects.size() <= 3) {
+                  fail(key);
+                }
+                new CountDownLatch(1).await();
+              });
+          return input;
+        });
+    for (int failed = 1; failed <= 3; failed++) {
+      WorkflowStatus pause = await(Phase.WAITING, "down");
+      assertEquals(failed / 3, LiveStep.failing(system()).size());
+      pass(pause);
+    }
+    Await.until("the fourth attempt runs", PATIENCE, () -> effects.size() == 4);
+    for (List<LiveStep> steps : List.of(LiveStep.running(system()), read().running())) {
+      assertEquals(
+          List.of("ship 4 " + time.now()),
+          steps.stream().map(it -> it.name() + " " + it.attempt() + " " + it.since()).toList());
+    }
+    job().abandon();
+    assertEquals(List.of(), LiveStep.failing(system()));
+  }
+
+  @Test
+  void previewHasEachOpenQuestionOfLongJournal() {
+    start(
+        (_, flow) -> {
+          flow.run("authorize", _ -> {}, StepOptions.undo((_, _) -> {}));
+          for (int i = 0; i < 205; i++) {
+            flow.run("capture " + i, effects::add);
+          }
+          throw new WorkflowFailedException("no such address");
+        });
+    await(Phase.FAILED, "");
+    Intervention restart = Intervention.restart(JOB, "test");
+    Preview preview = Preview.of(restart, system());
+
+    assertEquals(effects, preview.questions().stream().map(Preview.OpenQuestion::key).toList());
+    assertEquals(preview, Preview.ofText(restart.asPreview().attempt(system()).orElseThrow()));
+    assertTrue(Preview.of(restart.withSteps(Set.of(), Set.copyOf(effects)), system()).isPossible());
+  }
+}
