@@ -154,7 +154,7 @@ class MendingCommandsTest {
     startStuck("a/ü%", "b", "c");
     run("workflows list --name *ü --since 1h").prints("a/ü%", "waits for help");
     run("workflows list --before 1h").prints("no such workflow");
-    run("workflows list --since yesterday").fails(2, "A time is like");
+    run("workflows list --since soon").fails(2, "A time is like");
     run("workflows show order b")
         .prints("tea is paid", "ATTEMPTS", "trace of ship:", "callSupplier(");
     run("workflows retry order x").fails(3, "no workflow order:x");

@@ -3,6 +3,8 @@ package dev.talma.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,12 +14,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /// Compares what the tool prints for the released databases with the output of release 4.
 @Tag("long")
 class ReleasedOutputTest {
   private static final Path DATA = Path.of("../../tests/durable/src/test/resources/released");
   private static final Path RECORDED = Path.of("src/test/resources/released-output.txt");
+  private static final CommandLine TOOL =
+      TalmaCli.commandLine().setErr(new PrintWriter(new StringWriter()));
   private static final String PROMPT = "\n$ ";
 
   @Test
@@ -61,7 +66,10 @@ class ReleasedOutputTest {
   }
 
   private static String run(String command, String store) {
-    return Run.of(Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(store)).toArray())
-        .prints();
+    var out = new StringWriter();
+    String[] arguments =
+        Stream.concat(Stream.of(command.split(" ", -1)), Stream.of(store)).toArray(String[]::new);
+    assertEquals(0, TOOL.setOut(new PrintWriter(out)).execute(arguments), command);
+    return out.toString();
   }
 }

@@ -1,8 +1,8 @@
 package dev.talma.admin;
 
-import dev.talma.durable.ActorId;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.internal.Interventions;
 import java.util.Map;
@@ -33,9 +33,11 @@ public interface Operable {
   Optional<Before> before(ActorSystem system, String name);
 
   /// {@return the other actors that a change reaches, and where they stand} Each gets an entry, too.
-default Map<ActorId, Before> others(ActorSystem system, Operation operation) { return Map.of(); }
+  default Map<ActorId, Before> others(ActorSystem system, Operation operation) {
+    return Map.of();
+  }
 
-/// Makes a change. {@return why nothing has changed; empty if the change is stored}
+  /// Makes a change. {@return why nothing has changed; empty if the change is stored}
   Optional<String> perform(ActorSystem system, Operation operation);
 
   /// {@return why an actor with the label [StoreAdmin#STUCK] is stuck}
@@ -47,4 +49,7 @@ default Map<ActorId, Before> others(ActorSystem system, Operation operation) { r
   default Optional<Long> failingPosition(ActorSystem system) {
     return Optional.empty();
   }
+
+/// Whether the JSON of a stored message is the start of a workflow. Does not wait.
+default boolean isStart(String message) { return false; }
 }

@@ -68,7 +68,7 @@ public interface ActionLog {
   ///
   /// @param entry the entry
   /// @param owner the actor that the operator has named, or the sender of a parked message. Its
-///   erasure clears the texts, too
+  ///   erasure clears the texts, too
   void add(Entry entry, ActorId owner);
 
   /// Stores the outcome of an entry, unless its actor was erased meanwhile.

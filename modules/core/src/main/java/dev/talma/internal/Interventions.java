@@ -1,7 +1,5 @@
 package dev.talma.internal;
 
-import java.util.function.BiConsumer;
-import java.util.ArrayList;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.AskException;
@@ -21,11 +19,13 @@ import dev.talma.internal.support.Texts;
 import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,10 +121,11 @@ public final class Interventions {
     Operable operable = operable(operation);
     Supplier<Optional<String>> change = () -> operable.perform(system, operation);
     List<ActionLog.Entry> entries = new ArrayList<>();
-BiConsumer<ActorId, Operable.Before> add = (each, before) -> entries.add(entry(each, operation.word(), wanted.toString(), before));
-operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
-operable.others(system, operation).forEach(add);
-return recorded(entries, actor, change);
+    BiConsumer<ActorId, Operable.Before> add =
+        (each, before) -> entries.add(entry(each, operation.word(), wanted.toString(), before));
+    operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
+    operable.others(system, operation).forEach(add);
+    return recorded(entries, actor, change);
   }
 
   private Optional<String> changeParkedWork() {
@@ -196,9 +197,12 @@ return recorded(entries, actor, change);
   }
 
   /// The entry of an erasure gets no text that could have the name of its actor.
-  private static void settle(ActionLog log, List<ActionLog.Entry> entries, Optional<String> refusal) {
+  private static void settle(
+      ActionLog log, List<ActionLog.Entry> entries, Optional<String> refusal) {
     try {
-      for (ActionLog.Entry entry : entries) { log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why))); }
+      for (ActionLog.Entry entry : entries) {
+        log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why)));
+      }
     } catch (StoreException outage) { // the caller must still hear the outcome
       LOG.debug("The outcome of an operator's action is not recorded", outage);
     }

@@ -386,7 +386,8 @@ final class EachCall implements References {
       var action =
           new ActionLog.Entry(
               actor.name(),
-              each, "1",
+              each,
+              "1",
               OLD.minus(ActionLog.RETENTION),
               "",
               "",

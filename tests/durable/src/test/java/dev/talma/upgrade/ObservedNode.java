@@ -37,12 +37,12 @@ final class ObservedNode {
 
   static Cluster join(String name, String url) {
     var database = new PGSimpleDataSource();
-    database.setUrl(url);
+    database.setUrl(url); database.setUser("postgres");
     return Cluster.join(
         c ->
             c.withNode(name)
                 .withPostgres(database)
-                .withTiming(Timing.lan())
+                .withBind("127.0.0.1", 0)
                 .withTypes(ORDERS.actors())
                 .withSystem(
                     s ->

@@ -1,5 +1,6 @@
 package dev.talma.upgrade;
 
+import java.nio.file.StandardOpenOption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
@@ -60,7 +61,10 @@ public final class ReleasedCode {
       assumeTrue(
           hasCommit(commit),
           "this checkout has no git history with the last release. In a shallow clone, run `git fetch --unshallow`");
-      try (Stream<Path> optional = Files.list(Path.of("target", "optional-libraries"))) { compile(commit, optional.map(it -> File.pathSeparator + it).reduce(path, String::concat), work); }
+      try (Stream<Path> optional = Files.list(Path.of("target", "optional-libraries"))) {
+        compile(
+            commit, optional.map(it -> File.pathSeparator + it).reduce(path, String::concat), work);
+      }
     }
     return String.join(
         File.pathSeparator, classesOf(commit).toString(), locationOf(Jobs.class), path);
@@ -151,7 +155,8 @@ public final class ReleasedCode {
 
   private static Path copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
-    return Files.copy(from, to, REPLACE_EXISTING);
+    // Several modules provide the same service.
+return to.getParent().endsWith("services") ? Files.write(to, Files.readAllLines(from), StandardOpenOption.CREATE, StandardOpenOption.APPEND) : Files.copy(from, to, REPLACE_EXISTING);
   }
 
   private static void git(List<String> arguments) throws IOException {

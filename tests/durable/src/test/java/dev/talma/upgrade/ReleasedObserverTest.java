@@ -32,7 +32,7 @@ class ReleasedObserverTest {
 
   @Test
   void pagesWorkInBothDirections(@TempDir Path folder) throws Exception {
-    String url = TestPostgres.newDatabase("select 1").getUrl() + "&user=postgres";
+    String url = TestPostgres.newDatabase("select 1").getUrl();
     String released = ReleasedCode.classPath(folder);
     Process old =
         JavaProcess.start(released, ObservedNode.class, ProcessBuilder.Redirect.INHERIT, url);

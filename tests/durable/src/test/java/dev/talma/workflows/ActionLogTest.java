@@ -1,9 +1,5 @@
 package dev.talma.workflows;
 
-import dev.talma.testkit.Await;
-import dev.talma.workflow.StepOptions;
-import dev.talma.workflow.inspect.WorkflowFilter;
-import java.util.function.Supplier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,14 +9,18 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -99,27 +99,54 @@ class ActionLogTest extends Office {
         actions().stream().noneMatch(Inspection.read(admin(), JOB).orElseThrow()::isObjectOf));
   }
 
-  @Test void cancellationKeepsEachErrorOfEachChild() {
- start((input, flow) -> {
-  if (flow.name().equals("1")) { return flow.child(type, "child", input).get(); }
-  StepOptions<String> once = StepOptions.retry(Retry.upTo(1).thenWaitForHelp());
-  flow.all(flow.async("a", String.class, _ -> refuse("no road"), once), flow.async("b", String.class, _ -> refuse("no rail"), once));
-  return input; });
- for (String cause : List.of("no road", "NO RAIL", "a strike")) {
-  var filter = new WorkflowFilter(Optional.empty(), Optional.empty(), "", Optional.empty(), Optional.empty(), Optional.of(cause));
-  Await.until("the filter finds " + cause, PATIENCE, () -> filter.page(admin(), WorkflowFilter.START, 9).rows().size() == 1); }
- await(Phase.WAITING, "child");
- assertTrue(CANCEL.carryOut(system()));
- await(Phase.CANCELLED, "");
+  @Test
+  void cancellationKeepsEachErrorOfEachChild() {
+    start(
+        (input, flow) -> {
+          if (flow.name().equals("1")) {
+            return flow.child(type, "child", input).get();
+          }
+          StepOptions<String> once = Retry.upTo(1).thenWaitForHelp();
+          flow.all(
+              flow.async("a", String.class, _ -> refuse("no road"), once),
+              flow.async("b", String.class, _ -> refuse("no rail"), once));
+          return input;
+        });
+    for (String cause : List.of("no road", "NO RAIL", "a strike")) {
+      var filter =
+          new WorkflowFilter(
+              Optional.empty(),
+              Optional.empty(),
+              "",
+              Optional.empty(),
+              Optional.empty(),
+              Optional.of(cause));
+      Await.until(
+          "the filter finds " + cause,
+          PATIENCE,
+          () -> filter.page(admin(), WorkflowFilter.START, 9).rows().size() == 1);
+    }
+    await(Phase.WAITING, "child");
+    assertTrue(CANCEL.carryOut(system()));
+    await(Phase.CANCELLED, "");
 
- Supplier<ActionLog.Entry> ofChild = () -> admin().actions().orElseThrow().last(Optional.of(new ActorId("job", "child")), 1).getFirst();
- List.of("night shift", "no road", "no rail").forEach(it -> assertContains(it, ofChild.get()));
- assertTrue(system().erase(type.actors(), "1"));
- assertEquals("", ofChild.get().what()); }
+    Supplier<ActionLog.Entry> ofChild =
+        () ->
+            admin()
+                .actions()
+                .orElseThrow()
+                .last(Optional.of(new ActorId("job", "child")), 1)
+                .getFirst();
+    List.of("night shift", "no road", "no rail").forEach(it -> assertContains(it, ofChild.get()));
+    assertTrue(system().erase(type.actors(), "1"));
+    assertEquals("", ofChild.get().what());
+  }
 
-private static String refuse(String why) throws IOException { throw new IOException(why, new IOException("a strike")); }
+  private static String refuse(String why) throws IOException {
+    throw new IOException(why, new IOException("a strike"));
+  }
 
-@Test
+  @Test
   void recordStaysAsLongAsItsWorkflow() {
     cancelStuckJob();
     assertEquals(1, actionsAfterDays(91));

@@ -61,7 +61,9 @@ final class Modules {
 
   /// The packages of core, below `dev.talma`.
   private static final Set<String> CORE_PACKAGES =
-      Set.of("admin", "admission",
+      Set.of(
+          "admin",
+          "admission",
           "durable",
           "internal",
           "jdbc",

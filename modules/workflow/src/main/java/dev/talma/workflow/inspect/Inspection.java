@@ -95,11 +95,15 @@ public final class Inspection {
   }
 
   @SuppressWarnings("exports") // only this module calls it
-public Progress state() { return state; }
+  public Progress state() {
+    return state;
+  }
 
-private History history() { return new History(journal.size(), _ -> journal); }
+  private History history() {
+    return new History(journal.size(), _ -> journal);
+  }
 
-public WorkflowStatus status() {
+  public WorkflowStatus status() {
     return state.status();
   }
 
@@ -171,12 +175,16 @@ public WorkflowStatus status() {
   }
 
   /// {@return the children that a cancellation would reach}
-public List<ActorId> openChildren() { return history().openChildren(state.id()).stream().flatMap(Inspection::named).toList(); }
+  public List<ActorId> openChildren() {
+    return history().openChildren(state.id()).stream().flatMap(Inspection::named).toList();
+  }
 
-/// Whether the workflow would accept a cancellation.
-public boolean takesCancel() { return state.isOpen() && !history().isPastPivot(); }
+  /// Whether the workflow would accept a cancellation.
+  public boolean takesCancel() {
+    return state.isOpen() && !history().isPastPivot();
+  }
 
-private static Stream<ActorId> named(String text) {
+  private static Stream<ActorId> named(String text) {
     String[] parts = text.split(":", 2);
     return parts.length == 2 ? Stream.of(new ActorId(parts[0], parts[1])) : Stream.empty();
   }
@@ -260,8 +268,7 @@ private static Stream<ActorId> named(String text) {
             true,
             Duration.ZERO,
             StoredJson.VALUES);
-    return new WorkflowMachine(rules, state, history(), Map.of())
-        .options();
+    return new WorkflowMachine(rules, state, history(), Map.of()).options();
   }
 
   public Offers offers() {

@@ -23,8 +23,7 @@ public enum StuckKind {
     if (!row.label().equals(Optional.of(StoreAdmin.STUCK))) {
       return Optional.empty();
     }
-    return WorkflowJson.read(store, row)
-        .map(StuckKind::of);
+    return WorkflowJson.read(store, row).map(StuckKind::of);
   }
 
   private static StuckKind of(Progress state) {

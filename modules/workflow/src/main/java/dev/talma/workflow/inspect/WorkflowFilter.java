@@ -1,17 +1,17 @@
 package dev.talma.workflow.inspect;
 
-import java.util.function.Predicate;
-import dev.talma.workflow.internal.model.Progress;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.Progress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /// Selects stored workflows. An empty component selects all.
 ///
@@ -33,8 +33,8 @@ public record WorkflowFilter(
   private static final int MOST_READ = 5_000;
   private static final int CHUNK = 250;
 
-/// Reading a whole state takes about as long as so many rows of a list.
-private static final int ROWS_FOR_STATE = 20;
+  /// Reading a whole state takes about as long as so many rows of a list.
+  private static final int ROWS_FOR_STATE = 20;
 
   /// Some matching workflows, sorted by type and name.
   ///
@@ -88,7 +88,8 @@ private static final int ROWS_FOR_STATE = 20;
                 : store.actors(type, phase, from, CHUNK);
         for (StoreAdmin.Row row : rows) {
           boolean isMatch = matches(store, row);
-          read += cause.isPresent() && isOpen(row) ? ROWS_FOR_STATE : 1; if (read > MOST_READ || (isMatch && found.size() == count)) {
+          read += cause.isPresent() && isOpen(row) ? ROWS_FOR_STATE : 1;
+          if (read > MOST_READ || (isMatch && found.size() == count)) {
             return new Page(found, Optional.of(last));
           }
           if (isMatch) {
@@ -119,14 +120,24 @@ private static final int ROWS_FOR_STATE = 20;
         && hasName(row.actor().name())
         && since.map(it -> !changed(row).isBefore(it)).orElse(true)
         && before.map(it -> changed(row).isBefore(it)).orElse(true)
-        && cause.map(it -> hasCause(store, row, it.toLowerCase(Locale.ROOT))).orElse(true); }
+        && cause.map(it -> hasCause(store, row, it.toLowerCase(Locale.ROOT))).orElse(true);
+  }
 
-/// The frames of a stack trace do not count: `pay` would match each step of a package `payment`.
-private static boolean hasCause(StoreAdmin store, StoreAdmin.Row row, String part) {
- Predicate<String> matches = text -> text.toLowerCase(Locale.ROOT).contains(part);
- return matches.test(detail(store, row)) || (isOpen(row) && WorkflowJson.read(store, row).stream().flatMap(Progress::failures).flatMap(it -> it.trace().orElseGet(it::toString).lines()).filter(it -> !it.startsWith("\tat ")).anyMatch(matches)); }
+  /// The frames of a stack trace do not count: `pay` would match each step of a package `payment`.
+  private static boolean hasCause(StoreAdmin store, StoreAdmin.Row row, String part) {
+    Predicate<String> matches = text -> text.toLowerCase(Locale.ROOT).contains(part);
+    return matches.test(detail(store, row))
+        || (isOpen(row)
+            && WorkflowJson.read(store, row).stream()
+                .flatMap(Progress::failures)
+                .flatMap(it -> it.trace().orElseGet(it::toString).lines())
+                .filter(it -> !it.startsWith("\tat "))
+                .anyMatch(matches));
+  }
 
-private static boolean isOpen(StoreAdmin.Row row) { return row.label().filter(Phases::isOpen).isPresent(); }
+  private static boolean isOpen(StoreAdmin.Row row) {
+    return row.label().filter(Phases::isOpen).isPresent();
+  }
 
   private static Instant changed(StoreAdmin.Row row) {
     return row.changed()

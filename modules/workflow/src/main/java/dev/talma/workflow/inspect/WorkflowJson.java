@@ -35,9 +35,13 @@ public final class WorkflowJson {
   }
 
   /// {@return the whole state of a listed workflow} Reads it if the row has only its beginning.
-static Optional<Progress> read(StoreAdmin store, StoreAdmin.Row row) { return row.state().flatMap(it -> StoredJson.read(StoredJson.STATES, it)).or(() -> read(store, row.actor())); }
+  static Optional<Progress> read(StoreAdmin store, StoreAdmin.Row row) {
+    return row.state()
+        .flatMap(it -> StoredJson.read(StoredJson.STATES, it))
+        .or(() -> read(store, row.actor()));
+  }
 
-private Optional<Progress> outline() {
+  private Optional<Progress> outline() {
     return phase()
         .flatMap(Phases::of)
         .map(

@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.delivery;
 
+import dev.talma.admin.Operable;
 import dev.talma.ActorType;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.StoredMessage;
@@ -14,9 +15,7 @@ final class Starts {
   ///
   /// @param type the type of the actor; null if it is unknown
   static boolean overtakes(@Nullable ActorType<?> type, StoredMessage message) {
-    String text = message.message(); // as `talma_start` writes it, or as Java does
-    return (text.startsWith("{\"type\" : \"Launch\"") || text.startsWith("{\"type\":\"Launch\""))
-        && type != null
+    return type != null && Operable.of(type).filter(it -> it.isStart(message.message())).isPresent()
         && type.sqlCalls().stream().anyMatch(call -> call.kind() == SqlCall.Kind.DELIVER);
   }
 }

@@ -1,6 +1,5 @@
 package dev.talma.store.internal.sql;
 
-import org.jspecify.annotations.Nullable;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import java.sql.ResultSet;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The table `talma_action`: what operators have done.
 record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
@@ -160,6 +160,8 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
     return old.values.size() + kept.values.size() == MOST_CLEANED;
   }
 
-/// The state of a workflow begins with its id.
-private static boolean isOfStoredWorkflow(String instance, @Nullable String state) { return !instance.isEmpty() && state != null && state.contains(instance); }
+  /// The state of a workflow begins with its id.
+  private static boolean isOfStoredWorkflow(String instance, @Nullable String state) {
+    return !instance.isEmpty() && state != null && state.contains(instance);
+  }
 }

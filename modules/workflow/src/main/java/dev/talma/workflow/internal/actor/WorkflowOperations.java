@@ -1,15 +1,5 @@
 package dev.talma.workflow.internal.actor;
 
-import dev.talma.workflow.inspect.Inspection;
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.Deque;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import dev.talma.workflow.internal.model.Call;
-import java.util.ArrayDeque;
-import dev.talma.workflow.internal.model.Progress;
-import java.util.Map;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
@@ -24,28 +14,37 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.WorkflowFilter;
 import dev.talma.workflow.inspect.WorkflowJson;
+import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
-import dev.talma.workflow.internal.model.Failure;
-import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Phases;
+import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.StepInProgress;
 import dev.talma.workflow.internal.type.LiveType;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The factory of a workflow type. It turns the changes of operators into commands.
 public record WorkflowOperations(String type, Function<String, Actor<Command>> actors)
     implements Function<String, Actor<Command>>, Operable, LiveType {
   // These bounds keep the record from delaying the cancellation of a large family.
-private static final int MOST_READ = 500; private static final int MOST_RECORDED = 100;
+  private static final int MOST_READ = 500;
+  private static final int MOST_RECORDED = 100;
 
-private static final Set<Verb> RERUNS = Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN);
+  private static final Set<Verb> RERUNS = Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN);
   private static final Set<Verb> FOR_OPEN =
       Set.of(Verb.RETRY, Verb.SKIP_UNDO, Verb.CANCEL, Verb.ABANDON);
 
@@ -68,43 +67,77 @@ private static final Set<Verb> RERUNS = Set.of(Verb.RESTART, Verb.FORK, Verb.RER
         .flatMap(it -> WorkflowJson.read(it, new ActorId(type, name)))
         .map(
             state -> {
-              
               WorkflowStatus status =
                   state.isOpen() && state.status().detail().isEmpty()
                       ? ask(system, name, state.status())
                       : state.status();
-              return new Before(state.id(), status.toString(), errors(state)); }); }
+              return new Before(state.id(), status.toString(), errors(state));
+            });
+  }
 
-/// {@return a line for each of several failing steps, and the trace of the error in the status}
-private static String errors(Progress state) {
- List<String> lines = state.failingCalls().map(it -> "The " + it.toCall() + ": " + it.failure().orElseThrow()).distinct().sorted().toList();
- Optional<String> trace = state.failures().max(Comparator.comparing(it -> state.status().detail().endsWith(it.toString()))).map(it -> it.trace().orElseGet(it::toString));
- return Stream.concat(lines.stream().filter(_ -> lines.size() > 1), trace.stream()).collect(Collectors.joining("\n")); }
+  /// {@return a line for each of several failing steps, and the trace of the error in the status}
+  private static String errors(Progress state) {
+    List<String> lines =
+        state
+            .failingCalls()
+            .map(it -> "The " + it.toCall() + ": " + it.failure().orElseThrow())
+            .distinct()
+            .sorted()
+            .toList();
+    Optional<String> trace =
+        state
+            .failures()
+            .max(Comparator.comparing(it -> state.status().detail().endsWith(it.toString())))
+            .map(it -> it.trace().orElseGet(it::toString));
+    return Stream.concat(lines.stream().filter(_ -> lines.size() > 1), trace.stream())
+        .collect(Collectors.joining("\n"));
+  }
 
-@Override public Map<ActorId, Before> others(ActorSystem system, Operation operation) {
- StoreAdmin store = system.settings().store().flatMap(Store::admin).orElse(null);
- var workflow = new ActorId(type, operation.arguments().getFirst());
- if (store != null && operation.verb() == Verb.CANCEL) { return descendants(store, workflow); }
- String name = RERUNS.contains(operation.verb()) ? Rerun.of(operation).fork() : "";
- if (store == null || name.isEmpty() || name.length() > Call.LONGEST_NAME || WorkflowJson.read(store, new ActorId(type, name)).isPresent()) { return Map.of(); }
- return before(system, workflow.name()).map(it -> Map.of(new ActorId(type, name), it)).orElse(Map.of()); }
+  @Override
+  public Map<ActorId, Before> others(ActorSystem system, Operation operation) {
+    StoreAdmin store = system.settings().store().flatMap(Store::admin).orElse(null);
+    var workflow = new ActorId(type, operation.arguments().getFirst());
+    if (store != null && operation.verb() == Verb.CANCEL) {
+      return descendants(store, workflow);
+    }
+    String name = RERUNS.contains(operation.verb()) ? Rerun.of(operation).fork() : "";
+    if (store == null
+        || name.isEmpty()
+        || name.length() > Call.LONGEST_NAME
+        || WorkflowJson.read(store, new ActorId(type, name)).isPresent()) {
+      return Map.of();
+    }
+    return before(system, workflow.name())
+        .map(it -> Map.of(new ActorId(type, name), it))
+        .orElse(Map.of());
+  }
 
-/// A cancellation also deletes the errors of open children. Those that have one come first.
-private static Map<ActorId, Before> descendants(StoreAdmin store, ActorId root) {
- Map<ActorId, Before> found = new LinkedHashMap<>();
- Deque<ActorId> left = new ArrayDeque<>(List.of(root));
- for (int read = 0; read < MOST_READ && !left.isEmpty(); read++) {
-  ActorId each = left.remove();
-  Inspection workflow = Inspection.read(store, each).orElse(null);
-  if (workflow != null && workflow.takesCancel() && !found.containsKey(each)) {
-    Progress state = workflow.state();
-    found.put(each, new Before(state.id(), state.status().toString(), errors(state)));
-    left.addAll(workflow.openChildren());
-  } else if (workflow != null && !each.equals(root)) {
-    workflow.state().parts().lineage().fork().ifPresent(it -> left.add(new ActorId(each.type(), it)));
-  } }
- found.remove(root);
- return found.entrySet().stream().sorted(Comparator.comparing(it -> it.getValue().trace().isEmpty())).limit(MOST_RECORDED).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)); }
+  /// A cancellation also deletes the errors of open children. Those that have one come first.
+  private static Map<ActorId, Before> descendants(StoreAdmin store, ActorId root) {
+    Map<ActorId, Before> found = new LinkedHashMap<>();
+    Deque<ActorId> left = new ArrayDeque<>(List.of(root));
+    for (int read = 0; read < MOST_READ && !left.isEmpty(); read++) {
+      ActorId each = left.remove();
+      Inspection workflow = Inspection.read(store, each).orElse(null);
+      if (workflow != null && workflow.takesCancel() && !found.containsKey(each)) {
+        Progress state = workflow.state();
+        found.put(each, new Before(state.id(), state.status().toString(), errors(state)));
+        left.addAll(workflow.openChildren());
+      } else if (workflow != null && !each.equals(root)) {
+        workflow
+            .state()
+            .parts()
+            .lineage()
+            .fork()
+            .ifPresent(it -> left.add(new ActorId(each.type(), it)));
+      }
+    }
+    found.remove(root);
+    return found.entrySet().stream()
+        .sorted(Comparator.comparing(it -> it.getValue().trace().isEmpty()))
+        .limit(MOST_RECORDED)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
 
   /// Only the actor knows the step that runs now. An action must not fail for lack of that name.
   private WorkflowStatus ask(ActorSystem system, String name, WorkflowStatus stored) {
@@ -163,7 +196,10 @@ private static Map<ActorId, Before> descendants(StoreAdmin store, ActorId root) 
     return (ActorRef<Command>) Storage.of(system).references().refer(new ActorId(type, name));
   }
 
-  @Override
+  /// As `talma_start` writes it, or as Java does.
+@Override public boolean isStart(String message) { return message.startsWith("{\"type\" : \"Launch\"") || message.startsWith("{\"type\":\"Launch\""); }
+
+@Override
   public String cause(StoreAdmin store, StoreAdmin.Row stuck) {
     return WorkflowFilter.detail(store, stuck);
   }

@@ -150,9 +150,12 @@ public record Progress(
   }
 
   /// {@return the exceptions that keep the workflow from going on}
-public Stream<Failure> failures() { return Stream.concat(parts().bug().stream(), failingCalls().flatMap(it -> it.failure().stream())); }
+  public Stream<Failure> failures() {
+    return Stream.concat(
+        parts().bug().stream(), failingCalls().flatMap(it -> it.failure().stream()));
+  }
 
-public End end() {
+  public End end() {
     return new End(status, result, remains);
   }
 
