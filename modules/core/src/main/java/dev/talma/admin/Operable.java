@@ -50,6 +50,8 @@ public interface Operable {
     return Optional.empty();
   }
 
-/// Whether the JSON of a stored message is the start of a workflow. Does not wait.
-default boolean isStart(String message) { return false; }
+  /// Whether the JSON of a stored message is the start of a workflow. Does not wait.
+  default boolean isStart(String message) {
+    return false;
+  }
 }

@@ -196,7 +196,8 @@ class DurableBrowserTest extends OperatorDesk {
         picture("failures");
       }
       case "#workflows" -> shows("main", "trip:rome", "trip:atlantis", "This page only looks");
-      case "#cluster" -> shows("main", "north", "south", "this page");
+      case String _ when view.startsWith("#workflows?") -> shows("main", "trip:atlantis");
+case "#cluster" -> shows("main", "north", "south", "this page");
       default -> shows("main", "Types of actors");
     }
   }

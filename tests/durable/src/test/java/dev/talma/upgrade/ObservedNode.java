@@ -1,7 +1,6 @@
 package dev.talma.upgrade;
 
 import dev.talma.cluster.Cluster;
-import dev.talma.cluster.Timing;
 import dev.talma.observer.ObserverPage;
 import dev.talma.store.Stores;
 import dev.talma.workflow.Retry;
@@ -37,7 +36,8 @@ final class ObservedNode {
 
   static Cluster join(String name, String url) {
     var database = new PGSimpleDataSource();
-    database.setUrl(url); database.setUser("postgres");
+    database.setUrl(url);
+    database.setUser("postgres");
     return Cluster.join(
         c ->
             c.withNode(name)

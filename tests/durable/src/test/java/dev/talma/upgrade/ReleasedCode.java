@@ -1,6 +1,5 @@
 package dev.talma.upgrade;
 
-import java.nio.file.StandardOpenOption;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
@@ -17,6 +16,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -156,7 +156,10 @@ public final class ReleasedCode {
   private static Path copy(Path from, Path to) throws IOException {
     Files.createDirectories(to.getParent());
     // Several modules provide the same service.
-return to.getParent().endsWith("services") ? Files.write(to, Files.readAllLines(from), StandardOpenOption.CREATE, StandardOpenOption.APPEND) : Files.copy(from, to, REPLACE_EXISTING);
+    return to.getParent().endsWith("services")
+        ? Files.write(
+            to, Files.readAllLines(from), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
+        : Files.copy(from, to, REPLACE_EXISTING);
   }
 
   private static void git(List<String> arguments) throws IOException {

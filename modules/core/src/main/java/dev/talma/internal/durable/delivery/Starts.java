@@ -1,7 +1,7 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.admin.Operable;
 import dev.talma.ActorType;
+import dev.talma.admin.Operable;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.StoredMessage;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,8 @@ final class Starts {
   ///
   /// @param type the type of the actor; null if it is unknown
   static boolean overtakes(@Nullable ActorType<?> type, StoredMessage message) {
-    return type != null && Operable.of(type).filter(it -> it.isStart(message.message())).isPresent()
+    return type != null
+        && Operable.of(type).filter(it -> it.isStart(message.message())).isPresent()
         && type.sqlCalls().stream().anyMatch(call -> call.kind() == SqlCall.Kind.DELIVER);
   }
 }

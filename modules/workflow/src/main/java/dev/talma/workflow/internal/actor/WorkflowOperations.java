@@ -197,9 +197,13 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
   }
 
   /// As `talma_start` writes it, or as Java does.
-@Override public boolean isStart(String message) { return message.startsWith("{\"type\" : \"Launch\"") || message.startsWith("{\"type\":\"Launch\""); }
+  @Override
+  public boolean isStart(String message) {
+    return message.startsWith("{\"type\" : \"Launch\"")
+        || message.startsWith("{\"type\":\"Launch\"");
+  }
 
-@Override
+  @Override
   public String cause(StoreAdmin store, StoreAdmin.Row stuck) {
     return WorkflowFilter.detail(store, stuck);
   }
