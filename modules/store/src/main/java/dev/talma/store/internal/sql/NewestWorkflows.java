@@ -21,6 +21,7 @@ final class NewestWorkflows {
       "substr(cast(s.body as text), 1, %d)".formatted(AdminRows.LONGEST_STATE);
 
   /// The states are read after the sort, for one page.
+  @SuppressWarnings("InlineFormatString") // too long for its call
   private static final String SORTED =
       """
       select n.type, n.name, n.label, n.changed,
