@@ -52,9 +52,11 @@ final class ClassInitializer implements Runnable {
       internal.ExitCallers
       internal.HandlerCell
       internal.HandlerCell$Phase
+      internal.InstanceRelay
       internal.Instruments
       internal.Interventions
       internal.KillEnforcer
+      internal.LastRestarts
       internal.Life
       internal.Life$Order$Kill
       internal.Life$Stage
@@ -62,14 +64,15 @@ final class ClassInitializer implements Runnable {
       internal.Log
       internal.LogContext
       internal.OpenSystems
-      internal.OverloadReport
       internal.Pace
       internal.Passivation
       internal.PendingAsk
       internal.ProblemBoard
       internal.Queries
+      internal.RelayedText$Kind
       internal.RepeatingAsk
       internal.RequestShape
+      internal.Siblings
       internal.StartChecks
       internal.StopChildren
       internal.SystemShutdown
@@ -109,6 +112,7 @@ final class ClassInitializer implements Runnable {
       internal.support.HeapWatch$State
       internal.support.LogQueue
       internal.support.Nanos
+      internal.support.OverloadGauges
       internal.support.RuntimeTimers
       internal.support.SafeLog
       internal.support.Spinner
@@ -117,6 +121,7 @@ final class ClassInitializer implements Runnable {
       internal.support.Texts
       internal.work.Need
       internal.work.Steps
+      jdbc.Instances
       jdbc.PoolBypass
       jdbc.RecordTable
       jdbc.Standby

@@ -197,7 +197,7 @@ class DurableBrowserTest extends OperatorDesk {
       }
       case "#workflows" -> shows("main", "trip:rome", "trip:atlantis", "This page only looks");
       case String _ when view.startsWith("#workflows?") -> shows("main", "trip:atlantis");
-case "#cluster" -> shows("main", "north", "south", "this page");
+      case "#cluster" -> shows("main", "north", "south", "this page");
       default -> shows("main", "Types of actors");
     }
   }
