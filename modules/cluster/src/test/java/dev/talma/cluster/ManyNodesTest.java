@@ -10,6 +10,7 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.cluster.internal.node.ClusterNode;
+import dev.talma.postgres.FreePort;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;

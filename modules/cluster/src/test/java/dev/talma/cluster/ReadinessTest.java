@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.SystemClosedException;
 import dev.talma.cluster.Counters.Counter;
+import dev.talma.postgres.FreePort;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
