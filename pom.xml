@@ -386,6 +386,8 @@
           <version>3.12.0</version>
           <configuration>
             <doclint>all</doclint>
+            <!-- These are exported only to the tools. -->
+            <excludePackageNames>dev.talma.admin:dev.talma.workflow.inspect</excludePackageNames>
             <failOnError>true</failOnError>
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
