@@ -10,15 +10,16 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
-import org.springframework.util.ClassUtils;
 
 /// Keeps the context of Spring Security from passing from one actor to another. Programs do not use
 /// this class.
 public final class SecurityReset implements ThreadReset {
+  /// A tool may have this jar without any class of Spring.
   private static final boolean HAS_SECURITY =
-      ClassUtils.isPresent(
-          "org.springframework.security.core.context.SecurityContextHolder",
-          SecurityReset.class.getClassLoader());
+      SecurityReset.class
+              .getClassLoader()
+              .getResource("org/springframework/security/core/context/SecurityContextHolder.class")
+          != null;
 
   /// Called by the service loader.
   public SecurityReset() {}
