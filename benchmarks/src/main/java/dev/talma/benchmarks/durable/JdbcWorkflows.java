@@ -81,7 +81,11 @@ select type, name, %d, 'STEP 1 java.lang.String a', to_json(name || '+'), repeat
   public String run(String name) {
     var result = new CompletableFuture<String>();
     waiting.add(new Waiting(name, result));
-    while (!waiting.isEmpty() && idle.poll() instanceof Connection connection) {
+    while (!waiting.isEmpty()) {
+      Connection connection = idle.poll();
+      if (connection == null) {
+        break;
+      }
       List<Waiting> group = new ArrayList<>();
       waiting.drainTo(group, NewWorkflows.CALLERS / CONNECTIONS);
       try {

@@ -111,7 +111,7 @@ final class Eviction {
     while (left < wanted && !oldest.isEmpty() && !host.isClosing()) {
       left += ask(oldest, Math.min(Math.min(ASKED, oldest.size()), wanted - left));
     }
-    staying = rule.actors() - left;
+    staying = (long) rule.actors() - left;
     if (left > 0 && !isLogged) {
       isLogged = true;
       LOG.info(
