@@ -1,7 +1,7 @@
 package dev.talma.internal;
 
-import dev.talma.internal.support.OverloadGauges;
 import dev.talma.internal.support.Ticker;
+import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -68,8 +68,7 @@ final class OverloadReport {
           boolean isOver = now - period.last > QUIET_NANOS && periods.remove(type, period);
           system
               .problems()
-              .publish(
-                  OverloadGauges.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
+              .publish(Gauge.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
           if (isOver) {
             system.problems().clear(Problem.Kind.OVERLOAD, type);
           }

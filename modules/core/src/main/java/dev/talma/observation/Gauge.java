@@ -15,6 +15,17 @@ public record Gauge(String name, String tag, String description) {
           "projection",
           "Age of the oldest event that a projection has not handled");
 
+  /// How long the work of a type has been behind.
+  public static final Gauge BEHIND =
+      new Gauge("talma.behind.seconds", "type", "How long the work of a type has been behind");
+
+  /// The age of the oldest call that waits in the inbox for a type.
+  public static final Gauge INBOX_AGE =
+      new Gauge(
+          "talma.inbox.age.seconds",
+          "type",
+          "How long calls from transactions and SQL have waited");
+
   /// Refuses names that a monitoring server would refuse.
   public Gauge {
     if (!name.matches("[a-z][a-z0-9]*(\\.[a-z0-9]+)*")) {

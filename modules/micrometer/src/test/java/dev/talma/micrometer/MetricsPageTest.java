@@ -9,7 +9,6 @@ import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.DevelopmentCluster;
-import dev.talma.internal.support.OverloadGauges;
 import dev.talma.observation.Gauge;
 import dev.talma.spi.Metrics.AskOutcome;
 import dev.talma.store.MemoryStore;
@@ -78,7 +77,7 @@ class MetricsPageTest {
                                 .withMetrics(new TalmaMetrics(registry))))) {
       int _ = cluster.actor(SAVED, "ada").ask(new Save());
       String _ = JOB.on(cluster.node(0), "ada").start("in").result(Duration.ofMinutes(1));
-      Stream.of(Gauge.PROJECTION_LAG, OverloadGauges.BEHIND, OverloadGauges.INBOX_AGE)
+      Stream.of(Gauge.PROJECTION_LAG, Gauge.BEHIND, Gauge.INBOX_AGE)
           .forEach(gauge -> cluster.node(0).problems().publish(gauge, "sales", 0));
       Await.until(
           "the store is checked", () -> registry.find("talma.workflows.stuck").gauge() != null);

@@ -7,8 +7,8 @@ import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.admission.StartWindow;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.internal.support.OverloadGauges;
 import dev.talma.jdbc.Instances;
+import dev.talma.observation.Gauge;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
@@ -236,7 +236,7 @@ final class InboxPoll {
           Duration.between(
               first.getOrDefault(type, round == null || round.since == null ? now : round.since),
               now);
-      host.problems().publish(OverloadGauges.INBOX_AGE, type, Math.max(0, age.toMillis()) / 1e3);
+      host.problems().publish(Gauge.INBOX_AGE, type, Math.max(0, age.toMillis()) / 1e3);
       if (age.compareTo(LATE) > 0) {
         host.behind(type, () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
       }
