@@ -75,6 +75,29 @@ final class InstanceRelay {
     LockSupport.unpark(thread);
   }
 
+  /// Takes a request for a type that only another instance may know, as when a limit makes an offer
+  /// to a workflow of a new type. {@return false if no instance can get it}
+  boolean takesUnknown(ActorId to, Envelope envelope) {
+    boolean takes =
+        envelope instanceof AskEnvelope
+            && !system.isClosing()
+            && !instances.others().isEmpty()
+            && system.typedActors().typeFor(envelope.message).isPresent();
+    if (takes) {
+      waiting.add(new Item(to, envelope));
+      start();
+    }
+    return takes;
+  }
+
+  private Translator translator(Item item) {
+    TypedActors actors = system.typedActors();
+    return storage.translator(
+        actors.type(item.to.type()) != null
+            ? item.to.type()
+            : actors.typeFor(item.envelope.message).orElseThrow().name());
+  }
+
   void start() {
     if (isRunning.compareAndSet(false, true)) {
       new StoreHost(system).inBackground("talma-store-relay", this::run);
@@ -144,7 +167,13 @@ final class InstanceRelay {
   }
 
   private void deliver(Item item) {
-    AbstractActorRef.of(system.typedActors().refer(item.to)).deliver(item.envelope);
+    if (system.typedActors().type(item.to.type()) == null) {
+      item.envelope
+          .ask()
+          .ifPresent(it -> it.fail(new AskFailure.Failed(TypedActors.unknownType(item.to))));
+    } else {
+      AbstractActorRef.of(system.typedActors().refer(item.to)).deliver(item.envelope);
+    }
   }
 
   // --- questions of this instance
@@ -158,9 +187,7 @@ final class InstanceRelay {
     }
     Optional<RelayedText> question;
     try {
-      question =
-          RelayedText.question(
-              ++numbers, item.to, item.envelope, storage.translator(item.to.type()));
+      question = RelayedText.question(++numbers, item.to, item.envelope, translator(item));
     } catch (IllegalArgumentException unwritable) {
       ask.ifPresent(it -> it.fail(new AskFailure.Failed(unwritable)));
       return Optional.empty();
@@ -210,9 +237,7 @@ final class InstanceRelay {
     Envelope envelope = question.item.envelope;
     Object outcome;
     try {
-      outcome =
-          answer.outcome(
-              question.kind, envelope.message, storage.translator(question.item.to.type()));
+      outcome = answer.outcome(question.kind, envelope.message, translator(question.item));
     } catch (UnreadableStateException unreadable) {
       outcome = new AskFailure.Failed(unreadable);
     }

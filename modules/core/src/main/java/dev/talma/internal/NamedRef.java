@@ -144,6 +144,11 @@ final class NamedRef<M> extends AbstractActorRef<M> {
       return null;
     } catch (RuntimeException notStarted) {
       if (type == null && system.typedActors().type(id.type()) == null) {
+        SystemStorage storage = system.storageIfAny();
+        if (storage != null
+            && storage.siblings.filter(it -> it.relay.takesUnknown(id, envelope)).isPresent()) {
+          return null;
+        }
         throw notStarted;
       }
       Log.notStarted(this, notStarted);

@@ -249,6 +249,12 @@ public final class SystemStorage implements Storage {
     return durable.admission.isOld(work);
   }
 
+  /// Whether the load of an actor was refused, because another instance holds it.
+  static boolean wasLeftToHolder(ActorCell<?> cell) {
+    DurableActor actor = DurableGate.of(cell);
+    return actor != null && actor.committer().isHeldElsewhere();
+  }
+
   /// Whether another instance holds an actor. May wait for the store.
   boolean isHeldElsewhere(ActorId actor) {
     return siblings.isPresent()

@@ -8,10 +8,10 @@ import dev.talma.NameTakenException;
 import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Store;
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.UnnamedActorException;
+import dev.talma.jdbc.Pinned;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
@@ -252,8 +252,7 @@ final class TypedActors {
   /// with this name, which gets these messages.
   void passName(ActorRuntime<?> former, LeftMessages leftMessages) {
     try {
-      DurableActor durable = DurableGate.of(former);
-      if (durable != null && durable.committer().isHeldElsewhere()) {
+      if (SystemStorage.wasLeftToHolder(former)) {
         boolean _ =
             leftMessages.pass(
                 messages -> {
@@ -262,7 +261,7 @@ final class TypedActors {
                       .siblings
                       .orElseThrow()
                       .relay
-                      .add(durable.id(), messages);
+                      .add(new ActorId(leftMessages.type.name(), leftMessages.name), messages);
                   return freeName(former);
                 });
       } else if (!leftMessages.pass(messages -> messages == null && freeName(former))) {
@@ -329,6 +328,14 @@ final class TypedActors {
 
   @Nullable ActorType<?> type(String name) {
     return types.get(name);
+  }
+
+  /// {@return any known pinned type whose protocol has a message}
+  Optional<ActorType<?>> typeFor(Object message) {
+    return types.values().stream()
+        .filter(
+            it -> Pinned.class.isAssignableFrom(it.protocol()) && it.protocol().isInstance(message))
+        .findAny();
   }
 
   /// {@return the type of a named actor}

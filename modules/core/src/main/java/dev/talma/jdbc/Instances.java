@@ -77,8 +77,9 @@ public interface Instances {
         .orElse(Set.of());
   }
 
-  /// Sends letters. {@return the letters for this instance, in the order of each sender}
+  /// Sends letters, and takes those for this instance.
   ///
   /// @param outgoing the letters for other instances
+  /// @return the incoming letters, in the order of each sender
   List<Letter> exchange(List<Letter> outgoing);
 }

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
-@Tag("WF-32")
 class RollingDeployTest extends Service {
   private static final int KILLED = 5;
   private final List<Process> replicas = new ArrayList<>();
@@ -25,6 +24,7 @@ class RollingDeployTest extends Service {
   }
 
   @Test
+  @Tag("WF-32")
   @Timeout(600)
   void noStepRunsTwiceAtOnceInTenReplacements() throws Exception {
     sql("create sequence number; create table attempt (key text, replica int, was_alone boolean)");

@@ -15,6 +15,7 @@ import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.sql.Connection;
@@ -30,7 +31,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("WF-32")
 class SecondInstanceTest extends Service {
   private final WorkflowType<String, String> order =
       WorkflowType.of(
@@ -61,6 +61,7 @@ class SecondInstanceTest extends Service {
   }
 
   @Test
+  @Tag("WF-32")
   void callsOfAnotherInstanceTakeNoStepAway() {
     startWithSlowOrder(order.actors());
     List<String> epoch = sql("select epoch from talma_state");
@@ -245,6 +246,35 @@ class SecondInstanceTest extends Service {
         IntStream.rangeClosed(1, 40).boxed().toList(),
         payments.stream().map(it -> it.result(PATIENCE)).sorted().toList());
     assertEquals(Collections.nCopies(40, "within the limit: true"), effects);
+  }
+
+  @ParameterizedTest
+  @Tag("long")
+  @ValueSource(booleans = {false, true})
+  void limitServesANewTypeAndSurvivesItsRollback(boolean rollsBack) {
+    Limit limit = Limit.of("bank").withMaxRunning(2);
+    Workflow.Body<String, String> body =
+        (input, flow) -> {
+          flow.run("pay", _ -> release.await(), StepOptions.limit(limit));
+          return input;
+        };
+    var payment = WorkflowType.of("payment", String.class, String.class, body);
+    var refund = WorkflowType.of("refund", String.class, String.class, body);
+    ActorSystem old = start("old", payment.actors(), limit.actors());
+    payment.on(old, "1").start("a");
+    payment.on(old, "2").start("b");
+    Await.until("both permits", () -> limit.status(old).running() == 2);
+    ActorSystem next = start("new", payment.actors(), refund.actors(), limit.actors());
+    refund.on(next, "1").start("c");
+    awaitRows("select label from talma_state where type = 'refund'", "WAITING");
+    if (rollsBack) {
+      next.close();
+    }
+    release.countDown();
+    if (!rollsBack) {
+      assertEquals("c", refund.on(next, "1").result(PATIENCE));
+    }
+    assertEquals("d", payment.on(old, "3").start("d").result(PATIENCE));
   }
 
   private static String problemOf(ActorSystem system) {

@@ -55,7 +55,7 @@ final class SameFields {
     if (type.isArray()
         || Scalar.of(type) != null
         || JdkValues.of(type) != null
-        || a instanceof java.util.Date) {
+        || type.getName().equals("java.util.Date")) {
       return Objects.deepEquals(a, b); // another equals may compare only ids
     }
 

@@ -388,7 +388,13 @@ public final class Committer {
   }
 
   private void release(Step batch, List<Output> rest) {
-    rest.forEach(Output::release);
+    for (Output output : rest) {
+      try {
+        output.release();
+      } catch (IllegalStateException unknownType) { // the further outputs must still leave
+        output.discard(new AskFailure.Failed(unknownType));
+      }
+    }
     report(new CommitEvent.Released(batch));
   }
 
