@@ -112,7 +112,6 @@ final class ClassInitializer implements Runnable {
       internal.support.HeapWatch$State
       internal.support.LogQueue
       internal.support.Nanos
-      internal.support.OverloadGauges
       internal.support.RuntimeTimers
       internal.support.SafeLog
       internal.support.Spinner
