@@ -275,7 +275,7 @@ class DurableBrowserTest extends OperatorDesk {
     shows("main", "The store cannot be read");
     go("#overview");
     allowConnections(database, true);
-    shows("h1", "All actors keep up");
+    shows(".attention", "All actors keep up");
     Await.until(
         "no node has a problem",
         SOON,
