@@ -188,6 +188,9 @@ public final class StepSweep {
   private Optional<String> attempt(String name, Place place) {
     try {
       StepTable table = place.table;
+      if (table.source().getClass().getSimpleName().equals("SingleConnectionDataSource")) {
+        return Optional.of("its DataSource would share one connection with a step. Use a pool");
+      }
       StepTable.Look look = table.look();
       if (!look.place().equals(name)) {
         return Optional.of(
