@@ -48,7 +48,9 @@ class RollingDeployTest extends Service {
     }
     start("last", Replica.orders(source, 11).actors(), Replica.BANK.actors());
     stop(replicas.getLast());
-    awaitRows("select distinct label from talma_state where label is not null", "DONE");
+    awaitRows(
+        "select distinct label from talma_state where type = 'order' and label is not null",
+        "DONE");
     assertEquals(List.of(), sql("select key from attempt where not was_alone"));
     assertEquals(
         List.of(),
@@ -57,7 +59,7 @@ class RollingDeployTest extends Service {
                 + KILLED
                 + " group by key having count(*) > 1"));
     assertEquals(
-        sql("select 3 * count(label) from talma_state"),
+        sql("select 3 * count(label) from talma_state where type = 'order'"),
         sql("select count(distinct key) from attempt"));
   }
 
