@@ -94,9 +94,13 @@ public final class LocalSystem implements ActorSystem {
   /// is set before any other code can use the system.
   private @Nullable Extension extension;
 
+  /// Whether the system will never have an extension. A node learns its types before it has one.
+  volatile boolean isWithoutCluster;
+
   /// {@return a new system without a cluster}
   public static LocalSystem start(String name, SystemSettings settings) {
     LocalSystem system = create(name, settings);
+    system.isWithoutCluster = true;
     try {
       system.begin();
       return system;

@@ -46,7 +46,7 @@ final class Siblings {
 
   /// Called before the first call of the store for each durable type.
   void begin() {
-    if (!hasBegun.get() && system.extension().isEmpty()) {
+    if (!hasBegun.get() && system.isWithoutCluster) {
       instances.join(system.name());
       if (hasBegun.compareAndSet(false, true)) {
         thread.start();

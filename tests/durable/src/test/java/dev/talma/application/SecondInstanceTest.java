@@ -8,8 +8,10 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.durable.Transactions;
 import dev.talma.observation.Problem;
+import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Cancellation;
@@ -283,5 +285,20 @@ class SecondInstanceTest extends Service {
         .map(Problem::detail)
         .findAny()
         .orElse("");
+  }
+
+  @Test
+  @Tag("long")
+  void nodeOfAClusterHoldsNothing() {
+    try (var cluster =
+        DevelopmentCluster.start(
+            1,
+            c ->
+                c.withTypes(order.actors())
+                    .withSystem(
+                        s -> s.withStore(Stores.postgres(source)).withAskTimeout(PATIENCE)))) {
+      order.on(cluster.node(0), "1").start("fast");
+      assertEquals(List.of(), sql("select 1 from talma_instance"));
+    }
   }
 }

@@ -164,6 +164,9 @@ class SwimTest {
   @Test
   void errorOfATaskIsLogged() {
     var loop = new Loop("a");
+    for (Module other : ModuleLayer.boot().modules()) {
+      SwimTest.class.getModule().addReads(other); // its descriptor names only SLF4J
+    }
     var logger = (Logger) LoggerFactory.getLogger("dev.talma.cluster");
     var lines = new ConcurrentLinkedQueue<String>();
     var appender =
