@@ -44,7 +44,12 @@ final class Alarm {
       if (delay.isPositive()) {
         isOver = false;
         timer = time.scheduleAt(begin + Nanos.of(delay), this::check);
-        return;
+        // A virtual clock that has passed this time meanwhile would run the timer only at its next
+        // move.
+        if (time.now().isBefore(work.entry.time())) {
+          return;
+        }
+        cancel();
       }
     }
     actor.deliver(work);
