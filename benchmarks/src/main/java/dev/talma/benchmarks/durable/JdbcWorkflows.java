@@ -28,7 +28,7 @@ final class JdbcWorkflows implements WorkflowEngine {
 , s as (update floor_state as s set revision = revision + 1, changed = now()%s from r
   where s.type = 'three' and s.name = any(array[r.name]) returning s.type, s.name)%s
 insert into floor_entry (type, name, number, tag, body, times, next)
-select type, name, %d, 'STEP 1 java.lang.String a', to_json(name || '+'), repeat('1', 27), 'STEP b' from s\
+select type, name, %d, 'STEP java.lang.String a', to_json(name || '+'), repeat('1', 17), 'STEP b' from s\
 """;
 
   private static final List<String> STATEMENTS =
@@ -36,12 +36,13 @@ select type, name, %d, 'STEP 1 java.lang.String a', to_json(name || '+'), repeat
           NAMES
               + " select nextval('talma_epoch'), (select body from floor_state as s where s.type = 'three' and s.name = r.name) from r",
           NAMES
+              + ", e as (insert into floor_entry (type, name, number, tag, body, times) select 'three', name, 0, 'INPUT java.lang.String input', to_json(name), repeat('1', 17) from r)"
               + " insert into floor_state (type, name, epoch, revision, wake, changed, body, label, has_work) select 'three', name, 1, 1, now(), now(), %s, 'RUNNING', true from r"
-                  .formatted(STATE.formatted(330)),
+                  .formatted(STATE.formatted(300)),
           STEP.formatted("", "", 1),
           STEP.formatted("", "", 2),
           STEP.formatted(
-              ", wake = null, label = 'DONE', has_work = false, body = " + STATE.formatted(400),
+              ", wake = null, label = 'DONE', has_work = false, body = " + STATE.formatted(340),
               ", e as (insert into floor_ended (type, name, label, at) select type, name, 'DONE', now() from s)",
               3));
 
