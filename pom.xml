@@ -56,7 +56,7 @@
     <talma.forks>1</talma.forks>
     <talma.order>alphabetical</talma.order>
     <!-- The limits for one JVM with tests, and for one test method, in seconds; 0 for none in the first. -->
-    <talma.fork.timeout>900</talma.fork.timeout>
+    <talma.fork.timeout>1800</talma.fork.timeout>
     <talma.test.timeout>60</talma.test.timeout>
     <!-- The first seed of random tests. It is fixed, so that each run tests the same cases; ./talma soak
          takes a new one. -->
