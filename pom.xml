@@ -428,8 +428,9 @@
             <inherited>false</inherited>
             <configuration>
               <legacyMode>true</legacyMode>
+              <skippedModules>talma-tests-support</skippedModules>
               <!-- what the modules do not export -->
-              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.remote:dev.talma.codec.format:io.scalecube.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:dev.talma.admin:dev.talma.admission:dev.talma.workflow.inspect:dev.talma.jdbc:dev.talma.observer.stored:dev.talma.remote:dev.talma.codec.format:io.scalecube.*</excludePackageNames>
               <additionalOptions>
                 <!-- The source path of the plugin has module-info.java files. This folder has no sources. -->
                 <additionalOption>-sourcepath</additionalOption>
