@@ -6,6 +6,7 @@ import dev.talma.postgres.TcpProxy;
 import dev.talma.store.Stores;
 import java.time.Duration;
 import java.util.Arrays;
+import javax.sql.DataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Measures one workflow of three steps after the other, with 3 ms to PostgreSQL and back.
@@ -25,15 +26,16 @@ public final class DistanceProbe {
       var source = new PGSimpleDataSource();
       source.setUrl(database.url());
       try (var link = new TcpProxy(source.getPortNumbers()[0], Duration.ofMillis(3))) {
-        source.setPortNumbers(new int[] {link.port()});
-        measure(source, Integer.parseInt(args[0]));
+        String url = database.url().replace(":" + source.getPortNumbers()[0], ":" + link.port());
+        source.setUrl(url);
+        measure(source, url, Integer.parseInt(args[0]));
       }
     }
   }
 
-  private static void measure(PGSimpleDataSource source, int rounds) throws Exception {
+  private static void measure(DataSource source, String url, int rounds) throws Exception {
     try (var talma = new TalmaWorkflows(Stores.postgres(source));
-        var dbos = new DbosWorkflows(source.getUrl(), 10);
+        var dbos = new DbosWorkflows(url, 10);
         var connection = source.getConnection();
         var ping = connection.prepareStatement("select 1")) {
       var workflows = new NewWorkflows(talma);

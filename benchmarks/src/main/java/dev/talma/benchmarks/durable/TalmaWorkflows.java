@@ -23,6 +23,7 @@ final class TalmaWorkflows implements WorkflowEngine {
 
   TalmaWorkflows(Store store) {
     system = ActorSystem.create("workflows", s -> s.withStore(store).withTypes(THREE.actors()));
+    var _ = THREE.on(system, "none").status(); // returns when the tables exist
   }
 
   @Override
