@@ -37,7 +37,7 @@ class ClockMovesMeanwhileTest {
 
           @Override
           public Cancellable scheduleAt(long due, Runnable task) {
-            if (due == day.toNanos()) {
+            if (due - clock.nanoTime() == day.toNanos()) {
               clock.advance(day);
             }
             return clock.scheduleAt(due, task);
