@@ -62,15 +62,15 @@ public final class ActorRows {
   private static final String LOAD_STORED_IF =
       PostgresSession.BY_KEY
           + """
-          with taken as (
+          with changed as (
             update talma_state as s set epoch = greatest($epoch, s.epoch + 1), holder = $holder,
               body = case when s.expires <= r.now then null else s.body end,
               expires = case when s.expires <= r.now or s.body is null then r.lease else s.expires end
             from (select * from $rows as r $order) as r where s.type = $type and s.name = r.name %s
             returning s.type, s.name, s.epoch, s.revision, s.body)
-          select * from taken union all
+          select * from changed union all
           select r.type, r.name, $epoch, 0, null from $rows as r
-          where (r.type, r.name) not in (select type, name from taken) %s\
+          where not $isChanged %s\
           """;
 
   private static final String LOAD_STORED = LOAD_STORED_IF.formatted("", "");
@@ -173,8 +173,11 @@ public final class ActorRows {
         read(
             session,
             reader ->
-                session.read(
-                    arePinned ? LOAD_STORED_FREE : LOAD_STORED, List.of(rows, rows), reader),
+                OneActor.read(
+                    session,
+                    arePinned ? LOAD_STORED_FREE : LOAD_STORED,
+                    List.of(rows, rows),
+                    reader),
             actors,
             mostMessages,
             true);

@@ -22,9 +22,7 @@ public final class EndedRows implements EndedActors {
 
   /// A part of a statement whose table `changed` has the actors with accepted changes.
   static final String MARK_CHANGED =
-      INTO
-          + "select * from $rows as m where ((m.type, m.name) in (select type, name from changed)) is true"
-          + OR_REPLACE;
+      INTO + "select * from $rows as r where $isChanged" + OR_REPLACE;
 
   /// Whether the mark `e` counts, and nothing keeps the state `s`.
   private static final String IS_FREE =

@@ -18,7 +18,6 @@ label = case when r.has_work is null then talma_state.label else r.label end,
 has_work = coalesce(r.has_work, talma_state.has_work),\
 """));
 
-  /// `is true` lets the server hash the names, instead of comparing each pair.
   private static final List<String> PARTS =
       List.of(
 """
@@ -29,12 +28,12 @@ added as (insert into talma_state
 changed as (select * from updated union all select * from added)\
 """,
 """
-entries as (insert into talma_entry (type, name, number, tag, body, times, next) select * from $rows as e
-  where ((e.type, e.name) in (select type, name from changed)) is true)\
+entries as (insert into talma_entry (type, name, number, tag, body, times, next) select * from $rows as r
+            where $isChanged)\
 """,
 """
 timers as (insert into talma_timer (type, name, key, due, period, message)
-  select * from $rows as t where ((t.type, t.name) in (select type, name from changed)) is true
+  select * from $rows as r where $isChanged
   on conflict (type, name, key) do update set
     due = excluded.due, period = excluded.period, message = excluded.message)\
 """,
@@ -73,6 +72,6 @@ timers as (insert into talma_timer (type, name, key, due, period, message)
         tables.add(parts.get(i));
       }
     }
-    session.read(FORMS.get(bits), tables, stored);
+    OneActor.read(session, FORMS.get(bits), tables, stored);
   }
 }

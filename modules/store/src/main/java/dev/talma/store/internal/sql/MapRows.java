@@ -23,8 +23,7 @@ final class MapRows {
       PostgresSession.BY_KEY
           + """
           with changed as (%s),
-          put as (%s select * from $rows as m
-            where ((m.type, m.name) in (select type, name from changed)) is true %s)
+          put as (%s select * from $rows as r where $isChanged %s)
           select type, name from changed\
           """
               .formatted(

@@ -163,6 +163,8 @@ public final class Postgres implements Database {
       case "order" -> "order by r.type collate \"C\", r.name collate \"C\"";
       // With a plain comparison, the server could also plan to read a whole index in its order.
       case "type" -> "any(array[r.type])";
+      // "is true" lets the server hash the names, instead of comparing each pair
+      case "isChanged" -> "(((r.type, r.name) in (select type, name from changed)) is true)";
       case "batch" -> "any(array[r.id])";
       // With a plain index_name, the server could plan to read all keys of that index.
       case "oldKeys" -> "(type, name, index_name || '') in $rows";

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A connection and its prepared statements. Only one thread at a time uses a session.
 public abstract sealed class Session permits PostgresSession, SqliteSession {
-  private static final Pattern WORD = Pattern.compile("\\$(\\w+)");
+  static final Pattern WORD = Pattern.compile("\\$(\\w+)");
+
+  /// A null of the type text. The driver prepares a statement again if a parameter changes its type.
+  static final Object NO_TEXT = new Object();
 
   /// How the statements of a call form transactions.
   enum Mode {
@@ -188,7 +191,11 @@ public abstract sealed class Session permits PostgresSession, SqliteSession {
   final void bind(PreparedStatement statement, @Nullable Object[] parameters) throws SQLException {
     for (int i = 0; i < parameters.length; i++) {
       Object value = parameters[i];
-      statement.setObject(i + 1, value instanceof Instant at ? database.parameter(at) : value);
+      if (value == NO_TEXT) {
+        statement.setString(i + 1, null);
+      } else {
+        statement.setObject(i + 1, value instanceof Instant at ? database.parameter(at) : value);
+      }
     }
   }
 
