@@ -67,6 +67,17 @@ final class EachCall implements References {
           .withRows(ITEMS)
           .withRows(FEW);
 
+  /// With a journal and a companion, a type gets the statements of workflows.
+  static final ActorType<String> FLOW =
+      ActorType.of("flow", String.class, TYPE.factory())
+          .withState(Integer.class)
+          .durable()
+          .withJournal()
+          .withCompanion(
+              _ -> {
+                throw new AssertionError("a store makes no companion");
+              });
+
   private final Set<String> uncalled = new TreeSet<>();
   private final DataSource source;
   private final Store store;
@@ -135,6 +146,7 @@ final class EachCall implements References {
   private void start() {
     List.of("account", "flow", "audit").forEach(store::serves);
     var _ = store.translator(TYPE, this);
+    var _ = store.translator(FLOW, this);
     var _ = store.codec(TYPE, "events", ValueType.of(Integer.class), this);
   }
 

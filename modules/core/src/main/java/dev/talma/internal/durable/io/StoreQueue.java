@@ -93,7 +93,7 @@ public final class StoreQueue {
         lines.put(actor, line);
       }
       ready.add(line);
-      if (ready.size() == 1) {
+      if (ready.size() == 1 || (serving == 1 && ready.size() == fewestForSecondGroup())) {
         notify();
       }
     }
@@ -143,9 +143,17 @@ public final class StoreQueue {
     }
   }
 
+  /// Otherwise, the first actor that comes back from a large group would take a whole call.
+  @GuardedBy("this")
+  private int fewestForSecondGroup() {
+    return (lines.size() - blocked.size()) / 4;
+  }
+
   @GuardedBy("this")
   private long timeToGather() {
-    return serving >= ENOUGH_GROUPS && ready.getFirst().tasks.getFirst().isOfJournal()
+    boolean gathers =
+        serving >= ENOUGH_GROUPS || (serving == 1 && ready.size() < fewestForSecondGroup());
+    return gathers && ready.getFirst().tasks.getFirst().isOfJournal()
         ? lastGroupBegan + LONGEST_GATHERING - System.nanoTime()
         : 0;
   }

@@ -175,6 +175,7 @@ public final class ActorRows {
             reader ->
                 OneActor.read(
                     session,
+                    actors.size(),
                     arePinned ? LOAD_STORED_FREE : LOAD_STORED,
                     List.of(rows, rows),
                     reader),

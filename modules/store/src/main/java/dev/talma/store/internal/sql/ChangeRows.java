@@ -130,7 +130,11 @@ final class ChangeRows {
   private static boolean fitsChangeWithJournals(List<Entry> group) {
     return group.stream().anyMatch(entry -> entry.remarks.journal().isPresent())
         && group.stream()
-            .allMatch(entry -> entry.rows().isEmpty() && !needsFurtherStatements(entry));
+            .allMatch(
+                entry ->
+                    entry.rows().isEmpty()
+                        && !needsFurtherStatements(entry)
+                        && JournalStatement.canWriteState(entry));
   }
 
   /// {@return whether a change writes more than the state of its actor}
@@ -163,7 +167,7 @@ final class ChangeRows {
     List<Change> group = entries.stream().map(Entry::change).toList();
     boolean hasAll = session.database.writesGroupsAtOnce() && fitsChangeWithJournals(entries);
     boolean putsRows = session.database.writesGroupsAtOnce() && onlyPutsRows(entries);
-    Rows rows = states(entries, hasAll);
+
     Map<ActorId, Outcome> outcomes = HashMap.newHashMap(group.size());
     Session.RowReader stored = row -> outcomes.put(ActorRows.actor(row), new Outcome.Stored());
     List<Entry> first = entries.stream().filter(Entry::mayBeNew).toList();
@@ -171,22 +175,15 @@ final class ChangeRows {
       session.write(ADD_EMPTY, states(first, false));
     }
     if (hasAll) {
-      JournalStatement.run(
-          session,
-          rows,
-          List.of(
-              states(first, true),
-              JournalRows.entries(entries),
-              timers(entries),
-              EndedRows.marks(entries)),
-          stored);
+      JournalStatement.run(session, entries, stored);
     } else if (putsRows) {
-      Rows withPuts = rows.plus("puts boolean", i -> MapRows.puts(entries.get(i)));
+      Rows withPuts =
+          states(entries, false).plus("puts boolean", i -> MapRows.puts(entries.get(i)));
       session.read(MapRows.CHANGE_AND_PUT, List.of(withPuts, MapRows.put(entries)), stored);
     } else if (session.database.writesGroupsAtOnce()) {
-      session.read(CHANGE, rows, stored);
+      session.read(CHANGE, states(entries, false), stored);
     } else {
-      int[] changed = session.runEach(CHANGE_ONE, rows.values);
+      int[] changed = session.runEach(CHANGE_ONE, states(entries, false).values);
       for (int i = 0; i < changed.length; i++) {
         if (changed[i] > 0) {
           outcomes.put(group.get(i).actor(), new Outcome.Stored());
@@ -207,7 +204,7 @@ final class ChangeRows {
     }
     if (outcomes.size() < group.size()) {
       int written = outcomes.size();
-      session.read(REPEATED, hasAll ? states(entries, false) : rows, stored);
+      session.read(REPEATED, states(entries, false), stored);
       if (outcomes.size() > written) {
         session.awaitSafety(); // the earlier attempt was never confirmed
       }
@@ -218,7 +215,7 @@ final class ChangeRows {
     return outcomes;
   }
 
-  private static Rows states(List<Entry> entries, boolean withJournals) {
+  static Rows states(List<Entry> entries, boolean withJournals) {
     Rows rows = new Rows(withJournals ? COLUMNS : Arrays.copyOf(COLUMNS, PLAIN));
     Instant now = Instant.now();
     for (Entry entry : entries) {
@@ -245,7 +242,7 @@ final class ChangeRows {
     return rows;
   }
 
-  private static Rows timers(List<Entry> entries) {
+  static Rows timers(List<Entry> entries) {
     Rows timers =
         new Rows(
             "type text", "name text", "key text", "due timestamptz", "period text", "message json");

@@ -15,14 +15,15 @@ final class OneActor {
 
   private OneActor() {}
 
-  /// As [Session#read(String, List, Session.RowReader)], in that form if each table has one row.
+  /// As [Session#read(String, List, Session.RowReader)], in that form if there is one actor, and each table has one row.
   ///
-  /// @param tables the first one has a row for each actor that the others name
-  static void read(Session session, String sql, List<Rows> tables, Session.RowReader reader)
+  /// @param actors how many actors the tables name together
+  static void read(
+      Session session, int actors, String sql, List<Rows> tables, Session.RowReader reader)
       throws SQLException {
     List<Object> parameters = new ArrayList<>();
     for (Rows table : tables) {
-      if (table.values.size() != 1) {
+      if (actors != 1 || table.values.size() != 1) {
         session.read(sql, tables, reader);
         return;
       }

@@ -29,4 +29,18 @@ class StoreQueueTest {
       assertEquals(List.of(load), queue.take().tasks);
     }
   }
+
+  @Test
+  @Tag("DU-35")
+  void singleTaskIsServedWhileALargeGroupHangs() {
+    StoreQueue queue = new StoreQueue();
+    for (int size : List.of(100, 1)) {
+      for (int i = 0; i < size; i++) {
+        ActorId actor = new ActorId("log", i + " of " + size);
+        assertTrue(
+            queue.add(actor, new StoreTask.Load(actor, WITH_JOURNAL, new CompletableFuture<>())));
+      }
+      assertEquals(size, queue.take().tasks.size());
+    }
+  }
 }
