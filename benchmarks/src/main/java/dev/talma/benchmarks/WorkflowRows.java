@@ -24,7 +24,7 @@ final class WorkflowRows {
 
   private static Row rates() {
     var job =
-        new Job.Probe(WorkflowProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(6));
+        new Job.Probe(WorkflowProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(15));
     return new Row(
         "workflows",
         "workflows of three steps on PostgreSQL, beside DBOS Transact",

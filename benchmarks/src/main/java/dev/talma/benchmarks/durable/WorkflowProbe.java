@@ -2,6 +2,7 @@ package dev.talma.benchmarks.durable;
 
 import static dev.talma.benchmarks.durable.DurableProbe.print;
 
+import java.lang.management.ManagementFactory;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.List;
 /// [dev.talma.benchmarks.Main] runs this program in a new JVM.
 public final class WorkflowProbe {
 
-  private static final int WARMUPS = 4;
+  private static final int WARMUPS = 2;
+  private static final int MOST_TURNS_TO_COMPILE = 30;
   private static final Duration MANY = Duration.ofSeconds(3);
   private static final Duration ONE = Duration.ofSeconds(1);
 
@@ -40,6 +42,10 @@ public final class WorkflowProbe {
         }
         if (i == -WARMUPS) {
           database.analyze(); // without statistics, plans for empty tables can stay
+          for (Side side : sides) {
+            side.runUntilCompiled();
+          }
+          database.analyze();
         }
       }
       for (Side side : sides) {
@@ -58,6 +64,20 @@ public final class WorkflowProbe {
   private record Side(String key, WorkflowEngine engine, NewWorkflows workflows) {
     Side(String key, WorkflowEngine engine) {
       this(key, engine, new NewWorkflows(engine));
+    }
+
+    /// On slow cores, the JIT compiler takes a minute, and would count as the engine's work.
+    void runUntilCompiled() throws InterruptedException {
+      var compiler = ManagementFactory.getCompilationMXBean();
+      for (int i = 0; i < MOST_TURNS_TO_COMPILE; i++) {
+        long before = compiler.getTotalCompilationTime();
+        var _ = Callers.run(workflows, NewWorkflows.CALLERS, MANY);
+        var _ = Callers.run(workflows, 1, ONE);
+        if (compiler.getTotalCompilationTime() - before < MANY.toMillis() / 10) {
+          break;
+        }
+      }
+      engine.rest();
     }
 
     void measure(PostgresDatabase database, int round) throws InterruptedException, SQLException {
