@@ -383,4 +383,33 @@ class RowsTest extends Shop {
     assertFails("put a copy", () -> change("loop", _ -> buffer.clear()));
     assertRows("loop", "{} {a=[tea, milk]}");
   }
+
+  @Test
+  @Tag("DA-25")
+  void readBeforeThePutOfANewVersionLeavesTheOldOne() {
+    List<String> draft = new ArrayList<>();
+    Consumer<Context<Shelf.Run>> addVersion =
+        ctx -> {
+          draft.add("tea");
+          ctx.rows(NOTES).put("v" + ctx.rows(NOTES).after("", 9).size(), draft);
+        };
+    change("loop", addVersion);
+    assertFails("put copies", () -> change("loop", addVersion));
+    assertRows("loop", "{} {v0=[tea]}");
+  }
+
+  @Test
+  @Tag("DA-25")
+  void changedValueThatIsPutUnderBothKeysChangesBoth() {
+    List<String> draft = new ArrayList<>();
+    change("loop", ctx -> ctx.rows(NOTES).put("a", draft));
+    change(
+        "loop",
+        ctx -> {
+          draft.add("tea");
+          ctx.rows(NOTES).put("b", ctx.rows(NOTES).get("a").orElseThrow());
+          ctx.rows(NOTES).put("a", draft);
+        });
+    assertRows("loop", "{} {a=[tea], b=[tea]}");
+  }
 }

@@ -56,6 +56,9 @@ final class HeldValue implements Runnable {
   /// Whether the value has a part of a message, or a view of another collection.
   boolean isBorrowed;
 
+  /// Whether the present step has written this value of an earlier message without a `put`.
+  boolean isPutImplied;
+
   /// How many elements the program's own collections had at the last write, if that was a `put`.
   int elementsAtPut;
 

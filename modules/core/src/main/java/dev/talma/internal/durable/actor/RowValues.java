@@ -66,6 +66,7 @@ final class RowValues<V> implements StoredMap<V> {
       held.keep(into);
     }
     write(into, value, into.writer, true);
+    into.isPutImplied = false;
   }
 
   /// Whether the present message has read or written a value.
@@ -117,7 +118,7 @@ final class RowValues<V> implements StoredMap<V> {
         && (hasOlderChange(known)
             || hasOlderChange(known.row.reported)
             || hasOlderChange(known.row.origin))) {
-      texts.putChangesInPlace(null); // a read sees each earlier change
+      texts.putChangesForRead();
       known = held.latest(key);
     }
     return known != null && isCurrent(known) ? cast(known.value) : read(held.create(key), json);
@@ -243,6 +244,7 @@ final class RowValues<V> implements StoredMap<V> {
       }
       if (!isCurrent(each)) {
         held.keep(each);
+        each.isPutImplied = true;
       }
       try {
         write(each, Objects.requireNonNull(each.value), each.writer, false);
@@ -291,6 +293,7 @@ final class RowValues<V> implements StoredMap<V> {
   void endStep() {
     changed = List.of();
     if (!written.isEmpty()) {
+      written.forEach(it -> it.isPutImplied = false);
       written = new HashSet<>();
     }
   }

@@ -42,18 +42,31 @@ final class SharedParts {
   /// @throws StateNotStoredException if it may be meant for any of several rows
   boolean isShared(HeldValue value) {
     List<Object> parts = partsOf(value);
-    List<HeldValue> others =
-        parts.stream()
-            .flatMap(part -> owners.getOrDefault(part, List.of()).stream())
-            .filter(it -> it != value)
-            .toList();
+    List<HeldValue> others = otherOwners(value, parts);
     if (value.isBorrowed
         || parts.stream().anyMatch(ofState::contains)
         || others.stream().anyMatch(it -> it.message == message)) {
       return true;
     }
+    refuseAny(value, others);
+    return false;
+  }
+
+  /// Refuses a changed value that shares a part with another row.
+  void requireOneRow(HeldValue value) {
+    refuseAny(value, otherOwners(value, partsOf(value)));
+  }
+
+  private List<HeldValue> otherOwners(HeldValue value, List<Object> parts) {
+    return parts.stream()
+        .flatMap(part -> owners.getOrDefault(part, List.of()).stream())
+        .filter(it -> it != value)
+        .toList();
+  }
+
+  private static void refuseAny(HeldValue value, List<HeldValue> others) {
     if (others.isEmpty()) {
-      return false;
+      return;
     }
     var cause =
         new IllegalStateException(

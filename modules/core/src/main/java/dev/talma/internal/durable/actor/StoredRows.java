@@ -41,6 +41,8 @@ public final class StoredRows implements StepPart {
   private boolean hasPut;
   private long message;
 
+  private boolean hasPutForRead;
+
   private @Nullable Object received;
 
   /// The changeable parts of `received`; null until they are needed.
@@ -188,6 +190,25 @@ public final class StoredRows implements StepPart {
   ///
   /// @param nextState the state that the behaviour has now
   void putChangesInPlace(@Nullable Object nextState) {
+    putChanges(nextState);
+    if (hasPutForRead) {
+      hasPutForRead = false;
+      SharedParts parts = sharedParts(nextState);
+      maps.values().stream()
+          .flatMap(RowValues::touched)
+          .filter(it -> it.isPutImplied)
+          .forEach(parts::requireOneRow);
+    }
+  }
+
+  /// Lets a read see each earlier change. The rest of the step may show that a change was meant for
+  /// another row, so its end checks that.
+  void putChangesForRead() {
+    hasPutForRead = true;
+    putChanges(null);
+  }
+
+  private void putChanges(@Nullable Object nextState) {
     boolean hasOlder = false;
     for (RowValues<?> map : maps.values()) {
       hasOlder |= map.findChanges();
