@@ -11,10 +11,12 @@ import dev.talma.testkit.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClockMovesMeanwhileTest {
   @Test
+  @Tag("DU-12")
   void reminderComesIfTheClockPassesItWhileItsTimerIsSet() {
     var clock = new VirtualTime();
     Duration day = Duration.ofDays(1);
