@@ -101,6 +101,9 @@ select type, name, %d, 'STEP java.lang.String a', to_json(name || '+'), repeat('
   }
 
   private static void write(Connection connection, String[] names) throws SQLException {
+    if (names.length == 0) {
+      return; // another caller has taken the group
+    }
     for (String sql : STATEMENTS) {
       try (var statement = connection.prepareStatement(sql)) {
         statement.setObject(1, names);

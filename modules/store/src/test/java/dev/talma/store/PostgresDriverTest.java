@@ -66,4 +66,13 @@ class PostgresDriverTest extends StoreFixture {
       }
     }
   }
+
+  @Test
+  void fetchSizeOfTheProgramCutsNoResult() {
+    source.setDefaultRowFetchSize(1);
+    assertEquals(STORED, commit(Draft.after(ANN, load(ANN), 1).state("1")));
+    assertEquals(
+        List.of(Optional.of("1"), Optional.empty()),
+        store.load(List.of(ANN, BOB), NOW).stream().map(Loaded::state).toList());
+  }
 }

@@ -183,6 +183,7 @@ public abstract sealed class Session permits PostgresSession, SqliteSession {
     PreparedStatement known = statements.get(sql);
     if (known == null) {
       known = connection.prepareStatement(sql);
+      known.setFetchSize(0); // the cursor of a program's default would end with the commit
       statements.put(sql, known);
     }
     return known;
