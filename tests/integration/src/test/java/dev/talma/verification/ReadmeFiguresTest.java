@@ -29,10 +29,10 @@ class ReadmeFiguresTest {
                 figure(changes, "Talma"),
                 "Pekko: %s, as events %s"
                     .formatted(figure(changes, "Pekko, states"), figure(changes, "Pekko, events"))),
-            List.of(figure(flows, "Talma"), "DBOS: " + figure(flows, "DBOS, 10 connections")),
+            List.of(figure(flows, "Talma"), "DBOS: " + figure(flows, "DBOS, 50 connections")),
             List.of(
                 figure("one caller", "Talma"),
-                "DBOS: " + figure("one caller", "DBOS, 10 connections")));
+                "DBOS: " + figure("one caller", "DBOS, 50 connections")));
 
     assertEquals(
         expected,
