@@ -29,6 +29,13 @@ class LawsTest {
   @TempDir Path folder;
 
   @Test
+  void lawsHoldForAFewHistories() {
+    var laws = new Laws(Database::memory);
+    LongStream.range(FIRST, FIRST + 10).forEach(seed -> laws.check(Histories.of(seed)));
+  }
+
+  @Test
+  @Tag("long")
   void lawsHoldInMemory() {
     check("memory", FIRST, 200, Database::memory);
   }
