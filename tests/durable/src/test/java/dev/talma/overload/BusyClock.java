@@ -6,6 +6,7 @@ import dev.talma.testkit.VirtualTime;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -16,6 +17,10 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 /// store can run, so a slow machine lets no timeout pass.
 final class BusyClock implements TimeSource {
   static final Duration STEP = Duration.ofMillis(100);
+
+  /// A notified thread is `BLOCKED` until the operating system runs it.
+  private static final Set<Thread.State> AT_WORK =
+      Set.of(Thread.State.RUNNABLE, Thread.State.BLOCKED);
 
   private final VirtualTime time = new VirtualTime(Instant.now());
   private final VirtualThreadSchedulerMXBean scheduler =
@@ -81,7 +86,6 @@ final class BusyClock implements TimeSource {
             .limit(count)
             .noneMatch(
                 each ->
-                    each.getName().startsWith("talma-store")
-                        && each.getState() == Thread.State.RUNNABLE);
+                    each.getName().startsWith("talma-store") && AT_WORK.contains(each.getState()));
   }
 }
