@@ -9,10 +9,12 @@ import dev.talma.testkit.Fault;
 import dev.talma.testkit.Simulation;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("long")
 class PlantedMistakesTest {
   /// A tenth of `talma.seeds`, and at least 10. The soak runs 1,000 seeds.
   static final Simulation SEEDS =

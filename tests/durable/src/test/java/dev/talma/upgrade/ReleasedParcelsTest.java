@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// [OpenWork] has left in each release.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("long")
 class ReleasedParcelsTest extends ReleasedDatabase {
   /// The release has applied the first event of `p1` and of `p2`. The test adds the last event.
   private static final List<String> MOVES =
