@@ -1,6 +1,5 @@
 package dev.talma.store;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.durable.ActorId;
@@ -12,6 +11,7 @@ import dev.talma.durable.Remarks;
 import dev.talma.durable.Store;
 import dev.talma.durable.Store.Outcome;
 import dev.talma.support.TestPostgres;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +30,15 @@ class JournalGroupsTest extends StoreFixture {
 
   private record Case(Row row, boolean isOwner, boolean hasState, int entries) {}
 
-  private PGSimpleDataSource source;
+  private final PGSimpleDataSource source;
   private int names;
+
+  JournalGroupsTest() throws SQLException {
+    source = TestPostgres.newSchema();
+  }
 
   @Override
   Store open() {
-    source = assertDoesNotThrow(() -> TestPostgres.newSchema());
     return Stores.postgres(source);
   }
 
