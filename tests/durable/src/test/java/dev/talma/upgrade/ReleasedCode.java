@@ -27,7 +27,7 @@ import javax.tools.ToolProvider;
 /// versions of the libraries, and kept in `target`.
 public final class ReleasedCode {
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
+  static final String COMMIT = "6e0b0a579b6fe91730fe9795330c6c6d89527004";
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow", "observer");

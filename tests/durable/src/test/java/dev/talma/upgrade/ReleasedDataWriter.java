@@ -87,6 +87,7 @@ final class ReleasedDataWriter {
   private static void write(Supplier<Store> stores, DataSource source, Path database)
       throws IOException, SQLException {
     Shelves.write(stores.get(), source);
+    new Trips().write(stores.get());
     OpenWork work = new OpenWork();
     work.writeAndClose(stores.get(), source);
 

@@ -27,6 +27,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     var jobs = new Jobs(attempt -> String.valueOf(attempts.add(attempt)));
     var orders = new Orders(attempt -> String.valueOf(attempts.add(attempt)));
     var parcels = new Parcels();
+    var trips = new Trips();
     List<String> before = RehearsalTest.dump(source);
 
     var report =
@@ -45,7 +46,10 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 orders.bank.actors(),
                 orders.desk.actors(),
                 parcels.type,
-                parcels.log.actors())
+                parcels.log.actors(),
+                trips.hotel.actors(),
+                trips.trip.actors(),
+                trips.payout.actors())
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
