@@ -20,12 +20,23 @@ final class Answers {
       description = "The effect of this step stands, so it keeps its key. A name or a key.")
   private Set<String> standing = new HashSet<>();
 
+  @Option(
+      names = "--override",
+      description =
+          "Also restarts or forks a strict workflow. The laws of workflows do not cover that.")
+  private boolean isOverride;
+
   /// {@return a change with these answers}
   Intervention addTo(Intervention change) {
     try {
-      return undone.isEmpty() && standing.isEmpty() ? change : change.withSteps(undone, standing);
+      Intervention answered =
+          undone.isEmpty() && standing.isEmpty() ? change : change.withSteps(undone, standing);
+      return isOverride ? answered.withOverride() : answered;
     } catch (IllegalStateException _) {
-      throw CommandFailure.wrongUse("--undone and --standing are only for restart and fork");
+      throw CommandFailure.wrongUse(
+          isOverride
+              ? "--override is only for restart and fork"
+              : "--undone and --standing are only for restart and fork");
     }
   }
 }

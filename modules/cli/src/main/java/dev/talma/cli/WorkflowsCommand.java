@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -26,6 +27,9 @@ import picocli.CommandLine.Parameters;
 final class WorkflowsCommand {
 
   private static final String DRY_RUN = "Only shows which steps would run again, and their keys.";
+
+  private static final String CONFIRM =
+      "Also runs the steps again that may have left an uncompensated side effect. Without it, start-over lists them.";
 
   @Command(description = "Lists workflows by type and name.")
   void list(
@@ -219,8 +223,29 @@ final class WorkflowsCommand {
   }
 
   @Command(
+      name = "start-over",
       description =
-          "Lets the running program run a workflow again from its input. Try retry and fork first.")
+          "Lets the running program run a failed or cancelled workflow again, under a new name.")
+  int startOver(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "NEW_NAME") String successor,
+      @Option(names = "--confirm", description = CONFIRM) boolean isConfirmed,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    ActorId workflow = new ActorId(type, name);
+    try (StoreAdmin store = database.open()) {
+      Inspection _ = head(store, workflow);
+      Intervention change = Intervention.startOver(workflow, successor, isConfirmed, Requests.BY);
+      return requests.make(List.of(new Requests.Change(change, name)), store, output);
+    }
+  }
+
+  @Command(
+      description =
+          "For experts: runs a workflow again from its input. Prefer retry and start-over.")
   int restart(
       @Parameters(paramLabel = "TYPE") String type,
       @Parameters(paramLabel = "NAME") String name,
@@ -262,7 +287,7 @@ final class WorkflowsCommand {
   int all(
       @Parameters(
               paramLabel = "ACTION",
-              description = "retry, fork, restart, cancel, abandon or skip-undo.")
+              description = "retry, start-over, fork, restart, cancel, abandon or skip-undo.")
           String action,
       @Parameters(paramLabel = "TYPE") String type,
       @Mixin Matches matches,
@@ -276,8 +301,9 @@ final class WorkflowsCommand {
               names = "--suffix",
               paramLabel = "TEXT",
               defaultValue = "",
-              description = "A fork gets the name of its origin and this text.")
+              description = "A fork or a new start gets the name of its origin and this text.")
           String suffix,
+      @Option(names = "--confirm", description = CONFIRM) boolean isConfirmed,
       @Mixin Answers answers,
       @Option(names = "--dry-run", description = "Only shows how many workflows it would change.")
           boolean isPreview,
@@ -287,6 +313,14 @@ final class WorkflowsCommand {
       throws InterruptedException {
     Remedy remedy = new Remedy(action, step, suffix);
     check(remedy, matches, answers);
+    if (isConfirmed && !action.equals("start-over")) {
+      throw CommandFailure.wrongUse("--confirm is only for start-over");
+    }
+    Function<ActorId, Intervention> change =
+        it ->
+            isConfirmed
+                ? remedy.startOver(it, true, Requests.BY)
+                : answers.addTo(remedy.of(it, Requests.BY));
     try (StoreAdmin store = database.open()) {
 
       long count = 0;
@@ -314,7 +348,7 @@ final class WorkflowsCommand {
       return requests.makeAll(
           matches
               .pages(store, Optional.of(type), "", Requests.BATCH)
-              .map(rows -> changes(remedy, answers, rows, store)),
+              .map(rows -> changes(remedy, change, rows, store)),
           store,
           output);
     }
@@ -336,13 +370,13 @@ final class WorkflowsCommand {
   }
 
   private static List<Requests.Change> changes(
-      Remedy remedy, Answers answers, List<StoreAdmin.Row> rows, StoreAdmin store) {
+      Remedy remedy,
+      Function<ActorId, Intervention> change,
+      List<StoreAdmin.Row> rows,
+      StoreAdmin store) {
     return rows.stream()
         .filter(row -> remedy.includes(store, row))
-        .map(
-            row ->
-                new Requests.Change(
-                    answers.addTo(remedy.of(row.actor(), Requests.BY)), row.actor().name()))
+        .map(row -> new Requests.Change(change.apply(row.actor()), row.actor().name()))
         .toList();
   }
 

@@ -29,6 +29,10 @@ public record Operation(Verb verb, List<String> arguments) {
     FORK(3, "fork the workflow %s:%s as \"%s\", from the step \"%s\""),
     /// A restart or a fork with more arguments: see [Rerun].
     RERUN(6, ""),
+    /// As [#RERUN], also for a strict workflow.
+    OVERRIDE(6, ""),
+    /// The last argument says whether the operator has confirmed it.
+    START_OVER(3, "let the workflow %s:%s start over as \"%s\""),
     SKIP_UNDO(2, "skip the undo \"%3$s\" of the workflow %1$s:%2$s"),
     CHANGE_LIMIT(2, "change the limit %1$s to %3$s"),
     SKIP_EVENT(2, "skip the event at position %3$s in %1$s");
@@ -74,16 +78,18 @@ public record Operation(Verb verb, List<String> arguments) {
   }
 
   public String describe(String type) {
-    if (verb == Verb.RERUN) {
+    if (verb == Verb.RERUN || verb == Verb.OVERRIDE) {
       return Rerun.of(this).describe(type);
     }
-    return verb.words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray());
+    boolean isConfirmed = verb == Verb.START_OVER && Boolean.parseBoolean(arguments.getLast());
+    return verb.words.formatted(Stream.concat(Stream.of(type), arguments.stream()).toArray())
+        + (isConfirmed ? ", with a confirmation" : "");
   }
 
   /// {@return one word for the change, such as `skip-undo`}
   public String word() {
     Verb plain = verb;
-    if (verb == Verb.RERUN) {
+    if (verb == Verb.RERUN || verb == Verb.OVERRIDE) {
       plain = Rerun.of(this).isFork() ? Verb.FORK : Verb.RESTART;
     }
     return plain.name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -14,20 +14,23 @@ import java.util.stream.Stream;
 ///
 /// @param fork the name of the fork; the empty text for a restart
 /// @param step the first step that runs again in the fork
+/// @param isOverride whether the workflow may be strict
 public record Rerun(
     String workflow,
     String fork,
     String step,
     Set<String> undone,
     Set<String> standing,
-    boolean isPreview) {
+    boolean isPreview,
+    boolean isOverride) {
 
   /// {@return the parts of a change}
   ///
   /// @throws IllegalStateException if the change is no restart and no fork
   public static Rerun of(Intervention wanted) {
     return Operation.of(wanted)
-        .filter(it -> Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN).contains(it.verb()))
+        .filter(
+            it -> Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN, Verb.OVERRIDE).contains(it.verb()))
         .map(Rerun::of)
         .orElseThrow(
             () ->
@@ -44,11 +47,12 @@ public record Rerun(
         given.get(2),
         split(given.get(3)),
         split(given.get(4)),
-        Boolean.parseBoolean(given.get(5)));
+        Boolean.parseBoolean(given.get(5)),
+        operation.verb() == Verb.OVERRIDE);
   }
 
   public Rerun withSteps(Set<String> undoneSteps, Set<String> standingSteps) {
-    return new Rerun(workflow, fork, step, undoneSteps, standingSteps, isPreview);
+    return new Rerun(workflow, fork, step, undoneSteps, standingSteps, isPreview, isOverride);
   }
 
   public boolean isFork() {
@@ -56,32 +60,38 @@ public record Rerun(
   }
 
   public Rerun asPreview() {
-    return new Rerun(workflow, fork, step, undone, standing, true);
+    return new Rerun(workflow, fork, step, undone, standing, true, isOverride);
+  }
+
+  public Rerun withOverride() {
+    return new Rerun(workflow, fork, step, undone, standing, isPreview, true);
   }
 
   /// {@return the change} Without answers, it has a verb that older nodes know.
   public Intervention toIntervention(String type, String by) {
-    if (undone.isEmpty() && standing.isEmpty() && !isPreview) {
+    if (undone.isEmpty() && standing.isEmpty() && !isPreview && !isOverride) {
       return isFork()
           ? Verb.FORK.of(type, by, workflow, fork, step)
           : Verb.RESTART.of(type, by, workflow);
     }
-    return Verb.RERUN.of(
-        type,
-        by,
-        workflow,
-        fork,
-        step,
-        joined(undone),
-        joined(standing),
-        Boolean.toString(isPreview));
+    return (isOverride ? Verb.OVERRIDE : Verb.RERUN)
+        .of(
+            type,
+            by,
+            workflow,
+            fork,
+            step,
+            joined(undone),
+            joined(standing),
+            Boolean.toString(isPreview));
   }
 
   String describe(String type) {
     Intervention plain =
-        new Rerun(workflow, fork, step, Set.of(), Set.of(), false).toIntervention(type, "");
+        new Rerun(workflow, fork, step, Set.of(), Set.of(), false, false).toIntervention(type, "");
     return (isPreview ? "show what it would do to " : "")
         + plain
+        + (isOverride ? ", with an override" : "")
         + (undone.isEmpty() ? "" : ", with " + undone.stream().sorted().toList() + " as undone")
         + (standing.isEmpty()
             ? ""

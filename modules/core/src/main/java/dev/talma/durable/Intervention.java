@@ -67,6 +67,20 @@ public record Intervention(Action action, String type, String name, String by) {
     return Operation.Verb.RETRY.of(workflow.type(), by, workflow.name());
   }
 
+  /// {@return a change that runs a failed or cancelled workflow again under a new name, with the same
+  /// input and new idempotency keys} Each workflow can start over once.
+  ///
+  /// @param workflow the workflow
+  /// @param name the name of the new workflow
+  /// @param isConfirmed whether steps that may have left an uncompensated side effect may run again.
+  ///   If not, the reason from [#attempt] lists these steps
+  /// @param by the operator and the tool, for the log
+  public static Intervention startOver(
+      ActorId workflow, String name, boolean isConfirmed, String by) {
+    return Operation.Verb.START_OVER.of(
+        workflow.type(), by, workflow.name(), name, Boolean.toString(isConfirmed));
+  }
+
   /// {@return a change that runs a workflow again from its input}
   ///
   /// @param workflow the workflow
@@ -113,6 +127,13 @@ public record Intervention(Action action, String type, String name, String by) {
   /// @throws IllegalStateException if this is no restart and no fork
   public Intervention withSteps(Set<String> undone, Set<String> standing) {
     return Rerun.of(this).withSteps(undone, standing).toIntervention(type, by);
+  }
+
+  /// {@return this restart or fork, also for a strict workflow} The laws of workflows do not cover it.
+  ///
+  /// @throws IllegalStateException if this is no restart and no fork
+  public Intervention withOverride() {
+    return Rerun.of(this).withOverride().toIntervention(type, by);
   }
 
   /// {@return a request that changes nothing} Its [#attempt] says what this restart or fork would

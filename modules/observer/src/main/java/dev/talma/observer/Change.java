@@ -17,6 +17,7 @@ sealed interface Change {
   /// @param step the empty text for a restart
   /// @param isPreview see [dev.talma.durable.Intervention#asPreview()]
   /// @param takesFields whether the page knows [Reply.Previewed]; an older one gets a text
+  /// @param isOverride see [dev.talma.durable.Intervention#withOverride()]
   record Rerun(
       ActorId workflow,
       String name,
@@ -24,8 +25,12 @@ sealed interface Change {
       Set<String> undone,
       Set<String> standing,
       boolean isPreview,
-      boolean takesFields)
+      boolean takesFields,
+      boolean isOverride)
       implements Change {}
+
+  /// See [dev.talma.durable.Intervention#startOver].
+  record StartOver(ActorId workflow, String name, boolean isConfirmed) implements Change {}
 
   /// The page of `a6cd283a` sends this.
   record Fork(ActorId workflow, String name, String step) implements Change {}

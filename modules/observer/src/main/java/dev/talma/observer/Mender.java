@@ -24,15 +24,18 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
       case Change.OneWorkflow it -> one(it.remedy().of(it.workflow(), by));
       case Change.Fork it -> one(Intervention.fork(it.workflow(), it.name(), it.step(), by));
       case Change.Rerun it -> {
-        Intervention rerun =
+        Intervention plain =
             (it.step().isEmpty()
                     ? Intervention.restart(it.workflow(), by)
                     : Intervention.fork(it.workflow(), it.name(), it.step(), by))
                 .withSteps(it.undone(), it.standing());
+        Intervention rerun = it.isOverride() ? plain.withOverride() : plain;
         yield it.isPreview() && it.takesFields()
             ? new Reply.Previewed(Preview.of(rerun, system))
             : one(it.isPreview() ? rerun.asPreview() : rerun);
       }
+      case Change.StartOver it ->
+          one(Intervention.startOver(it.workflow(), it.name(), it.isConfirmed(), by));
       case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
       case Change.Bounds it ->
           StoredLimit.read(store, it.limit())

@@ -80,9 +80,7 @@ final class OlderNodes {
   private static Reply.Workflow workflow(Reply.Workflow old) {
     StoredWorkflow.Status status = old.stored().status();
     Offers offers =
-        old.timeline()
-            .map(it -> Offers.guessed(status.phase(), it))
-            .orElseGet(() -> new Offers(List.of(), List.of()));
+        old.timeline().map(it -> Offers.guessed(status.phase(), it)).orElse(Offers.NONE);
     var facts =
         new Reply.Facts(
             status.isOpen(), offers, Map.of(), 0, List.of(), 0, !old.stored().hasMore());

@@ -217,7 +217,7 @@ class WorkflowsBrowserTest extends OperatorDesk {
       assertEquals(List.of(5, 0), List.of(charges.get(), refunds.get()));
       removeTimes();
       go("#workflows/shop/%2Forder:B1-2");
-      shows(".details", "A fork of /order:B1", "have no times");
+      shows(".details", "Comes from /order:B1", "have no times");
       assertEquals(List.of(), errors(browser));
     }
   }

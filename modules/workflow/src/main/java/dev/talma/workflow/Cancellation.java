@@ -9,6 +9,7 @@ public enum Cancellation {
   /// The workflow had ended, failed, or passed its [point of no return][Workflow#pivot] before its
   /// function got the cancellation. Or an open [child][Workflow#child] has passed its own.
   TOO_LATE,
-  /// The function has caught the [WorkflowCancelledException], and has gone on.
+  /// The function has caught the [WorkflowCancelledException], and has continued. A
+  /// [strict][WorkflowType#strict()] workflow cannot do that.
   SWALLOWED;
 }

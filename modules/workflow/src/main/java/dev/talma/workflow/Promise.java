@@ -17,6 +17,10 @@ public interface Promise<T> {
   T get();
 
   /// Cancels a parallel step or a child, unless it has ended. A running attempt is interrupted.
-  /// Does not wait, and runs no undo of the step. Messages and timers need no cancellation.
+  /// Does not wait. Messages and timers need no cancellation.
+  ///
+  /// In a [strict][WorkflowType#strict()] workflow, the tied undo of the call runs before the next
+  /// pivot or the return, even if the call has still succeeded, and [#get()] then has no result. If
+  /// the function has already seen the end of the call, this method does nothing.
   void cancel();
 }

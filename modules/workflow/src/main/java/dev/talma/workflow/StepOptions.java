@@ -33,24 +33,34 @@ public final class StepOptions<T> {
   /// Empty if the program has not said which undos take the step back.
   private final Optional<Set<String>> undoneBy;
 
+  private final StepRules.Role role;
+
   private StepOptions(
       Retry retry,
       Optional<Workflow.Undo<T>> undo,
       Optional<Boolean> waitsForHelp,
       ServiceRules service,
       boolean isInterruptible,
-      Optional<Set<String>> undoneBy) {
+      Optional<Set<String>> undoneBy,
+      StepRules.Role role) {
     this.retry = Objects.requireNonNull(retry, "retry");
     this.undo = undo;
     this.waitsForHelp = waitsForHelp;
     this.service = service;
     this.isInterruptible = isInterruptible;
     this.undoneBy = undoneBy;
+    this.role = role;
   }
 
   static <T> StepOptions<T> of(Retry retry, Optional<Boolean> waitsForHelp) {
     return new StepOptions<>(
-        retry, Optional.empty(), waitsForHelp, ServiceRules.NONE, false, Optional.empty());
+        retry,
+        Optional.empty(),
+        waitsForHelp,
+        ServiceRules.NONE,
+        false,
+        Optional.empty(),
+        StepRules.Role.TIED);
   }
 
   /// {@return options with these attempts, and without an undo}
@@ -73,6 +83,9 @@ public final class StepOptions<T> {
   /// [Workflow#undo] do, but only if its step may have begun. It does not run for an ask that the
   /// actor has refused, or for a transaction that was not committed.
   ///
+  /// In a [strict][WorkflowType#strict()] workflow, the undo also runs if the call has failed, or its
+  /// promise was cancelled, and the function continues. So it must take back only its own call.
+  ///
   /// @param code the code; its key differs from the key of the step
   /// @param <U> the type of the step's result
   public <U> StepOptions<U> withUndo(Workflow.Undo<U> code) {
@@ -82,7 +95,8 @@ public final class StepOptions<T> {
         waitsForHelp,
         service,
         isInterruptible,
-        undoneBy);
+        undoneBy,
+        role);
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], and with a limit}
@@ -127,13 +141,13 @@ public final class StepOptions<T> {
   }
 
   private StepOptions<T> with(ServiceRules value) {
-    return new StepOptions<>(retry, undo, waitsForHelp, value, isInterruptible, undoneBy);
+    return new StepOptions<>(retry, undo, waitsForHelp, value, isInterruptible, undoneBy, role);
   }
 
   /// {@return a copy whose running attempt is interrupted if the workflow is cancelled or fails} By
   /// default, the attempt finishes first.
   public StepOptions<T> interruptible() {
-    return new StepOptions<>(retry, undo, waitsForHelp, service, true, undoneBy);
+    return new StepOptions<>(retry, undo, waitsForHelp, service, true, undoneBy, role);
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], for a step that the undo of
@@ -168,10 +182,40 @@ public final class StepOptions<T> {
         waitsForHelp,
         service,
         isInterruptible,
-        Optional.of(Set.copyOf(List.of(undos))));
+        Optional.of(Set.copyOf(List.of(undos))),
+        role);
+  }
+
+  /// {@return the options of a [child][Workflow#child(WorkflowType, String, Object, StepOptions)]
+  /// that is independent of its parent} The parent never compensates the child. If the parent fails
+  /// or is cancelled, the child continues.
+  ///
+  /// @param <T> the type of the child's result
+  public static <T> StepOptions<T> independent() {
+    return ofChild(StepRules.Role.INDEPENDENT);
+  }
+
+  /// {@return the options of a [child][Workflow#child(WorkflowType, String, Object, StepOptions)]
+  /// that is its parent's point of no return} The parent passes a [pivot][Workflow#pivot] just before
+  /// the child's start. If the parent fails later, the child continues.
+  ///
+  /// @param <T> the type of the child's result
+  public static <T> StepOptions<T> pointOfNoReturn() {
+    return ofChild(StepRules.Role.POINT_OF_NO_RETURN);
+  }
+
+  private static <T> StepOptions<T> ofChild(StepRules.Role role) {
+    return new StepOptions<>(
+        Retry.standard(),
+        Optional.empty(),
+        Optional.empty(),
+        ServiceRules.NONE,
+        false,
+        Optional.of(Set.of()),
+        role);
   }
 
   StepRules<T> rules() {
-    return new StepRules<>(retry, undo, waitsForHelp, service, isInterruptible, undoneBy);
+    return new StepRules<>(retry, undo, waitsForHelp, service, isInterruptible, undoneBy, role);
   }
 }

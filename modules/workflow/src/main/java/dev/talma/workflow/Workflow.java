@@ -23,7 +23,9 @@ import javax.sql.DataSource;
 /// then, so it must not make calls of this interface; use [#undo] instead.
 ///
 /// *Cancellation*: after [WorkflowHandle#cancel()], the next step or wait throws a
-/// [WorkflowCancelledException], once.
+/// [WorkflowCancelledException]. If a [strict][WorkflowType#strict()] workflow catches it, each
+/// later step, wait or pivot throws it again, and the workflow ends as cancelled even if its function
+/// returns. Other workflows get the exception once.
 ///
 /// *Transactions*: if the function runs in Spring's `@Transactional`, each step gets a transaction
 /// of its own. Talma leaves the function after the step, lets the transaction commit, and replays.
@@ -335,16 +337,15 @@ public interface Workflow {
     return async(name, type, code, StepOptions.retry(Retry.standard()));
   }
 
-  /// As [#start], but the other workflow behaves as a parallel step of this one:
+  /// Starts a child without a declaration. In a [strict][WorkflowType#strict()] workflow, this is a
+  /// misuse: call [#child(WorkflowType, String, Object, StepOptions)]. In other workflows:
   ///
-  /// - It is cancelled if this workflow fails or is cancelled, unless a [#pivot] has followed its
-  ///   start. The undos wait for its end.
-  /// - If it ends with a result while the function waits for it, the function gets that result,
-  ///   and a cancellation comes at the next step or wait.
-  /// - Its pivot protects the earlier undos of this workflow.
-  ///
-  /// Its own undos never run after its end. If the function has not got its result, and it has no
-  /// tied undo, this workflow is stuck where that undo would run.
+  /// - The child is cancelled if this workflow fails or is cancelled, unless a [#pivot] has followed
+  ///   its start. The undos wait for its end.
+  /// - If the child ends with a result while the function waits for it, the function gets that
+  ///   result, and a cancellation comes at the next step or wait.
+  /// - While the child is open and past its pivot, it rejects a cancellation of this workflow. After
+  ///   its end, an operator decides whether the earlier undos of this workflow run.
   ///
   /// @param type the type of the other workflow
   /// @param name its name
@@ -354,14 +355,22 @@ public interface Workflow {
   /// @return the promise of its result
   <I, R> Promise<R> child(WorkflowType<I, R> type, String name, I input);
 
-  /// As [#child(WorkflowType, String, Object)], with an undo that is tied to the child. The undo has
-  /// the name `type:name`, and runs after the child's end. As for a step, it also runs without a
-  /// result: then the child has failed or was cancelled, and has run its own undos.
+  /// Starts another workflow as a *child*. The options declare what the child means to this workflow:
+  ///
+  /// - [StepOptions#undo]: this workflow compensates the child. A failure or a cancellation cancels
+  ///   the child, waits for its end, and runs the undo, which has the name `type:name`. Without a
+  ///   result, the child has run its own undos. If the child has failed past its own pivot, a strict
+  ///   workflow waits for help instead. A strict workflow ends only after such a child.
+  /// - [StepOptions#independent()]: the child continues whatever happens to this workflow.
+  /// - [StepOptions#pointOfNoReturn()]: as independent, after a [#pivot] of this workflow.
+  ///
+  /// If a [strict][WorkflowType#strict()] workflow declares none of these, it is stuck, and the child
+  /// does not start.
   ///
   /// @param type the type of the other workflow
   /// @param name its name
   /// @param input its input
-  /// @param options the undo, or [StepOptions#neverUndone()]. Attempts and a limit count for the
+  /// @param options the declaration. Attempts and a limit count for the
   ///   start, and not for the child's steps
   /// @param <I> the type of the input
   /// @param <R> the type of its result
@@ -444,6 +453,9 @@ public interface Workflow {
   /// - a cancellation is refused, also one that has come during the last step;
   /// - a step without attempts left makes the workflow stuck, and is tried again each minute. Only
   ///   its [WorkflowFailedException], or a refused ask, causes a [StepFailedException].
+  ///
+  /// A [strict][WorkflowType#strict()] workflow first compensates the calls that have failed or were
+  /// cancelled. If there are any, the pivot is a wait, and can throw a cancellation.
   ///
   /// Adding this call needs no [#changed(String)].
   ///

@@ -94,6 +94,7 @@ public final class WorkflowType<I, R> {
             options.maxRunning,
             options.maxEntries,
             options.waitsForHelp,
+            options.isStrict,
             options.deadline,
             options.retention,
             options.stopTimeout,
@@ -215,6 +216,22 @@ public final class WorkflowType<I, R> {
   public WorkflowType<I, R> withMaxRunning(int value) {
     requirePositive(value > 0, "limit of running workflows", value);
     return with(copy -> copy.maxRunning = Optional.of(value));
+  }
+
+  /// {@return a copy of this type whose new workflows are strict} Use it for every new type.
+  ///
+  /// 1. A step that has used up its attempts [waits for help][#withWaitingForHelp()].
+  /// 2. A call that has failed, or whose promise was cancelled, is compensated by its tied undo
+  ///    before the next [pivot][Workflow#pivot] or the return.
+  /// 3. Each [child][Workflow#child(WorkflowType, String, Object, StepOptions)] declares its meaning.
+  /// 4. A cancellation stays: if the function catches it, the next step or wait throws it again.
+  /// 5. An operator [resumes][WorkflowHandle#retry()] or [starts over][WorkflowHandle#startOver]. A
+  ///    restart or a fork needs an [override][WorkflowHandle#withOverride()].
+  ///
+  /// A workflow keeps the mode with which it has started. On a node with an older Talma, a strict
+  /// workflow is stuck and runs no code, until that node is upgraded.
+  public WorkflowType<I, R> strict() {
+    return with(copy -> copy.isStrict = true);
   }
 
   /// {@return a copy of this type whose steps [wait for help][Retry#thenWaitForHelp()] when they
@@ -421,6 +438,7 @@ public final class WorkflowType<I, R> {
   /// The optional settings of a type. The fields do not change after the type has been created.
   private static final class Options<I> {
     private boolean waitsForHelp;
+    private boolean isStrict;
     private boolean startsFromSql;
     private List<Class<?>> sqlMessages = List.of();
     private Optional<Duration> deadline = Optional.empty();
@@ -446,6 +464,7 @@ public final class WorkflowType<I, R> {
 
     Options(Options<I> from) {
       waitsForHelp = from.waitsForHelp;
+      isStrict = from.isStrict;
       startsFromSql = from.startsFromSql;
       sqlMessages = from.sqlMessages;
       deadline = from.deadline;

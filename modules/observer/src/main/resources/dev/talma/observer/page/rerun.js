@@ -1,7 +1,7 @@
 // @ts-check
-// Restarts or forks one workflow. A dialog shows which steps run again, and asks what Talma cannot know.
+// Runs one workflow again. For a restart or a fork, a dialog shows which steps run again, and asks what Talma cannot know.
 
-import { changeOne } from "./mend.js";
+import { askReason, changeOne } from "./mend.js";
 import { count, tag } from "./parts.js";
 
 const { button, code, dialog, div, h2, h3, input, label, li, p, pre, ul } = tag;
@@ -11,7 +11,8 @@ const { button, code, dialog, div, h2, h3, input, label, li, p, pre, ul } = tag;
  * @typedef {{ key: string, text: string, mayBeUndone: boolean }} Question
  * @typedef {{ isPossible: boolean, summary: string, steps: string[], questions: Question[] }} Preview
  * @typedef {{ workflow: import("./mend.js").ActorId, step: string, what: string, effect: string, name: string, reason: string,
- *   questions: Map<string, Question>, answers: Map<string, string>, preview: Preview | null, isAsking: boolean }} Form
+ *   questions: Map<string, Question>, answers: Map<string, string>, preview: Preview | null, isAsking: boolean,
+ *   needsOverride: boolean, isOverride: boolean }} Form
  */
 
 /** @type {Form | null} */
@@ -21,9 +22,9 @@ let open = null;
  * @param {Form} form
  * @param {boolean} isPreview
  */
-function change({ workflow, step, name, answers }, isPreview) {
+function change({ workflow, step, name, answers, isOverride }, isPreview) {
   const keys = (/** @type {string} */ word) => [...answers.keys()].filter((key) => answers.get(key) === word);
-  return { type: "Rerun", workflow, name: step && name, step, undone: keys("undone"), standing: keys("standing"), isPreview, takesFields: true };
+  return { type: "Rerun", workflow, name: step && name, step, undone: keys("undone"), standing: keys("standing"), isPreview, takesFields: true, isOverride };
 }
 
 /**
@@ -51,10 +52,30 @@ async function look(act, form) {
  * @param {string} step the first step that runs again in a fork; the empty text for a restart
  * @param {string} what
  * @param {string} effect
+ * @param {boolean} needsOverride whether the workflow is strict
  */
-export function rerun(act, workflow, step, what, effect) {
-  open = { workflow, step, what, effect, name: `${workflow.name}-fork`, reason: "", questions: new Map(), answers: new Map(), preview: null, isAsking: true };
+export function rerun(act, workflow, step, what, effect, needsOverride) {
+  open = { workflow, step, what, effect, name: `${workflow.name}-fork`, reason: "", questions: new Map(), answers: new Map(), preview: null, isAsking: true, needsOverride, isOverride: false };
   return look(act, open);
+}
+
+/**
+ * Lets a workflow start over. If steps may have left a side effect, the operator has to confirm their list.
+ * @param {Act} act
+ * @param {import("./mend.js").ActorId} workflow
+ * @param {string} effect
+ */
+export function startOver(act, workflow, effect) {
+  const name = prompt(`${effect}\n\nThe name of the new workflow:`, `${workflow.name}-again`);
+  const what = `Start ${workflow.type}:${workflow.name} over as ${name}`;
+  const reason = name === null ? null : askReason(`${what}?`);
+  if (reason === null) return undefined;
+  const ask = (/** @type {boolean} */ isConfirmed) => act.mend(workflow.type, { type: "StartOver", workflow, name, isConfirmed }, reason);
+  return changeOne(act, what, async () => {
+    const reply = await ask(false);
+    const needsConfirmation = reply.type === "Failed" && reply.reason.endsWith("with a confirmation");
+    return needsConfirmation && confirm(`${reply.reason}.\n\nStart over nevertheless?`) ? ask(true) : reply;
+  });
 }
 
 /**
@@ -93,11 +114,18 @@ export function rerunDialog(act) {
   };
   const field = (/** @type {"name" | "reason"} */ name) =>
     input({ name, value: form[name], onInput: (/** @type {{ target: HTMLInputElement }} */ event) => (form[name] = event.target.value) });
+  const override = () => {
+    Object.assign(form, { isOverride: !form.isOverride, answers: new Map(form.answers) }); // so an earlier preview is dropped
+    return look(act, form);
+  };
   const left = preview?.questions.length ?? 0;
   return dialog(
     { ref: showModal, onClose: close, "aria-label": what },
     h2(null, what),
     p({ class: "soft" }, form.effect),
+    form.needsOverride
+      ? label(null, input({ type: "checkbox", name: "override", checked: form.isOverride, onChange: override }), "Override: this workflow is strict, and the laws of workflows do not cover a restart or a fork")
+      : null,
     questions.size === 0
       ? null
       : [

@@ -4,7 +4,7 @@
 import { actionEntry } from "./actions.js";
 import { askReason, changeOne } from "./mend.js";
 import { actor, count, date, duration, stackTrace, tag } from "./parts.js";
-import { rerun } from "./rerun.js";
+import { rerun, startOver } from "./rerun.js";
 import { value } from "./values.js";
 
 const { button, code, div, h3, li, ol, p, section, span, strong } = tag;
@@ -18,7 +18,7 @@ const { button, code, div, h3, li, ol, p, section, span, strong } = tag;
  *   trace: string | null }} Timeline
  * @typedef {{ kind: string, name: string, attempt: number, age: number, isSeen: boolean }} Running
  * @typedef {{ action: string, step: string, suffix: string }} Remedy
- * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[] }, relatives: Record<string, string[]>,
+ * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[], canStartOver?: boolean, needsOverride?: boolean }, relatives: Record<string, string[]>,
  *   children: number, running: Running[], leftOut: number, isWhole: boolean }} Facts
  * @typedef {{ actorType: string, name: string, stored: Stored, timeline: Timeline | null, now: string | null, facts: Facts }} Workflow
  * @typedef {{ first: number, last: number, now: number }} Scale
@@ -39,13 +39,17 @@ const KINDS = {
   "child-undos": "child leaves effects",
   "child-running": "child leaves open children",
   "child-doubt": "child had other results",
+  "child-other-time": "child had another time",
+  "child-abandoned": "child was abandoned",
+  strict: "mode",
 };
 
 /** @type {Record<string, { title: string, effect: string, question?: string }>} */
 export const ACTIONS = {
   retry: { title: "Retry now", effect: "Each failed step makes its next attempt now." },
+  "start-over": { title: "Start over", effect: "A failed or cancelled workflow runs again under a new name, with the same input and new keys." },
   fork: { title: "Fork", effect: "A new workflow keeps the earlier steps, and goes on in the place of its origin.", question: "Fork from which step?" },
-  restart: { title: "Restart", effect: "The journal is cleared, and all steps run again. A retry or a fork is safer." },
+  restart: { title: "Restart", effect: "The journal is cleared, and all steps run again. Retrying or starting over is safer." },
   "skip-undo": { title: "Skip undo", effect: "This one undo is given up, and the others run.", question: "Skip which undo?" },
   cancel: { title: "Cancel workflow", effect: "The undos run, unless the code differs from the journal." },
   abandon: { title: "Abandon", effect: "A workflow ends at once, without its undos." },
@@ -108,7 +112,7 @@ function head({ state, node, shown: { stored, timeline, facts } }, now, last) {
     last === undefined ? null : p({ class: "cause" }, span({ class: "soft" }, "Last action: "), `${last.verb}, by ${last.operator}`, last.reason && `: ${last.reason}`),
     relatives("Parent", "parent"),
     relatives("Children", "child"),
-    relatives("A fork of", "origin", timeline?.origin),
+    relatives("Comes from", "origin", timeline?.origin),
     relatives("Goes on as", "fork", timeline?.fork),
   );
 }
@@ -122,19 +126,21 @@ function head({ state, node, shown: { stored, timeline, facts } }, now, last) {
 function buttons(view, steps) {
   const { act, shown } = view;
   const workflow = { type: shown.actorType, name: shown.name };
+  const { remedies, canStartOver, needsOverride = false } = shown.facts.offers;
   const offer = (/** @type {Remedy} */ remedy) => {
     const { action, step } = remedy;
     const { title, effect } = ACTIONS[action];
     const what = `${title}${step ? ` "${step}"` : ""}, for ${workflow.type}:${workflow.name}`;
     const onClick = () => {
       if (action === "fork") return fork(view, step, steps.find(({ number }) => `#${number}` === step)?.name ?? step);
-      if (action === "restart") return rerun(act, workflow, "", what, effect);
+      if (action === "restart") return rerun(act, workflow, "", what, effect, needsOverride);
+      if (action === "start-over") return startOver(act, workflow, effect);
       const reason = askReason(`${what}? ${effect}`);
       return reason !== null && changeOne(act, what, () => act.mend(workflow.type, { type: "OneWorkflow", workflow, remedy }, reason));
     };
     return button({ key: action, class: action === "abandon" ? "danger" : "", title: effect, onClick }, title);
   };
-  return div({ class: "actions all" }, shown.facts.offers.remedies.map(offer));
+  return div({ class: "actions all" }, canStartOver ? offer({ action: "start-over", step: "", suffix: "" }) : null, remedies.map(offer));
 }
 
 /**
@@ -142,8 +148,8 @@ function buttons(view, steps) {
  * @param {string} step `#` and its number
  * @param {string} title its name
  */
-const fork = ({ act, shown: { actorType, name } }, step, title) =>
-  rerun(act, { type: actorType, name }, step, `Fork ${actorType}:${name} from "${title}"`, ACTIONS.fork.effect);
+const fork = ({ act, shown: { actorType, name, facts } }, step, title) =>
+  rerun(act, { type: actorType, name }, step, `Fork ${actorType}:${name} from "${title}"`, ACTIONS.fork.effect, facts.offers.needsOverride ?? false);
 
 // --- entries
 

@@ -160,7 +160,8 @@ function matches(state, act, { entries, next, below, actions, isNewestFirst }) {
     Object.assign(shown, { after, found: null });
     return act.refresh();
   };
-  const all = actions.map((action) =>
+  const canStartOver = actions.includes("restart") && ["", "FAILED", "CANCELLED"].includes(shown.fields.phase);
+  const all = actions.flatMap((action) => (action === "fork" && canStartOver ? ["start-over", action] : [action])).map((action) =>
     button({ key: action, class: action === "abandon" ? "danger" : "", onClick: () => mendAll(act, action) }, ACTIONS[action].title));
   const none = shown.after.length > 1 ? "No further workflow matches." : "No workflow matches.";
   return [
@@ -194,7 +195,8 @@ async function mendAll(act, action) {
   const { actorType, phase, name, cause, since, before } = fields;
   const { title, effect, question } = ACTIONS[action];
   const step = question === undefined ? "" : prompt(question);
-  const suffix = action === "fork" && step !== null ? prompt("Each fork gets the name of its origin, and this suffix:", "-fork") : "";
+  const usual = { fork: "-fork", "start-over": "-again" }[action];
+  const suffix = usual !== undefined && step !== null ? prompt("Each new workflow gets the name of its origin, and this suffix:", usual) : "";
   const what = [
     `${title}${step ? ` "${step}"` : ""}, for all`,
     phase.toLowerCase(),

@@ -12,7 +12,12 @@ import java.util.stream.Stream;
 ///
 /// @param remedies the safest first. A fork names the last step from which it is possible
 /// @param forkPoints the numbers of the steps from which a fork is possible
-public record Offers(List<Remedy> remedies, List<Integer> forkPoints) {
+/// @param canStartOver no part of the remedies, because the page of an older node knows no such action
+/// @param needsOverride whether a restart or a fork does, because the workflow is strict
+public record Offers(
+    List<Remedy> remedies, List<Integer> forkPoints, boolean canStartOver, boolean needsOverride) {
+  public static final Offers NONE = new Offers(List.of(), List.of(), false, false);
+
   private static final Set<String> FORKABLE =
       Set.of("step", "ask", "async", "start", "sleep", "receive", "await");
 
@@ -26,11 +31,17 @@ public record Offers(List<Remedy> remedies, List<Integer> forkPoints) {
               default -> isOpen;
             },
         options.forkPoints(),
-        options.stuckUndo());
+        options.stuckUndo(),
+        options.canStartOver(),
+        options.isStrict());
   }
 
   private static Offers of(
-      Predicate<String> isPossible, List<Integer> forkPoints, Optional<String> undo) {
+      Predicate<String> isPossible,
+      List<Integer> forkPoints,
+      Optional<String> undo,
+      boolean canStartOver,
+      boolean needsOverride) {
     List<Remedy> remedies = new ArrayList<>();
     for (String action : Remedy.ACTIONS) {
       Optional<String> step =
@@ -41,13 +52,13 @@ public record Offers(List<Remedy> remedies, List<Integer> forkPoints) {
           };
       step.ifPresent(it -> remedies.add(new Remedy(action, it, "")));
     }
-    return new Offers(remedies, forkPoints);
+    return new Offers(remedies, forkPoints, canStartOver, needsOverride);
   }
 
   /// {@return what the phase allows, if the whole journal is not at hand} The workflow may refuse.
   public static Offers guessed(String phase, Timeline timeline) {
     if (timeline.fork().isPresent()) {
-      return new Offers(List.of(), List.of());
+      return NONE;
     }
     return of(
         Remedy.forPhase(Optional.of(phase))::contains,
@@ -58,6 +69,8 @@ public record Offers(List<Remedy> remedies, List<Integer> forkPoints) {
         timeline.open().stream()
             .filter(it -> it.kind().equals("undo") && it.outcome().equals("stuck"))
             .map(Step::name)
-            .findFirst());
+            .findFirst(),
+        Remedy.fits("start-over", phase),
+        timeline.steps().stream().anyMatch(it -> it.kind().equals("strict")));
   }
 }

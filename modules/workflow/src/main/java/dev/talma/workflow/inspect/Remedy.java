@@ -11,12 +11,13 @@ import java.util.Optional;
 
 /// What an operator does to one workflow, or to all that match.
 ///
-/// @param action `retry`, `restart`, `fork`, `cancel`, `abandon` or `skip-undo`
+/// @param action `retry`, `start-over`, `restart`, `fork`, `cancel`, `abandon` or `skip-undo`
 /// @param step the step of a fork, or the undo to skip; else the empty text
-/// @param suffix makes the name of a fork from that of its origin; else the empty text
+/// @param suffix makes the name of a fork or a new start from that of its origin; else the empty text
 @KnownAs("dev.talma.observer.stored.Remedy")
 public record Remedy(String action, String step, String suffix) {
-  /// The actions, in the order in which tools offer them: the safest way forward first.
+  /// The actions, in the order in which tools offer them: the safest way forward first. The
+  /// page of an older node does not know `start-over`, so each page adds that action itself.
   static final List<String> ACTIONS =
       List.of("retry", "fork", "restart", "skip-undo", "cancel", "abandon");
 
@@ -34,9 +35,12 @@ public record Remedy(String action, String step, String suffix) {
         .toList();
   }
 
-  private static boolean fits(String action, String phase) {
+  static boolean fits(String action, String phase) {
     return switch (action) {
       case "fork" -> true;
+      case "start-over" ->
+          phase.equals(WorkflowStatus.Phase.FAILED.name())
+              || phase.equals(WorkflowStatus.Phase.CANCELLED.name());
       case "restart" -> !phase.equals(WorkflowStatus.Phase.DONE.name());
       default -> Phases.isOpen(phase);
     };
@@ -58,6 +62,7 @@ public record Remedy(String action, String step, String suffix) {
   public Intervention of(ActorId workflow, String by) {
     return switch (action) {
       case "retry" -> Intervention.retryNow(workflow, by);
+      case "start-over" -> startOver(workflow, false, by);
       case "restart" -> Intervention.restart(workflow, by);
       case "fork" ->
           Intervention.fork(
@@ -70,9 +75,15 @@ public record Remedy(String action, String step, String suffix) {
           Intervention.skipUndo(workflow.type(), workflow.name(), needed(step, "step"), by);
       default ->
           throw new IllegalArgumentException(
-              "The action is retry, restart, fork, cancel, abandon or skip-undo, and not "
+              "The action is retry, start-over, restart, fork, cancel, abandon or skip-undo, and not "
                   + action);
     };
+  }
+
+  /// {@return the change for the action `start-over`}
+  public Intervention startOver(ActorId workflow, boolean isConfirmed, String by) {
+    return Intervention.startOver(
+        workflow, workflow.name() + needed(suffix, "suffix"), isConfirmed, by);
   }
 
   private String needed(String value, String what) {
@@ -82,15 +93,16 @@ public record Remedy(String action, String step, String suffix) {
     return value;
   }
 
-  /// {@return whether an action for all matches includes this one} The search also meets the forks
-  /// that the action has made, and must not fork them again.
+  /// {@return whether an action for all matches includes this one} The search also meets the
+  /// workflows that the action has made, and must not run them again.
   public boolean includes(StoreAdmin store, StoreAdmin.Row row) {
     String name = row.actor().name();
-    if (action.equals("fork") && name.endsWith(suffix)) {
-      return !WorkflowJson.read(store, row.actor())
-          .flatMap(it -> it.parts().lineage().origin())
-          .equals(Optional.of(name.substring(0, name.length() - suffix.length())));
-    }
-    return row.label().filter(it -> fits(action, it)).isPresent();
+    boolean isOwnWork =
+        (action.equals("fork") || action.equals("start-over"))
+            && name.endsWith(suffix)
+            && WorkflowJson.read(store, row.actor())
+                .flatMap(it -> it.parts().lineage().origin())
+                .equals(Optional.of(name.substring(0, name.length() - suffix.length())));
+    return !isOwnWork && row.label().filter(it -> fits(action, it)).isPresent();
   }
 }

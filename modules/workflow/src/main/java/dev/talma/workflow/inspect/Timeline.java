@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /// @param steps the journal. The start of a parallel step has its result, or its present failure
 /// @param open the waiting calls that are not among the steps
 /// @param progress the published progress as JSON
-/// @param origin the workflow of which this one is a fork
+/// @param origin the workflow of which this one is a fork or a new start
 /// @param fork the workflow that goes on in the place of this one
 /// @param trace the stack trace of an exception that has made the function stuck
 @KnownAs("dev.talma.observer.stored.Timeline")
@@ -63,7 +63,7 @@ public record Timeline(
         open,
         parts.published().map(Encoded::json),
         parts.lineage().origin(),
-        parts.lineage().fork(),
+        parts.lineage().fork().or(parts.lineage()::successor),
         parts.bug().flatMap(Failure::trace));
   }
 

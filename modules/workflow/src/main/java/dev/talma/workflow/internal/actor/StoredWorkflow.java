@@ -55,6 +55,7 @@ final class StoredWorkflow implements Rules.Values {
             type.retention(),
             isNewStore,
             type.stopTimeout(),
+            type.isStrict(),
             this);
     Map<Reminder, Instant> reminders = new EnumMap<>(Reminder.class);
     for (Reminder each : Reminder.values()) {

@@ -268,11 +268,12 @@ public final class WorkflowActor {
       try {
         Command.Standing answer = self.actorOf(each).ask(new Command.ShowPivot(Optional.empty()));
         answers.put(each, answer);
+        List<String> next = answer.parents();
         if (below.contains(each)) {
-          below.addAll(answer.failed());
+          next = Stream.concat(answer.failed().stream(), answer.children().stream()).toList();
+          below.addAll(next);
         }
-        (below.contains(each) ? answer.failed() : answer.parents())
-            .stream().filter(seen::add).forEach(left::add);
+        next.stream().filter(seen::add).forEach(left::add);
       } catch (AskException | IllegalStateException | IllegalArgumentException failure) {
         LOG.debug("The workflow {} has not answered {}", PlainText.of(each), self, failure);
       }
@@ -324,6 +325,18 @@ public final class WorkflowActor {
               self,
               PlainText.of(parent),
               PlainText.of(other));
+      case Action.Notice.CancelIgnored(String why) ->
+          LOG.warn(
+              "A cancellation of the workflow {} has no effect: {}. With WorkflowType.strict(), a cancellation stays",
+              self,
+              why);
+      case Action.Notice.UnusedUndos(String calls) ->
+          LOG.warn(
+              "The workflow {} is done, but {}. Check for a side effect that stands twice. With WorkflowType.strict(), these undos run",
+              self,
+              calls);
+      case Action.Notice.StartedOver(String successor) ->
+          LOG.info("The workflow {} starts over as {}", self, successor);
       case Action.Notice.UndoSkipped(Call undo) ->
           LOG.warn("The {} of the workflow {} is skipped", undo, self);
       case Action.Notice.Restarted(WorkflowStatus before) ->

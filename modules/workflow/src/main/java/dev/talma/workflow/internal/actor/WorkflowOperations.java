@@ -13,6 +13,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
+import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.inspect.Inspection;
 import dev.talma.workflow.inspect.WorkflowFilter;
@@ -23,6 +24,7 @@ import dev.talma.workflow.internal.model.Phases;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.StepInProgress;
 import dev.talma.workflow.internal.type.LiveType;
+import dev.talma.workflow.internal.type.OpenChildren;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -44,7 +46,8 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
   private static final int MOST_READ = 500;
   private static final int MOST_RECORDED = 100;
 
-  private static final Set<Verb> RERUNS = Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN);
+  private static final Set<Verb> RERUNS =
+      Set.of(Verb.RESTART, Verb.FORK, Verb.RERUN, Verb.OVERRIDE, Verb.START_OVER);
   private static final Set<Verb> FOR_OPEN =
       Set.of(Verb.RETRY, Verb.SKIP_UNDO, Verb.CANCEL, Verb.ABANDON);
 
@@ -99,6 +102,9 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
     var workflow = new ActorId(type, operation.arguments().getFirst());
     if (store != null && operation.verb() == Verb.CANCEL) {
       return descendants(store, workflow);
+    }
+    if (operation.verb() == Verb.START_OVER) {
+      return Map.of(); // the new workflow will have another id
     }
     String name = RERUNS.contains(operation.verb()) ? Rerun.of(operation).fork() : "";
     if (store == null
@@ -166,7 +172,18 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
       return new Command.Answer(
           Optional.of("The workflow " + workflow + " has ended as " + phase.get()));
     }
-    return actor(system, workflow.name()).ask(command(operation));
+    ActorRef<Command> actor = actor(system, workflow.name());
+    if (operation.verb() == Verb.CANCEL) {
+      Optional<String> tooLate =
+          OpenChildren.refusal(
+              PlainText.of(workflow.toString()),
+              actor.ask(new Command.ShowPivot(Optional.empty())),
+              it -> child(system, it));
+      if (tooLate.isPresent()) {
+        return new Command.Answer(tooLate);
+      }
+    }
+    return actor.ask(command(operation));
   }
 
   private Request<Command, Command.Answer> command(Operation operation) {
@@ -180,13 +197,17 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
       case ABANDON -> new Command.Abandon();
       case RESTART -> new Command.RestartNow(id);
       case FORK -> fork;
-      case RERUN ->
+      case START_OVER ->
+          new Command.StartOver(
+              operation.arguments().get(1), id, Boolean.parseBoolean(operation.arguments().get(2)));
+      case RERUN, OVERRIDE ->
           new Command.Rerun(
               id,
               Optional.of(fork).filter(_ -> rerun.isFork()),
               rerun.undone(),
               rerun.standing(),
-              rerun.isPreview());
+              rerun.isPreview(),
+              rerun.isOverride());
       case ERASE, CHANGE_LIMIT, SKIP_EVENT -> throw operation.notFor(type);
     };
   }
@@ -194,6 +215,13 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
   @SuppressWarnings("unchecked") // this is the factory of that type
   private ActorRef<Command> actor(ActorSystem system, String name) {
     return (ActorRef<Command>) Storage.of(system).references().refer(new ActorId(type, name));
+  }
+
+  @SuppressWarnings("unchecked") // all workflows have this protocol
+  private static ActorRef<Command> child(ActorSystem system, String workflow) {
+    String[] parts = workflow.split(":", 2);
+    return (ActorRef<Command>)
+        Storage.of(system).references().refer(new ActorId(parts[0], parts[1]));
   }
 
   /// As `talma_start` writes it, or as Java does.

@@ -141,7 +141,7 @@ public sealed interface Action {
   /// Asks other workflows how they stand. The answer is an [Event.Answered].
   ///
   /// @param above their ancestors are asked, too
-  /// @param below their failed descendants are asked, too
+  /// @param below their failed and open descendants are asked, too
   /// @param rerun the request that waits for the answer; empty if the deletion does
   record AskWorkflows(List<String> above, List<String> below, Optional<Event.MayBegin> rerun)
       implements Action {}
@@ -165,6 +165,14 @@ public sealed interface Action {
     record Shared(String parent, String other) implements Notice {}
 
     record UndoSkipped(Call undo) implements Notice {}
+
+    /// A cancellation that was accepted will have no effect.
+    record CancelIgnored(String why) implements Notice {}
+
+    /// The workflow is done, and a failed call may have left a side effect.
+    record UnusedUndos(String calls) implements Notice {}
+
+    record StartedOver(String successor) implements Notice {}
 
     record Restarted(WorkflowStatus before) implements Notice {}
 

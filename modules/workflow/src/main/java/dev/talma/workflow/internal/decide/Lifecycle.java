@@ -55,6 +55,14 @@ final class Lifecycle {
           Optional.of(state.explainEnd()),
           Optional.empty());
     }
+    if (start.caller().filter(this::hasOtherParent).isPresent()) {
+      return new Command.Answer(
+          Optional.of(NotDeliveredException.Reason.TOO_LATE),
+          Optional.of(
+              "Its child %s belongs to another parent. Put flow.name() into the name of a child"
+                  .formatted(rules.name())),
+          Optional.empty());
+    }
     Optional<String> refusal = start(start.input(), start.id(), event);
     start.caller().filter(_ -> refusal.isEmpty()).ifPresent(this::startedBy);
     return new Command.Answer(refusal);
@@ -69,7 +77,7 @@ final class Lifecycle {
           "The name of the workflow " + rules.name() + " is reserved for a fork. Use another name");
     }
     if (state.phase() == Phase.NOT_STARTED) {
-      Entry _ = state.append(new Entry(new Call(Kind.INPUT, "input"), input));
+      firstEntries(rules, input).forEach(state::append);
       begin(id.orElse(event.id()), event.trace(), List.of(), Ties.NONE, Lineage.NONE);
       return Optional.empty();
     }
@@ -83,6 +91,18 @@ final class Lifecycle {
             _ ->
                 "The workflow %s has run for an earlier start, and its retention keeps its name. Use another name for each start"
                     .formatted(rules.name()));
+  }
+
+  /// {@return the journal of a new workflow}
+  static List<Entry> firstEntries(Rules rules, Encoded input) {
+    var first = new Entry(new Call(Kind.INPUT, "input"), input);
+    return rules.isStrict() ? List.of(first, Entry.STRICT) : List.of(first);
+  }
+
+  /// Two parents would both use the result of one child, and either could take its work back.
+  private boolean hasOtherParent(Command.Caller caller) {
+    Map<String, String> parents = state.progress().ties().parents();
+    return caller.isSole() && !parents.isEmpty() && !parents.containsKey(caller.id());
   }
 
   private void startedBy(Command.Caller caller) {
@@ -139,6 +159,9 @@ final class Lifecycle {
   }
 
   void finish(End reached) {
+    if (reached.status().phase() == Phase.DONE && !reached.status().detail().isEmpty()) {
+      state.emit(new Action.Notice.UnusedUndos(reached.status().detail()));
+    }
     End end =
         explained(reached)
             .leaving(reached.remains().orElse(Remains.NONE).withPivot(state.history.hasPivot()));
@@ -173,6 +196,7 @@ final class Lifecycle {
         state.history.cancellation(Phase.DONE) == Cancellation.SWALLOWED
             ? "the function has caught its cancellation"
             : "the cancellation came too late";
-    return new End(new WorkflowStatus(Phase.DONE, why, Optional.empty()), end.result());
+    String detail = end.status().detail().isEmpty() ? why : why + "; " + end.status().detail();
+    return new End(new WorkflowStatus(Phase.DONE, detail, Optional.empty()), end.result());
   }
 }

@@ -79,7 +79,7 @@ record PermitQuestions(
           workflows = List.of(wait.toCall().name());
       case Activity.Waiting(Pending wait) when state.isAt(Kind.JOIN) ->
           workflows =
-              state.history.openChildren(state.progress().id()).stream()
+              state.history.allOpenChildren(state.progress().id()).stream()
                   .filter(wait.toCall()::mayWaitFor)
                   .toList();
       default -> {

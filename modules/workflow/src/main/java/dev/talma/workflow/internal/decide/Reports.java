@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.decide;
 
+import dev.talma.spi.PlainText;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Call;
@@ -200,6 +201,12 @@ final class Reports {
     long before = state.history.calls();
     for (Entry entry : entries) {
       recipients.tellChild(state.append(entry));
+      if (entry.value().is(Encoded.TOO_LATE) && !state.history.hasEnding()) {
+        state.emit(
+            new Action.Notice.CancelIgnored(
+                "its child %s has passed a point of no return. Cancel it again when that child has ended"
+                    .formatted(PlainText.of(entry.call().name()))));
+      }
       if (entry.isNote()) {
         recipients.tell();
       } else if (entry.call().kind() == Kind.THROW) {

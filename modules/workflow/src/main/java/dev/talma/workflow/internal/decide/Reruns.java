@@ -60,7 +60,8 @@ record Reruns(
   /// Restarts or forks the workflow, or says what that would do.
   void rerun(Event.MayBegin event) {
     List<String> above = state.isOpen() ? List.of() : parents();
-    List<String> below = failedStarts(state.history.entries());
+    List<String> below = new ArrayList<>(failedStarts(state.history.entries()));
+    below.addAll(state.history.openChildren(state.progress().id()));
     if (above.isEmpty() && below.isEmpty()) {
       rerun(event, Map.of());
     } else {
@@ -68,8 +69,8 @@ record Reruns(
     }
   }
 
-  /// @param answers how the ancestors of an ended workflow stand, and the failed workflows that it has
-  ///   started
+  /// @param answers how the ancestors of an ended workflow stand, and the failed or open workflows
+  ///   that it has started
   void rerun(Event.MayBegin event, Map<String, Command.Standing> answers) {
     List<String> failed = failedStarts(state.history.entries());
     var below = new Descendants(answers);
@@ -87,7 +88,11 @@ record Reruns(
       answer(message, Optional.empty());
       return;
     }
-    Optional<String> obstacle = obstacle().or(() -> obstacleAtStep(request));
+    Optional<String> obstacle =
+        new RerunLimits(state)
+            .strictness(request)
+            .or(this::obstacle)
+            .or(() -> obstacleAtStep(request, answers));
     if (obstacle.isPresent()) {
       answer(message, obstacle.map(why -> refused(request, why)));
       return;
@@ -123,7 +128,8 @@ record Reruns(
       lines.addAll(new Ancestors(parents).advice());
       state.reply(
           request,
-          preview(
+          Previews.of(
+              state.rules.name(),
               refusal,
               lines,
               Stream.of(plan.keys.open(), children, questions).flatMap(List::stream).toList()));
@@ -209,7 +215,12 @@ record Reruns(
     parents().forEach(steps::remove);
     var answers =
         new Command.Rerun(
-            request.id(), request.fork(), request.undone(), steps, request.isPreview());
+            request.id(),
+            request.fork(),
+            request.undone(),
+            steps,
+            request.isPreview(),
+            request.isOverride());
     int place = place(fork, request).orElseThrow();
     return new Plan(
         fork,
@@ -223,7 +234,9 @@ record Reruns(
   }
 
   boolean canRestart() {
-    return obstacle().or(() -> obstacleAtStep(Command.Rerun.of("", Optional.empty()))).isEmpty();
+    return obstacle()
+        .or(() -> obstacleAtStep(Command.Rerun.of("", Optional.empty()), Map.of()))
+        .isEmpty();
   }
 
   /// {@return the numbers of the entries from which a fork can go on}
@@ -242,8 +255,11 @@ record Reruns(
                     .map(Pending::toCall)
                     .stream())
             .toList();
+    var limits = new RerunLimits(state);
+    int first = Math.max(limits.firstPlaceWithCancellation(), limits.startOfLastPivot(Map.of()));
     return IntStream.rangeClosed(
-            plan.fork.pivot() + 1, Math.min(calls.size() - 1, plan.keys.firstUndone()))
+            Math.max(first, plan.fork.pivot() + 1),
+            Math.min(calls.size() - 1, plan.keys.firstUndone()))
         .filter(it -> Fork.canBeNamed(calls.get(it)))
         .mapToObj(it -> it + 1)
         .toList();
@@ -272,10 +288,11 @@ record Reruns(
       return Optional.of(
           "its fork \"" + PlainText.of(lineage().fork().get()) + "\" has taken its place");
     }
-    return Optional.empty();
+    return lineage().successor().map(it -> "it has started over as " + state.rules.nameOf(it));
   }
 
-  private Optional<String> obstacleAtStep(Command.Rerun request) {
+  private Optional<String> obstacleAtStep(
+      Command.Rerun request, Map<String, Command.Standing> answers) {
     Fork fork = fork();
     if (state.phase() == Phase.DONE && request.fork().isEmpty()) {
       return Optional.of("it is done. A fork would keep its result");
@@ -283,29 +300,17 @@ record Reruns(
     Optional<Integer> place = place(fork, request);
     return place.isEmpty()
         ? request.fork().map(it -> "it has no step \"" + PlainText.of(it.step()) + "\"")
-        : fork.refusal(place.get());
+        : fork.refusal(place.get())
+            .or(
+                () ->
+                    new RerunLimits(state)
+                        .refusal(place.get(), request.fork().isPresent(), answers));
   }
 
   private String refused(Command.Rerun request, String why) {
     String verb = request.isPreview() ? "cannot be" : "was not";
     String what = request.fork().isPresent() ? "forked" : "restarted";
     return "The workflow %s %s %s: %s".formatted(state.rules.name(), verb, what, why);
-  }
-
-  /// The text is the result of `Intervention.attempt`.
-  private Command.Answer preview(
-      Optional<String> refusal, List<String> steps, List<Forecast.Question> questions) {
-    String first =
-        refusal.orElse(
-            steps.isEmpty()
-                ? "No step that %s has made would run again".formatted(state.rules.name())
-                : "These steps of %s would run again".formatted(state.rules.name()));
-    String text = Stream.concat(Stream.of(first), steps.stream()).collect(Collectors.joining("\n"));
-    List<String> decided = steps.stream().filter(it -> !it.startsWith(Forecast.OPEN)).toList();
-    return new Command.Answer(
-        Optional.empty(),
-        Optional.of(text),
-        Optional.of(new Forecast(refusal.isEmpty(), first, decided, questions)));
   }
 
   // --- the new run

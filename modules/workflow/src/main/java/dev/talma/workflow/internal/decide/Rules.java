@@ -11,6 +11,7 @@ import java.util.Optional;
 ///
 /// @param isNewStore whether the store deletes ended workflows by the time of their end, and keeps
 ///   the next step of an entry from older nodes
+/// @param isStrict the mode of new workflows. [History#isStrict()] has the mode of this workflow
 public record Rules(
     ActorId workflow,
     int maxEntries,
@@ -18,6 +19,7 @@ public record Rules(
     Duration retention,
     boolean isNewStore,
     Duration stopTimeout,
+    boolean isStrict,
     Values values) {
 
   /// The conversions of stored values that decisions need.

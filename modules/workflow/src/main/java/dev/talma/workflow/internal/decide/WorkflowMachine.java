@@ -33,6 +33,7 @@ public final class WorkflowMachine {
   private final Cancellations cancellations;
   private final Reruns reruns;
   private final Repairs repairs;
+  private final NewStarts newStarts;
   private final PermitQuestions permits;
 
   /// Makes the machine for what the store has of a workflow.
@@ -51,6 +52,7 @@ public final class WorkflowMachine {
     arrivals = new Arrivals(state, function, recipients);
     cancellations = new Cancellations(state, function, parallel, lifecycle);
     reruns = new Reruns(state, function, parallel, recipients, lifecycle);
+    newStarts = new NewStarts(state);
     repairs = new Repairs(state, function, parallel, reports, lifecycle, reruns);
     permits = new PermitQuestions(state, function, parallel);
   }
@@ -62,6 +64,7 @@ public final class WorkflowMachine {
         || message instanceof Command.RestartNow
         || message instanceof Command.ForkAs
         || message instanceof Command.Rerun
+        || message instanceof Command.StartOver
         || message instanceof Command.Forked;
   }
 
@@ -80,10 +83,12 @@ public final class WorkflowMachine {
       case Event.Leaving leaving -> reports.leave(leaving);
       case Event.Room(boolean isGranted) -> function.room(isGranted);
       case Event.CutOff ended -> repairs.cutOff(ended);
+      case Event.ForkReserved(Command.StartOver request, Optional<String> refusal) ->
+          newStarts.reserved(request, refusal);
       case Event.ForkReserved answer -> reruns.reserved(answer);
       case Event.Answered(Map<String, Command.Standing> answers, Optional<Event.MayBegin> rerun) ->
           rerun.ifPresentOrElse(
-              it -> reruns.rerun(it, answers), () -> retention.holdersAnswered(answers));
+              it -> answered(it, answers), () -> retention.holdersAnswered(answers));
       case Event.NotStarted(int slot) -> notStarted(slot);
       case Event.NotTold(Recipient recipient) -> recipients.notTold(recipient);
     }
@@ -103,9 +108,19 @@ public final class WorkflowMachine {
         repairs.canRetry(),
         rests ? reruns.forkPoints() : List.of(),
         rests && reruns.canRestart(),
+        newStarts.isPossible(),
+        state.history.isStrict(),
         repairs.stuckUndo(),
         cancellations.canCancel(),
         cancellations.outcome());
+  }
+
+  private void answered(Event.MayBegin event, Map<String, Command.Standing> answers) {
+    if (event.message() instanceof Command.StartOver request) {
+      newStarts.answered(request, answers);
+    } else {
+      reruns.rerun(event, answers);
+    }
   }
 
   private void reported(int slot, RunNews news) {
@@ -132,6 +147,7 @@ public final class WorkflowMachine {
       case Command.Start start -> state.reply(start, lifecycle.start(start, event));
       case Command.Launch launch -> lifecycle.launch(launch, event);
       case Command.Forked forked -> reruns.forked(forked, event.trace());
+      case Command.StartOver request -> newStarts.asked(request, event);
       default -> reruns.rerun(event);
     }
   }
@@ -189,6 +205,7 @@ public final class WorkflowMachine {
           Command.RestartNow _,
           Command.ForkAs _,
           Command.Rerun _,
+          Command.StartOver _,
           Command.Forked _,
           Command.NeedsPermit _,
           Command.Fetched _,

@@ -43,7 +43,8 @@ public sealed interface Command extends Pinned {
   ///
   /// @param id see `Workflow.id()`
   /// @param isRepeat whether an earlier run has made this start, so that it must not start anything
-  record Caller(String workflow, String id, boolean isParent, boolean isRepeat) {}
+  /// @param isSole whether the caller compensates the child, which therefore must have no other parent
+  record Caller(String workflow, String id, boolean isParent, boolean isRepeat, boolean isSole) {}
 
   /// Brings a message.
   ///
@@ -83,8 +84,14 @@ public sealed interface Command extends Pinned {
   /// @param undone the names or keys of the steps whose effects were taken back
   /// @param standing those whose effects stand
   /// @param isPreview whether nothing changes, and the refusal says what would run again
+  /// @param isOverride whether the workflow may be strict
   record Rerun(
-      String id, Optional<ForkAs> fork, Set<String> undone, Set<String> standing, boolean isPreview)
+      String id,
+      Optional<ForkAs> fork,
+      Set<String> undone,
+      Set<String> standing,
+      boolean isPreview,
+      boolean isOverride)
       implements Command, Request<Command, Answer> {
     public Rerun {
       undone = Set.copyOf(undone);
@@ -92,9 +99,27 @@ public sealed interface Command extends Pinned {
     }
 
     public static Rerun of(String id, Optional<ForkAs> fork) {
-      return new Rerun(id, fork, Set.of(), Set.of(), false);
+      return of(id, fork, false);
+    }
+
+    public static Rerun of(String id, Optional<ForkAs> fork, boolean isOverride) {
+      return new Rerun(id, fork, Set.of(), Set.of(), false, isOverride);
+    }
+
+    /// {@return this request without answers, in the form that the oldest nodes know if possible}
+    public Request<Command, Answer> simplest() {
+      if (isOverride) {
+        return this;
+      }
+      return fork.isPresent() ? fork.get() : new RestartNow(id);
     }
   }
+
+  /// Runs an ended workflow again under another name. See `WorkflowHandle.startOver`.
+  ///
+  /// @param id the id of the new workflow
+  record StartOver(String name, String id, boolean isConfirmed)
+      implements Command, Request<Command, Answer> {}
 
   record ShowCause() implements Command, Request<Command, Optional<Pending>> {}
 
@@ -127,6 +152,8 @@ public sealed interface Command extends Pinned {
   /// @param startsAfterPivot the workflows that a restart or a fork of it could start again
   /// @param parents the workflows whose child it is
   /// @param failed the started workflows whose failures it has got, if it has ended
+  /// @param leftovers its own steps that may have left an uncompensated side effect, in words. Empty
+  ///   unless it has failed or was cancelled, and from an older node
   record Standing(
       boolean isOpen,
       boolean isPastPivot,
@@ -137,7 +164,8 @@ public sealed interface Command extends Pinned {
       Set<String> undos,
       Set<String> startsAfterPivot,
       List<String> parents,
-      List<String> failed) {
+      List<String> failed,
+      Optional<List<String>> leftovers) {
     public boolean is(WorkflowStatus.Phase phase) {
       return end.filter(it -> it.status().phase() == phase).isPresent();
     }

@@ -20,6 +20,12 @@ public record Encoded(String type, String json) {
   /// The value of the start of a child. `a6cd283a` has stored [#NOTHING], as for any start.
   public static final Encoded CHILD = new Encoded(NOTHING.type, "true");
 
+  /// The value of the start of a child that continues if its parent fails or is cancelled.
+  public static final Encoded DETACHED_CHILD = new Encoded(NOTHING.type, "false");
+
+  /// The value of [Entry#STRICT].
+  public static final Encoded STRICT = new Encoded("!strict", "null");
+
   // The marks of notes: see [Entry#note].
   public static final Encoded PIVOT = new Encoded("!pivot", "null");
   public static final Encoded CLOSED = new Encoded("!closed", "null");
@@ -35,6 +41,8 @@ public record Encoded(String type, String json) {
   public static final Encoded CHILD_PIVOT = new Encoded("!child-pivot", "null");
   public static final Encoded CHILD_UNDOS = new Encoded("!child-undos", "null");
   public static final Encoded CHILD_DOUBT = new Encoded("!child-doubt", "null");
+  public static final Encoded CHILD_OTHER_TIME = new Encoded("!child-other-time", "null");
+  public static final Encoded CHILD_ABANDONED = new Encoded("!child-abandoned", "null");
   public static final String CHILD_RUNNING = "!child-running";
 
   /// An operator has dropped a message, whose id stays known. The name is that of its entry.

@@ -3,10 +3,10 @@ package dev.talma.workflow.internal.model;
 import dev.talma.codec.KnownAs;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// How a workflow has ended, or that it was not started.
 @KnownAs("dev.talma.workflow.End")
@@ -42,8 +42,11 @@ public record End(WorkflowStatus status, Optional<Encoded> result, Optional<Rema
   /// @param workflow the workflow that has ended
   public List<Entry> entries(String key, String workflow, Function<Failure, Encoded> encode) {
     Encoded value = result.orElseGet(() -> encode.apply(Failure.of(explain(workflow))));
-    return Stream.concat(Stream.of(value), remains.orElse(Remains.NONE).marks().stream())
-        .map(it -> new Entry(new Call(Call.Kind.ENDED, key), it))
-        .toList();
+    List<Encoded> values = new ArrayList<>(List.of(value));
+    values.addAll(remains.orElse(Remains.NONE).marks());
+    if (status.phase() == Phase.ABANDONED) {
+      values.add(Encoded.CHILD_ABANDONED);
+    }
+    return values.stream().map(it -> new Entry(new Call(Call.Kind.ENDED, key), it)).toList();
   }
 }

@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,12 +15,22 @@ import java.util.stream.Stream;
 /// @param hasUndos whether it is done, and has effects that a failure would have undone
 /// @param isDoubtful whether its result may not name these effects: see [Basis]
 /// @param running the children that it, or an ended child of it, has left open at its return
+/// @param differsByTime read it with [#hasOtherTime()]
 public record Remains(
-    boolean hasPivot, boolean hasUndos, boolean isDoubtful, List<String> running) {
-  public static final Remains NONE = new Remains(false, false, false, List.of());
+    boolean hasPivot,
+    boolean hasUndos,
+    boolean isDoubtful,
+    List<String> running,
+    Optional<Boolean> differsByTime) {
+  public static final Remains NONE = new Remains(false, false, false, List.of(), Optional.empty());
+
+  /// Whether `flow.now()` is the only reason for [#isDoubtful()].
+  public boolean hasOtherTime() {
+    return differsByTime.orElse(false);
+  }
 
   public Remains withPivot(boolean value) {
-    return new Remains(value, hasUndos, isDoubtful, running);
+    return new Remains(value, hasUndos, isDoubtful, running, differsByTime);
   }
 
   /// {@return the values of the entries that follow the end in the parent's journal}
@@ -34,6 +45,9 @@ public record Remains(
     if (isDoubtful) {
       marks.add(Encoded.CHILD_DOUBT);
     }
+    if (hasOtherTime()) {
+      marks.add(Encoded.CHILD_OTHER_TIME);
+    }
     if (!running.isEmpty()) {
       marks.add(
           new Encoded(
@@ -47,7 +61,7 @@ public record Remains(
 
   /// Whether a value is one of the [#marks()].
   public static boolean isMark(Encoded value) {
-    return !of(List.of(value)).equals(NONE);
+    return !of(List.of(value)).equals(NONE) || value.is(Encoded.CHILD_ABANDONED);
   }
 
   static Remains of(List<Encoded> marks) {
@@ -59,6 +73,7 @@ public record Remains(
             .filter(it -> it.type().equals(Encoded.CHILD_RUNNING))
             .flatMap(it -> Stream.of(it.json().replace("\"", "").split(" ", -1)))
             .map(it -> URLDecoder.decode(it, StandardCharsets.UTF_8))
-            .toList());
+            .toList(),
+        Optional.of(true).filter(_ -> marks.contains(Encoded.CHILD_OTHER_TIME)));
   }
 }

@@ -76,8 +76,7 @@ final class Attempts<T> {
     this.encode = encode;
     this.hasUndo = options.undo().isPresent();
     this.options = options;
-    this.rule =
-        RetryRule.of(call.kind(), options, calls.isPastPivot, calls.self.type().waitsForHelp());
+    this.rule = RetryRule.of(call.kind(), options, calls.isPastPivot, calls.waitsForHelp());
     this.pending = calls.pending(call, Optional.empty());
     if (pending.failure().isEmpty() && context.run.next() == Frontier.Next.BEGUN) {
       // A crash has hidden when the first attempt began.
@@ -204,7 +203,7 @@ final class Attempts<T> {
   private Optional<Encoded> attempt(WorkGate.Turn turn) {
     options.limit().ifPresent(this::acquire);
     OuterTransaction.Way way =
-        call.kind() == Kind.STEP
+        call.kind() == Kind.STEP || calls.isCompensating
             ? context.converted(() -> OuterTransaction.way(context.runs.hasLostCommit))
             : OuterTransaction.Way.NONE;
     Optional<Encoded> result = attempt(turn, way == OuterTransaction.Way.OWN);

@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.run;
 
 import dev.talma.spi.TimeSource;
+import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.internal.decide.History;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /// What all calls of one execution of the function share. Each call takes its result from the
@@ -25,6 +27,21 @@ import java.util.function.Supplier;
 ///
 /// *Threading*: the runner.
 final class Calls {
+
+  /// How often a strict function may catch its cancellation before Talma unwinds it with an `Error`.
+  /// A loop that catches every exception would otherwise never end.
+  private static final int MAX_CAUGHT = 100;
+
+  private static final Set<Kind> CANCELLABLE =
+      Set.of(
+          Kind.STEP,
+          Kind.ASK,
+          Kind.START,
+          Kind.ASYNC,
+          Kind.SLEEP,
+          Kind.RECEIVE,
+          Kind.AWAIT,
+          Kind.JOIN);
 
   final WorkflowRef<?, ?> self;
   final String id;
@@ -50,6 +67,15 @@ final class Calls {
 
   boolean hasReturned;
 
+  /// Whether the workflow was started by a strict type.
+  boolean isStrict;
+
+  /// Whether the undo of a failed call runs, while the function has not ended.
+  boolean isCompensating;
+
+  /// The call that has first thrown the cancellation of a strict workflow.
+  private Optional<Call> cancelledAt = Optional.empty();
+
   final Children children;
 
   /// The cancellation of a wait for children, which the function gets on trial. If the function
@@ -66,6 +92,7 @@ final class Calls {
     this.context = context;
     this.replay = context.replay(id);
     this.isPastPivot = replay.hasPivot(); // also if new code has lost it
+    this.isStrict = context.has(Encoded.STRICT);
     this.codecs = self.codecs();
     this.time = self.system().settings().timeSource();
     this.children = new Children(this);
@@ -79,13 +106,38 @@ final class Calls {
   /// Whether the present call has to throw a cancellation. May ask the open children first.
   boolean isCancelDue() {
     if (isEnding
+        || isCompensating
         || isPastPivot
         || context.has(Encoded.TOO_LATE)
         || !context.cancel().isDue(cancellations, hasReturned)) {
       return false;
     }
-    children.lookForPivot(cancellations);
+    if (!isStrict) {
+      children.lookForPivot(cancellations);
+    }
     return !context.has(Encoded.TOO_LATE);
+  }
+
+  /// Whether a step that has used up its attempts waits for help, unless its options say otherwise.
+  boolean waitsForHelp() {
+    return isStrict || self.type().waitsForHelp();
+  }
+
+  /// {@return the cancellation that a strict function has got} It stays, whatever the function does.
+  Optional<WorkflowCancelledException> lastingCancellation() {
+    return cancelledAt.map(ApiAccess.get()::cancelled);
+  }
+
+  /// Throws the cancellation again if a strict function has caught it. The journal needs no entry for
+  /// that, because each replay gets the first cancellation at the same place.
+  void requireNotCancelled() {
+    if (cancelledAt.isPresent() && !isEnding) {
+      WorkflowCancelledException again = lastingCancellation().orElseThrow();
+      if (++cancellations > MAX_CAUGHT) {
+        throw context.fault(again);
+      }
+      throw again;
+    }
   }
 
   /// Stores the cancellation of a [#trial].
@@ -200,6 +252,9 @@ final class Calls {
 
   /// {@return the value or the mark of a call}
   Encoded stored(Call call, Supplier<Encoded> live) {
+    if (CANCELLABLE.contains(call.kind())) {
+      requireNotCancelled();
+    }
     Optional<Encoded> replayed = context.converted(() -> replay.next(call));
     if (replayed.isPresent()) {
       return replayed.get();
@@ -219,6 +274,7 @@ final class Calls {
   Encoded successful(Call call, Encoded result) {
     if (result.is(Encoded.CANCELLED)) {
       cancellations++;
+      cancelledAt = Optional.of(call).filter(_ -> isStrict);
       throw ApiAccess.get().cancelled(call);
     }
     if (result.isFailure()) {

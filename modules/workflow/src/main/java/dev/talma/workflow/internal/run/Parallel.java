@@ -21,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The promises of one execution of the function. The workflow's actor runs the parallel steps.
 ///
@@ -102,6 +103,9 @@ final class Parallel {
     private final Function<Encoded, T> decode;
     private boolean isInterruptible;
 
+    /// Present if it has a tied undo.
+    private Optional<FailedCalls.Tied> tied = Optional.empty();
+
     /// A parallel step may read a result that the function has waited for, but not the inbox.
     private Encoded value = Encoded.NOTHING;
 
@@ -127,7 +131,12 @@ final class Parallel {
 
     @Override
     boolean hasFailed() {
-      return context.inbox().end(end).filter(Encoded::isMark).isPresent();
+      return context.inbox().end(end).filter(it -> it.isMark() || isGivenUp()).isPresent();
+    }
+
+    /// The undo of a cancelled call will run, so the function must not use its result (law 1).
+    private boolean isGivenUp() {
+      return calls.isStrict && tied.filter(it -> it.isCancelled).isPresent();
     }
 
     @Override
@@ -142,12 +151,13 @@ final class Parallel {
       if (call.kind() == Kind.AWAIT) {
         waits.finished(call);
         child.ifPresent(Children.Child::seen);
+        tied.filter(_ -> !calls.isEnding).ifPresent(FailedCalls.Tied::seen);
       }
     }
 
     @Override
     T result() {
-      if (value.is(Encoded.CANCELLED)) {
+      if (value.is(Encoded.CANCELLED) || (isGivenUp() && !value.isMark())) {
         throw ApiAccess.get().failed(call, Failure.of("it was cancelled"));
       }
       T result = decoded.orElseGet(() -> decode.apply(calls.successful(call, value)));
@@ -165,14 +175,22 @@ final class Parallel {
       isHeeded = true;
       if (!isResolved) {
         Encoded _ = calls.stored(calls.call(Kind.CANCEL, target), () -> Encoded.plain(interrupts));
+        tied.filter(_ -> !calls.isEnding).ifPresent(it -> it.isCancelled = true);
       }
     }
   }
 
   /// A parallel step that the function has started.
   ///
-  /// @param outcome may be called when the undos run
-  record Started<T>(Promise<T> promise, Supplier<Encoded> outcome) {}
+  /// @param end empty while the step is open
+  record Started<T>(Promise<T> promise, Supplier<Optional<Encoded>> end) {}
+
+  /// Says that the call behind a promise has a tied undo.
+  void tie(Promise<?> promise, FailedCalls.Tied call) {
+    var task = (Task<?>) promise;
+    task.tied = Optional.of(call);
+    call.child = task.child;
+  }
 
   <T> Started<T> step(
       Call call, boolean isInterruptible, RunNews.StepCode code, Function<Encoded, T> decode) {
@@ -188,7 +206,7 @@ final class Parallel {
     if (task.place().isEmpty()) {
       context.offer(steps.size(), code);
     }
-    return new Started<>(task, () -> task.value);
+    return new Started<>(task, () -> context.inbox().end(label));
   }
 
   /// @param call the wait for a workflow that the function has just started
@@ -317,19 +335,26 @@ final class Parallel {
   /// {@return the stored outcome of a wait}
   private int join(
       List<? extends Base<?>> promises, String word, Supplier<Optional<Integer>> outcome) {
-    List<String> names = promises.stream().map(it -> it.name).toList();
-    Call call = calls.call(Kind.JOIN, Call.nameOfJoin(names, word));
+    Call call = calls.call(Kind.JOIN, joinCall(promises, word).name());
     markAwaited(promises);
     Encoded stored = calls.resultOf(call, () -> await(call, promises, outcome));
     markAwaited(List.of());
     return Integer.parseInt(stored.json());
   }
 
+  private static Call joinCall(List<? extends Base<?>> promises, String word) {
+    return new Call(
+        Kind.JOIN, Call.nameOfJoin(promises.stream().map(it -> it.name).toList(), word));
+  }
+
   private void markAwaited(List<? extends Base<?>> promises) {
     if (!calls.isEnding) {
       awaited.forEach(it -> it.isAwaited = false);
       awaited =
-          promises.stream().flatMap(it -> it.child.stream()).filter(it -> !it.isSeen).toList();
+          promises.stream()
+              .flatMap(it -> it.child.stream())
+              .filter(it -> !it.isSeen && !it.isDetached)
+              .toList();
       awaited.forEach(it -> it.isAwaited = true);
     }
   }
@@ -339,7 +364,7 @@ final class Parallel {
     Pending pending = calls.pending(call, Optional.empty());
     context.flush();
     while (true) {
-      if (calls.isCancelDue() && outcome.get().isEmpty()) {
+      if (!calls.isStrict && calls.isCancelDue() && outcome.get().isEmpty()) {
         cancelAwaited(pending);
       }
       Optional<Instant> until =
@@ -390,12 +415,49 @@ final class Parallel {
   /// steps that the function has waited for, and has left behind.
   void finish() {
     calls.hasReturned = true;
-    if (!openSteps().isEmpty() && !context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
+    boolean waits = !openSteps().isEmpty() || !compensatedChildren(0).isEmpty();
+    if (waits && !context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
       context.add(Entry.note(Encoded.RETURNED, "function"));
     }
     List<Object> _ = all(steps.stream().filter(it -> !it.isHeeded).toList());
     if (awaitSteps(true) == OVERDUE) {
-      cancelSteps();
+      openSteps().forEach(this::cancelLoser);
+      int _ = awaitSteps(false);
+    }
+    List<Task<?>> open = compensatedChildren(0);
+    List<Task<?>> losers = open.stream().filter(it -> it.isHeeded).toList();
+    if (awaitEnds(losers, true) == OVERDUE) {
+      losers.forEach(this::cancelLoser);
+    }
+    int _ = awaitEnds(open.stream().filter(it -> !it.isHeeded).toList(), false);
+  }
+
+  /// In a strict workflow, a cancellation would compensate a loser that has succeeded in time.
+  private void cancelLoser(Task<?> loser) {
+    if (!calls.isStrict
+        || calls.replay.takes(new Call(Kind.CANCEL, loser.target), () -> loser.place().isEmpty())) {
+      loser.cancel(loser.isInterruptible);
+    }
+  }
+
+  /// {@return the children after a place that a strict workflow compensates, and has not seen end}
+  private List<Task<?>> compensatedChildren(int place) {
+    return children.stream()
+        .filter(it -> calls.isStrict && it.tied.isPresent() && !it.isResolved)
+        .filter(it -> it.child.orElseThrow().place > place)
+        .toList();
+  }
+
+  /// Waits for the ends of the cancelled calls whose undos have not run.
+  void awaitCancelled() {
+    List<Task<?>> cancelled =
+        Stream.concat(steps.stream(), children.stream())
+            .filter(it -> it.isGivenUp() && !it.tied.orElseThrow().isSettled)
+            .toList();
+    Supplier<Optional<Integer>> outcome = () -> allEnded(cancelled);
+    // An earlier run had no wait here if its code lacked this pivot.
+    if (!cancelled.isEmpty() && calls.replay.takes(joinCall(cancelled, " and "), () -> true)) {
+      int _ = join(cancelled, " and ", outcome);
     }
   }
 
@@ -405,12 +467,15 @@ final class Parallel {
   void cancelAll(int pivot) {
     for (Task<?> each : children) {
       if (calls.replay.takes(
-          new Call(Kind.CANCEL, each.target), () -> each.child.orElseThrow().place > pivot)) {
+          new Call(Kind.CANCEL, each.target),
+          () -> each.child.filter(it -> it.place > pivot && !it.isDetached).isPresent())) {
         each.cancel(false);
       }
     }
     cancelSteps();
-    if (calls.replay.isAtEnd() && !context.isDry()) {
+    int _ = awaitEnds(compensatedChildren(pivot), false);
+    boolean asksChildren = !calls.isStrict || context.lineage.past().isPresent();
+    if (asksChildren && calls.replay.isAtEnd() && !context.isDry()) {
       calls.children.awaitEnds(pivot);
     }
   }
@@ -426,13 +491,16 @@ final class Parallel {
 
   private int awaitSteps(boolean untilDeadline) {
     List<Task<?>> open = openSteps();
-    Supplier<Optional<Integer>> overdue =
-        () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && context.cancel().isOverdue());
-    int outcome =
-        open.isEmpty() ? ALL_ENDED : join(open, " and ", () -> allEnded(open).or(overdue));
+    int outcome = awaitEnds(open, untilDeadline);
     if (outcome == ALL_ENDED) {
       resolve(open);
     }
     return outcome;
+  }
+
+  private int awaitEnds(List<Task<?>> open, boolean untilDeadline) {
+    Supplier<Optional<Integer>> overdue =
+        () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && context.cancel().isOverdue());
+    return open.isEmpty() ? ALL_ENDED : join(open, " and ", () -> allEnded(open).or(overdue));
   }
 }

@@ -11,6 +11,7 @@ import org.slf4j.MDC;
 /// The code of a parallel step, from an execution of the function.
 public final class ParallelCode implements RunNews.StepCode {
   private final Map<String, String> logContext;
+  private final boolean isStrict;
   private final Attempting attempts;
 
   interface Attempting {
@@ -19,7 +20,8 @@ public final class ParallelCode implements RunNews.StepCode {
 
   /// @param logContext the MDC of the function
   /// @param attempts makes an attempt, and returns the outcome of the step or ends the run
-  ParallelCode(Map<String, String> logContext, Attempting attempts) {
+  ParallelCode(Map<String, String> logContext, boolean isStrict, Attempting attempts) {
+    this.isStrict = isStrict;
     this.logContext = logContext;
     this.attempts = attempts;
   }
@@ -35,6 +37,7 @@ public final class ParallelCode implements RunNews.StepCode {
               logContext.forEach(MDC::put);
               var calls = new Calls(start.self(), start.progress().id(), context);
               calls.isPastPivot = isPastPivot;
+              calls.isStrict = isStrict;
               Encoded outcome = attempts.apply(new Flow(calls, instruments, Wrapping.NONE));
               context.add(calls.entry(new Call(Kind.ENDED, label), outcome));
             });

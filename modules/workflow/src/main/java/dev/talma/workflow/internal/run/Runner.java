@@ -98,18 +98,24 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
       R result = wrapper.around(context, () -> type.body().run(input, flow));
       context.requireLive();
       calls.endTrial();
+      calls.requireNotCancelled();
       flow.parallel.finish();
+      flow.failed.compensate();
       flow.undos.requireNoneMissed();
       calls.replay.requireEnd();
       return new End(
-              new WorkflowStatus(Phase.DONE, "", Optional.empty()),
+              new WorkflowStatus(Phase.DONE, flow.failed.unusedUndos(), Optional.empty()),
               Optional.of(context.converted(() -> codecs.write(type.result(), present(result)))))
           .leaving(flow.undos.remains());
     } catch (Throwable thrown) {
       if (context.isUnwinding()) {
         throw thrown;
       }
-      Throwable cause = context.fault().orElse(thrown);
+      Throwable own = context.fault().orElse(thrown);
+      Throwable cause =
+          RunTask.isChange(own)
+              ? own
+              : calls.lastingCancellation().<Throwable>map(it -> it).orElse(own);
       if (calls.trial.isPresent()
           && (cause instanceof WorkflowCancelledException
               || cause instanceof WorkflowFailedException)) {

@@ -34,6 +34,7 @@ public record Definition<I, R>(
     Optional<Integer> maxRunning,
     int maxEntries,
     boolean waitsForHelp,
+    boolean isStrict,
     Optional<Duration> deadline,
     Duration retention,
     Duration stopTimeout,

@@ -100,6 +100,7 @@ final class ModelWorld implements Rules.Values {
             Duration.ofDays(30),
             random.nextBoolean(),
             Duration.ofSeconds(10),
+            false,
             this);
     List<Kind> kinds =
         List.of(Kind.STEP, Kind.STEP, Kind.SLEEP, Kind.RECEIVE, Kind.ASYNC, Kind.ASYNC, Kind.JOIN);

@@ -137,11 +137,12 @@ class ReplayTest {
             Optional.of(
                 new Lineage.Past(
                     "order", 2, Set.of(), effects, Set.of(), Map.of(), Map.of(), Map.of(), Set.of(),
-                    Map.of())),
+                    Map.of(), Map.of())),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Map.of());
+            Map.of(),
+            Optional.empty());
     Replay replay = new Replay("order", lineage, List.of(), Optional.empty());
     assertEquals(
         List.of("parcel", "payment"), replay.unreached().values().stream().sorted().toList());
