@@ -18,11 +18,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// The page of a new node asks a node of the last release, and the other way round.
+/// The page of a new node asks a node of an earlier release, and the other way round.
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // the release may have to be compiled
 class ReleasedObserverTest {
@@ -30,10 +31,13 @@ class ReleasedObserverTest {
   private static final String CANCEL = "'remedy':{'action':'cancel','step':'','suffix':''}";
   private static final String START = "'after':{'type':'','name':''}";
 
-  @Test
-  void pagesWorkInBothDirections(@TempDir Path folder) throws Exception {
+  private static final String RELEASE_4 = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
+
+  @ParameterizedTest
+  @ValueSource(strings = {RELEASE_4, ReleasedCode.COMMIT})
+  void pagesWorkInBothDirections(String commit, @TempDir Path folder) throws Exception {
     String url = TestPostgres.newDatabase("select 1").getUrl();
-    String released = ReleasedCode.classPath(folder);
+    String released = ReleasedCode.classPath(commit, folder);
     Process old =
         JavaProcess.start(released, ObservedNode.class, ProcessBuilder.Redirect.INHERIT, url);
     try (Cluster node = ObservedNode.join("new", url)) {
@@ -43,7 +47,8 @@ class ReleasedObserverTest {
       String first = startOn("old", node);
       awaitReply(ofOld, details(first), "'action':'retry'");
       assertContains(
-          "'type':'Failed'",
+          // Release 4 cannot filter by cause, and must not cancel all workflows instead.
+          commit.equals(RELEASE_4) ? "'type':'Failed'" : "'type':'Mended','done':0",
           ofOld.apply(
               "{'type':'Mend','change':{'type':'Matches','filter':{'name':'','cause':'other'},"
                   + START
@@ -56,7 +61,9 @@ class ReleasedObserverTest {
 
       String second = startOn("new", node);
       cancel(question -> ask(old, question), second);
-      assertContains("open question", ask(old, preview(second)));
+      assertContains(
+          commit.equals(RELEASE_4) ? "open question" : "'mayBeUndone':true",
+          ask(old, preview(second)));
       assertContains("'mayBeUndone':true", ofOld.apply(preview(second)));
       awaitReply(
           question -> ObservedNode.ask(page, "new", question), details(second), "'verb':'cancel'");

@@ -53,10 +53,12 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
+    List<String> withEnded =
+        since(5).contains(released)
+            ? List.of("job", "order", "hotel", "trip")
+            : since(4).contains(released) ? List.of("job", "order") : List.of();
     assertEquals(
-        since(4).contains(released)
-            ? List.of("job: ended workflows", "order: ended workflows")
-            : List.of(),
+        withEnded.stream().map(type -> type + ": ended workflows").toList(),
         report.findings().stream().map(it -> it.type() + ": " + it.kind()).toList());
     assertTrue(
         report.checked().keySet().containsAll(Set.of("states", "reminders", "messages", "replies")),

@@ -61,7 +61,8 @@ final class Trips {
                   "transfer",
                   String.class,
                   _ -> transfer(payee),
-                  StepOptions.<String>retry(Retry.upTo(5).withDelays(Backoff.fixed(Duration.ofHours(2))))
+                  StepOptions.<String>retry(
+                          Retry.upTo(5).withDelays(Backoff.fixed(Duration.ofHours(2))))
                       .withKeyLife(KEY_LIFE)));
 
   ActorType<?>[] types() {
