@@ -16,10 +16,12 @@ import java.util.Objects;
 public final class Rows<V> {
   private final String name;
   private final ValueType<V> values;
+  private final boolean hasChangeTracking;
 
-  private Rows(String name, ValueType<V> values) {
+  private Rows(String name, ValueType<V> values, boolean hasChangeTracking) {
     this.name = name;
     this.values = values;
+    this.hasChangeTracking = hasChangeTracking;
   }
 
   /// {@return the declaration of a map}
@@ -47,7 +49,28 @@ public final class Rows<V> {
       throw new IllegalArgumentException(
           "The name of rows has 1 to 100 letters, digits and -_. and cannot be \"" + name + "\"");
     }
-    return new Rows<>(name, Objects.requireNonNull(values, "the type of the values"));
+    return new Rows<>(name, Objects.requireNonNull(values, "the type of the values"), false);
+  }
+
+  /// {@return a copy of this declaration whose values belong to their rows beyond their message} A
+  /// change in place in a later message is then stored without a `put`, as in release 5. Give the copy
+  /// to [dev.talma.ActorType#withRows]. The system property `talma.rows.change-tracking=true` has the
+  /// same effect for all maps.
+  ///
+  /// @deprecated Call [StoredMap#put] after each change. The tracking cannot tell a change that is
+  ///   meant for the row from the change of a draft or a buffer, and it follows only a limited number
+  ///   of values.
+  @Deprecated
+  public Rows<V> withChangeTracking() {
+    return new Rows<>(name, values, true);
+  }
+
+  /// {@return whether this declaration comes from [#withChangeTracking()]}
+  ///
+  /// @deprecated See [#withChangeTracking()].
+  @Deprecated
+  public boolean hasChangeTracking() {
+    return hasChangeTracking;
   }
 
   /// {@return the name of the map}

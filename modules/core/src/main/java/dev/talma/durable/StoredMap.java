@@ -13,10 +13,9 @@ import java.util.SequencedMap;
 /// *Keys* have 1 to 255 characters, without NUL and without half a surrogate pair. They are sorted
 /// by their code points, so `"10"` comes before `"9"`.
 ///
-/// *Values* follow the rules for states, and have up to 1 Mi characters of JSON. If the actor
-/// changes a value in place that it has read or put, the step stores that change. This holds until
-/// the row is replaced or removed. Talma watches only a few arrays, beans, sorted collections and
-/// collections of the program beyond their message, and logs a warning when it has too many.
+/// *Values* follow the rules for states, and have up to 1 Mi characters of JSON. A value that the
+/// actor has read or put belongs to its row until the current message ends, so a change in place is
+/// stored with that message. After that, only [#put] changes the row.
 ///
 /// *Threading*: only the actor.
 ///

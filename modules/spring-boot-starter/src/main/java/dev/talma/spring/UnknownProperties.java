@@ -34,9 +34,14 @@ final class UnknownProperties {
   private static final Pattern SERVICE_LINK =
       Pattern.compile("\\w+_(SERVICE_HOST|SERVICE_PORT_\\w+|PORT|PORT_\\d+_\\w+)");
 
-  /// The properties of the testkit and of the examples, which have no metadata.
+  /// System properties, and those of the testkit and of the examples, which have no metadata.
   private static final List<String> FURTHER =
-      List.of("talma.log", "talma.patience", "talma.test.start", "talma.test.replace-database");
+      List.of(
+          "talma.rows.change-tracking",
+          "talma.log",
+          "talma.patience",
+          "talma.test.start",
+          "talma.test.replace-database");
 
   /// So many wrong, missing or added letters still count as a typo.
   private static final int TYPO = 2;

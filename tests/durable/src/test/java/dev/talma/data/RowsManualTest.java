@@ -6,6 +6,7 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
+import dev.talma.Handler;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Rows;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +53,33 @@ class RowsManualTest {
     var page = items.after("sku-100", 50); // in the order of the keys
     var some = items.startingWith("sku-2", "", 50);
     return page + " " + some.keySet();
+  }
+
+  record Cart(List<String> items) {
+    Cart {
+      items = List.copyOf(items); // nobody can change this list
+    }
+
+    Cart with(String item) {
+      return new Cart(Stream.concat(items.stream(), Stream.of(item)).toList());
+    }
+  }
+
+  static final Rows<Cart> CARTS = Rows.of("carts", Cart.class);
+
+  @Test
+  void immutableValueChangesThroughPut() {
+    Handler<Add> handler =
+        (add, ctx) -> {
+          Cart cart = ctx.rows(CARTS).get("ada").orElse(new Cart(List.of()));
+          ctx.rows(CARTS).put("ada", cart.with("tea"));
+          ctx.reply(add, cart.items().toString());
+        };
+    try (var system = ActorSystem.create("shop", s -> s.withStore(store))) {
+      var actor = system.actor(type(() -> Actor.handler(() -> handler)).withRows(CARTS), "main");
+      assertEquals("[]", actor.ask(new Add("")));
+      assertEquals("[tea]", actor.ask(new Add("")));
+    }
   }
 
   static Stock intoRows(Stock stock, Context<?> ctx) {

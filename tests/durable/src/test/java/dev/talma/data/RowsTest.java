@@ -147,6 +147,7 @@ class RowsTest extends Shop {
   @ValueSource(strings = {"loop", "handler"})
   @Tag("DA-25")
   void keptValueBelongsToItsRowUntilThatIsReplaced(String name) {
+    use(shelf.tracking);
     List<List<String>> kept = new ArrayList<>();
     for (String key : List.of("a", "b", "c")) {
       change(
@@ -174,12 +175,18 @@ class RowsTest extends Shop {
     assertRows(name, "{} {own a=[1, 3, 4], own b=[], read a=[1, 3], read b=[]}");
   }
 
+  @Test
+  @SuppressWarnings("deprecation") // the switch is what this test is about
+  void changeTrackingThatTheTypeLacksIsRejected() {
+    change("s", ctx -> assertFails("to withRows", () -> ctx.rows(NOTES.withChangeTracking())));
+  }
+
   record Cart(List<String> items) {}
 
   @Test
   @Tag("DA-25")
   void changeOfTheStateOrOfOneRowLeavesOtherRowsAlone() {
-    use(shelf.type.withState(Cart.class));
+    use(shelf.tracking.withState(Cart.class));
     List<String> cart = new ArrayList<>(List.of("tea"));
     change(
         "s",
@@ -212,6 +219,7 @@ class RowsTest extends Shop {
   @Test
   @Tag("DA-25")
   void anyNumberOfReadValuesIsWatchedAndTooManyOthersAreReported() {
+    use(shelf.tracking);
     List<List<String>> kept = new ArrayList<>();
     try (var log = new LoggedErrors(Level.WARN)) {
       change(
@@ -378,6 +386,7 @@ class RowsTest extends Shop {
   @Test
   @Tag("DA-25")
   void bufferThatIsEmptiedLaterLeavesItsRow() {
+    use(shelf.tracking);
     List<String> buffer = new ArrayList<>(List.of("tea", "milk"));
     change("loop", ctx -> ctx.rows(NOTES).put("a", buffer));
     assertFails("put a copy", () -> change("loop", _ -> buffer.clear()));
@@ -387,6 +396,7 @@ class RowsTest extends Shop {
   @Test
   @Tag("DA-25")
   void readBeforeThePutOfANewVersionLeavesTheOldOne() {
+    use(shelf.tracking);
     List<String> draft = new ArrayList<>();
     Consumer<Context<Shelf.Run>> addVersion =
         ctx -> {
@@ -401,6 +411,7 @@ class RowsTest extends Shop {
   @Test
   @Tag("DA-25")
   void changedValueThatIsPutUnderBothKeysChangesBoth() {
+    use(shelf.tracking);
     List<String> draft = new ArrayList<>();
     change("loop", ctx -> ctx.rows(NOTES).put("a", draft));
     change(

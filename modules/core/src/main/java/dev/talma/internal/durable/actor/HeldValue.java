@@ -47,6 +47,9 @@ final class HeldValue implements Runnable {
   /// About how many bytes the value and its copy take; 0 unless each step has to compare the two.
   long weight;
 
+  /// The length of the value's JSON.
+  int characters;
+
   /// The number of the last message that has read or written the row.
   long message = -1;
 

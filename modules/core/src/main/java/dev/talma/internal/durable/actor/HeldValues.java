@@ -10,14 +10,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the values of one stored map that the program has changed in place.
 ///
 /// A value that reports its changes is held weakly, and costs nothing until it changes. Any other
-/// changeable value is held strongly, and each step compares it with its copy. Only some of these
-/// outlast their message: the newest ones, and those that the program seems to keep.
+/// changeable value is held strongly, and each step compares it with its copy. These values are
+/// [released][#releaseAll()] at the end of their message. With change tracking, [some][#shrink()]
+/// outlast it: the newest ones, and those that the program seems to keep.
 ///
 /// *Threading*: only the actor.
 final class HeldValues {
@@ -78,6 +80,7 @@ final class HeldValues {
       held.row.origin = held;
     }
     held.version = held.row.version;
+    held.characters = json.length();
     if ((held.snapshot != null || held.writer != null) && !isLive(held)) {
       rows.put(held.key, new Weak(held, unused));
       dropUnused();
@@ -147,7 +150,20 @@ final class HeldValues {
     return changed;
   }
 
-  /// Called between two messages. {@return whether each change will still be found}
+  /// Called between two messages. {@return the values that were held strongly, the oldest first}
+  Set<HeldValue> releaseAll() {
+    dropUnused();
+    if (strong.isEmpty()) {
+      return Set.of();
+    }
+    Set<HeldValue> released = strong;
+    strong = new LinkedHashSet<>();
+    weight = 0;
+    return released;
+  }
+
+  /// Called between two messages, with change tracking. {@return whether each change will still be
+  /// found}
   boolean shrink() {
     dropUnused();
     if (strong.isEmpty()) {

@@ -20,15 +20,17 @@ import org.jspecify.annotations.Nullable;
 
 /// One stored map of an actor. This class converts between values and their JSON.
 ///
-/// A value belongs to its row until the row is replaced or removed. For so long, a step stores its
-/// changes in place: see [HeldValues].
+/// A value belongs to its row until its message ends. For so long, a step stores its changes in
+/// place: see [HeldValues]. A later change only causes a warning: see [LateChanges]. With the
+/// deprecated change tracking, the value belongs to its row until the row is replaced or removed.
 ///
 /// *Threading*: only the actor.
 final class RowValues<V> implements StoredMap<V> {
   private static final int LONGEST_JSON = 1024 * 1024;
 
   private final StoredRows texts;
-  private final Rows<V> rows;
+  final Rows<V> rows;
+  private final boolean hasChangeTracking;
   private Translator translator;
   private final HeldValues held = new HeldValues();
 
@@ -38,9 +40,10 @@ final class RowValues<V> implements StoredMap<V> {
   /// The result of [#findChanges()].
   private List<HeldValue> changed = List.of();
 
-  RowValues(StoredRows texts, Rows<V> rows, Translator translator) {
+  RowValues(StoredRows texts, Rows<V> rows, boolean hasChangeTracking, Translator translator) {
     this.texts = texts;
     this.rows = rows;
+    this.hasChangeTracking = hasChangeTracking;
     this.translator = translator;
   }
 
@@ -70,8 +73,13 @@ final class RowValues<V> implements StoredMap<V> {
   }
 
   /// Whether the present message has read or written a value.
-  private boolean isCurrent(HeldValue known) {
+  boolean isCurrent(HeldValue known) {
     return known.message == texts.message();
+  }
+
+  /// Whether the row of a value was neither replaced nor removed.
+  boolean hasRow(HeldValue value) {
+    return held.isLive(value);
   }
 
   @Override
@@ -125,7 +133,7 @@ final class RowValues<V> implements StoredMap<V> {
   }
 
   private boolean hasOlderChange(@Nullable HeldValue value) {
-    return value != null && !isCurrent(value) && value.hasChanged();
+    return hasChangeTracking && value != null && !isCurrent(value) && value.hasChanged();
   }
 
   private V read(HeldValue into, String json) {
@@ -188,6 +196,8 @@ final class RowValues<V> implements StoredMap<V> {
     hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
     if (into.snapshot != null) {
       this.written.add(into);
+    }
+    if (into.snapshot != null && hasChangeTracking) {
       into.isBorrowed = into.needsComparing() && texts.isBorrowed(into.snapshot);
       into.elementsAtPut = replaces && into.needsComparing() ? into.elements() : 0;
     }
@@ -211,9 +221,13 @@ final class RowValues<V> implements StoredMap<V> {
     held.hold(into, json);
   }
 
-  /// {@return whether the program has changed a value of an earlier message}
+  /// {@return whether the change of an earlier message's value has to be stored}
   boolean findChanges() {
     changed = held.changed();
+    if (!hasChangeTracking && !changed.isEmpty()) {
+      changed.stream().filter(it -> !isCurrent(it)).forEach(it -> texts.late.report(this, it));
+      changed = changed.stream().filter(this::isCurrent).toList();
+    }
     return !changed.isEmpty() && !changed.stream().allMatch(this::isCurrent);
   }
 
@@ -267,7 +281,13 @@ final class RowValues<V> implements StoredMap<V> {
 
   /// Called between two messages.
   void endMessage() {
-    if (!held.shrink()) {
+    if (!hasChangeTracking) {
+      for (HeldValue each : held.releaseAll()) {
+        if (each.needsComparing()) {
+          texts.late.sample(this, each);
+        }
+      }
+    } else if (!held.shrink()) {
       texts.log.rowNotWatched(texts.id, rows);
     }
   }

@@ -11,6 +11,7 @@ import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.RowChanges;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.RowReader;
+import dev.talma.spi.PlainText;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -26,8 +27,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: only the actor.
 public final class StoredRows implements StepPart {
+  private static final String CHANGE_TRACKING = "talma.rows.change-tracking";
+
   final ActorId id;
   final DurableLog log;
+  final LateChanges late;
   private final ActorType<?> type;
   private final StoredState state;
   private final RowReader reader;
@@ -60,6 +64,7 @@ public final class StoredRows implements StepPart {
       References references,
       DurableLog log) {
     this.log = log;
+    this.late = new LateChanges(id, log);
     this.id = id;
     this.type = type;
     this.state = state;
@@ -74,7 +79,29 @@ public final class StoredRows implements StepPart {
     return (StoredMap<V>)
         maps.computeIfAbsent(
             rows.name(),
-            name -> new RowValues<>(this, rows, Objects.requireNonNull(translators.get(name))));
+            name ->
+                new RowValues<>(
+                    this,
+                    rows,
+                    hasChangeTracking(rows),
+                    Objects.requireNonNull(translators.get(name))));
+  }
+
+  @SuppressWarnings("deprecation") // this class implements the switch
+  private boolean hasChangeTracking(Rows<?> used) {
+    String forAll = System.getProperty(CHANGE_TRACKING, "false");
+    if (!forAll.matches("(?i)true|false")) {
+      throw new IllegalStateException(
+          "The system property %s is \"%s\", but must be true or false"
+              .formatted(CHANGE_TRACKING, PlainText.of(forAll)));
+    }
+    boolean isDeclared = type.rows().get(type.rows().indexOf(used)).hasChangeTracking();
+    if (used.hasChangeTracking() && !isDeclared) {
+      throw new IllegalStateException(
+          "%s uses the %s with change tracking, but its type declares them without it. Give the result of withChangeTracking() to withRows"
+              .formatted(PlainText.of(id.toString()), used));
+    }
+    return isDeclared || Boolean.parseBoolean(forAll);
   }
 
   /// {@return a number that grows with each message}
@@ -238,8 +265,9 @@ public final class StoredRows implements StepPart {
   /// Called when the actor takes its next message.
   void endMessage() {
     received(null);
-    message++;
     maps.values().forEach(RowValues::endMessage);
+    late.check();
+    message++;
     emptied.values().forEach(EmptyRanges::endMessage);
   }
 

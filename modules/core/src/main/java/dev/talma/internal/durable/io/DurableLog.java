@@ -8,6 +8,7 @@ import dev.talma.durable.Index;
 import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
+import dev.talma.durable.ValueType;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class DurableLog {
   private final Set<String> large = ConcurrentHashMap.newKeySet();
 
   private final Set<List<String>> unwatched = ConcurrentHashMap.newKeySet();
+  private final Set<ValueType<?>> changedLate = ConcurrentHashMap.newKeySet();
 
   public DurableLog(SystemHost host) {
     this.host = host;
@@ -95,6 +97,25 @@ public final class DurableLog {
         () ->
             LOG.error(
                 "The SQL functions keep their former calls for the type {}", type.name(), cause));
+  }
+
+  /// Warns once for each class of values.
+  public void lateChange(ActorId actor, Rows<?> rows, String key) {
+    if (changedLate.add(rows.values())) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "A {} of the key \"{}\" in the {} of {} was changed in place after the message that has read or put it. The row keeps its former value. If the row has to change, call put after the change. If the program relies on release 5, which stored such changes, declare the map with Rows.withChangeTracking(), or start Java with -Dtalma.rows.change-tracking=true. If the row has to stay, nothing is lost; work on a copy to avoid this warning. This is logged once for each class",
+                  rows.values(),
+                  plain(key),
+                  rows,
+                  plain(actor)));
+    }
+  }
+
+  /// Whether [#lateChange] was called for the class of these values.
+  public boolean hasReportedLateChange(Rows<?> rows) {
+    return changedLate.contains(rows.values());
   }
 
   /// Warns once for each map of a type.

@@ -1,0 +1,118 @@
+package dev.talma.regression;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.AskException;
+import dev.talma.durable.Rows;
+import dev.talma.durable.ValueType;
+import dev.talma.support.LoggedErrors;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A program of release 5 that relies on later changes must not lose them unnoticed.
+@ParameterizedClass
+@ValueSource(strings = {"loop", "handler"})
+@Tag("DA-25")
+class LateChangeWarningTest {
+  private static final String WARNING = "was changed in place after the message";
+
+  private final LoggedErrors log = new LoggedErrors(Level.WARN);
+  private final RowScript<List<String>> actor;
+  private final List<List<String>> kept = new ArrayList<>();
+
+  LateChangeWarningTest(String style) {
+    actor = new RowScript<>(Rows.of("carts", ValueType.listOf(String.class)), style);
+  }
+
+  @AfterEach
+  void close() {
+    System.clearProperty("talma.rows.change-tracking");
+    actor.close();
+    log.close();
+  }
+
+  private void putCart(String key) {
+    kept.add(new ArrayList<>());
+    actor.message(map -> map.put(key, kept.getLast()));
+  }
+
+  private void passMessages(int count) {
+    IntStream.range(0, count).forEach(_ -> actor.message(_ -> {}));
+  }
+
+  /// The class gets one warning. So this is the first one only if nothing else has caused one.
+  private void assertFirstWarningIsFor(String key) {
+    String warning = log.next(WARNING);
+    assertTrue(warning.contains("the key \"" + key + "\" in the rows \"carts\""), warning);
+    assertTrue(warning.contains("call put") && warning.contains("withChangeTracking"), warning);
+  }
+
+  @Test
+  void anyOfManyReadValuesIsNoticed() {
+    actor.message(map -> IntStream.range(0, 500).forEach(i -> map.put("c" + i, List.of())));
+    kept.addAll(actor.rows().values());
+    actor.message(_ -> kept.get(1).add("tea"));
+    assertFirstWarningIsFor("c1");
+  }
+
+  @Test
+  void firstValueThatWasPutIsNoticedAfterManyOthers() {
+    IntStream.range(0, 100).forEach(i -> putCart("c" + i));
+    passMessages(100);
+    actor.message(_ -> kept.getFirst().add("tea"));
+    passMessages(4);
+    assertFirstWarningIsFor("c0");
+  }
+
+  @Test
+  void classGetsOneWarning() {
+    List.of("a", "b").forEach(this::putCart);
+    actor.message(_ -> kept.getFirst().add("tea"));
+    assertFirstWarningIsFor("a");
+    actor.message(_ -> kept.getLast().add("tea"));
+    passMessages(4);
+    actor.close();
+    assertEquals(List.of(), log.all(WARNING));
+  }
+
+  @Test
+  void changeThatIsPutOrHasNoRowCausesNoWarning() {
+    List.of("same key", "other key", "replaced", "removed").forEach(this::putCart);
+    actor.message(
+        map -> {
+          kept.forEach(cart -> cart.add("tea"));
+          map.put("same key", kept.get(0));
+          map.put("next page", kept.get(1));
+          map.put("replaced", List.copyOf(kept.get(2)));
+          map.remove("removed");
+        });
+    actor.message(map -> kept.add(map.get("replaced").orElseThrow()));
+    actor.message(
+        map -> {
+          kept.getLast().add("jam");
+          map.put("replaced", List.copyOf(kept.getLast()));
+        });
+    passMessages(4);
+
+    putCart("forgotten");
+    actor.message(_ -> kept.getLast().add("tea"));
+    passMessages(4);
+    assertFirstWarningIsFor("forgotten");
+  }
+
+  @Test
+  void mistypedSwitchIsRejected() {
+    System.setProperty("talma.rows.change-tracking", "yes");
+    Throwable cause = assertThrows(AskException.class, () -> putCart("a")).getCause();
+    assertTrue(String.valueOf(cause).contains("must be true or false"), String.valueOf(cause));
+  }
+}
