@@ -56,10 +56,13 @@ public final class ParallelOptions {
   }
 
   /// {@return these options with a choice of the thread that reads the items of a stream} By default,
-  /// it is the caller's, except for a stream [without order][#withoutOrder()] whose owner is no context.
+  /// the caller's thread reads them, so the iterator has the caller's transaction and thread-local
+  /// values. While that thread waits for an item, it hands out no result. A stream [without
+  /// order][#withoutOrder()] logs a warning if results wait for more than a second in this way, unless
+  /// this method was called.
   ///
-  /// @param value true if the iterator needs the caller's thread-local values or locks. False if it may
-  ///   block, as a queue does: finished results then do not wait for it
+  /// @param value false if the iterator may block for long, as a queue does, and works in any thread.
+  ///   Another thread then waits for the items, and finished results do not wait for them
   public ParallelOptions withItemsReadByCaller(boolean value) {
     return new ParallelOptions(limit, timeout, ordered, Optional.of(value));
   }

@@ -3,7 +3,6 @@ package dev.talma.otp;
 import dev.talma.ActorOwner;
 import dev.talma.AskInterruptedException;
 import dev.talma.AskTimeoutException;
-import dev.talma.Context;
 import dev.talma.Mailbox;
 import dev.talma.TaskResult;
 import java.time.Duration;
@@ -42,6 +41,9 @@ final class ParallelRun<T, R> {
   /// Whether another thread waits for the source while tasks run.
   private boolean readsAside;
 
+  /// Null if the program has chosen the reading thread, or if no result can wait for the source.
+  private @Nullable BlockedSource blockedSource;
+
   /// The tasks that run. The key is the index of the task's item.
   private final Map<Integer, Task<R>> running = new HashMap<>();
 
@@ -67,11 +69,13 @@ final class ParallelRun<T, R> {
     this.items = new ItemReader<>(items.iterator(), news::release);
     this.options = Objects.requireNonNull(options, "options");
     this.work = Objects.requireNonNull(work, "work");
-    // The source of an actor may need its context, which no other thread can use.
-    this.readsAside =
-        !(items instanceof Collection
-            || items instanceof Mailbox
-            || options.isReadByCaller().orElse(options.isOrdered() || owner instanceof Context));
+    // Only its actor can read a mailbox.
+    boolean mayReadAside = !(items instanceof Collection || items instanceof Mailbox);
+    this.readsAside = mayReadAside && !options.isReadByCaller().orElse(true);
+    this.blockedSource =
+        mayReadAside && options.isReadByCaller().isEmpty() && !options.isOrdered()
+            ? new BlockedSource(() -> !replies.isEmpty(), work.getClass())
+            : null;
   }
 
   /// {@return all results}
@@ -79,6 +83,7 @@ final class ParallelRun<T, R> {
   /// @throws TaskFailedException if a task has failed
   List<R> results() {
     readsAside = false;
+    blockedSource = null;
     Map<Integer, R> results = options.isOrdered() ? new TreeMap<>() : new LinkedHashMap<>();
     try {
       while (hasNext()) {
@@ -223,13 +228,26 @@ final class ParallelRun<T, R> {
       if (items.isWaiting()) {
         break;
       }
-      List<T> item = items.take();
+      List<T> item = takeItem();
       if (item.isEmpty()) {
         return false;
       }
       start(item.getFirst());
     }
     return true;
+  }
+
+  private List<T> takeItem() {
+    BlockedSource watch = blockedSource;
+    if (watch == null || running.isEmpty()) {
+      return items.take();
+    }
+    watch.reading();
+    try {
+      return items.take();
+    } finally {
+      watch.returned();
+    }
   }
 
   private void start(T item) {

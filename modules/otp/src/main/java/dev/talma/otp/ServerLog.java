@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The log messages of servers and registries.
+/// The log messages of servers, registries and streams.
 final class ServerLog {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.otp");
 
-  /// The warnings that a class of machines has got.
+  /// The warnings that a class of machines or functions has got.
   private static final ClassValue<Set<String>> WARNED =
       new ClassValue<>() {
         @Override
@@ -39,6 +39,14 @@ final class ServerLog {
   private static void once(ActorRef<?> server, Class<?> machine, String format) {
     if (WARNED.get(machine).add(format)) {
       LOG.warn(format, server, machine.getName());
+    }
+  }
+
+  static void sourceHoldsResultsBack(Class<?> work) {
+    if (WARNED.get(work).add("source")) {
+      LOG.warn(
+          "An asyncStream in {} has finished results, but its caller has been waiting for the next item for over a second. If the source works in any thread, as a queue does, use ParallelOptions.withItemsReadByCaller(false) to get the results at once. If the source needs the caller's transaction or thread-local values, pass true to avoid this warning",
+          work.getNestHost().getName());
     }
   }
 

@@ -279,8 +279,8 @@ public final class Task<R> {
   /// they have nearly filled the heap, the next items wait, too.
   ///
   /// *Threading*: only one thread may read the stream. If the owner is the context of an actor,
-  /// only this actor may read the stream. A further thread may wait for items that are no
-  /// `Collection`: see [ParallelOptions#withItemsReadByCaller(boolean)].
+  /// only this actor may read the stream. That thread also reads the items, unless
+  /// [ParallelOptions#withItemsReadByCaller(boolean)] says otherwise.
   ///
   /// @param owner the owner of the tasks; a failed task does not end the owner
   /// @param items the items

@@ -236,7 +236,7 @@ class AsyncStreamTest {
     var options =
         isOrdered
             ? ParallelOptions.limit(8).withItemsReadByCaller(false)
-            : ParallelOptions.limit(8).withoutOrder();
+            : ParallelOptions.limit(8).withoutOrder().withItemsReadByCaller(false);
     try (var stream = Task.asyncStream(system, jobs, options, job -> job)) {
       var results = stream.iterator();
       assertEquals(
