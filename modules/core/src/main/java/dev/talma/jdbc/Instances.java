@@ -1,5 +1,7 @@
 package dev.talma.jdbc;
 
+import dev.talma.ActorSystem;
+import dev.talma.AskTimeoutException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /// The systems that share a store without forming a cluster, as during a rolling deploy. An actor is
 /// *held* by the instance that has loaded it last, as long as that instance lives. See docs/adr/0170.
@@ -44,7 +47,8 @@ public interface Instances {
     return store instanceof Source source ? source.instances() : Optional.empty();
   }
 
-  /// Makes this system an instance, from its first load or search until its store closes. Never waits.
+  /// Makes this system an instance, from its first load or search until its store closes. A system
+  /// that may only read becomes none. Never waits.
   ///
   /// @param system the name of the system
   void join(String system);
@@ -57,6 +61,39 @@ public interface Instances {
 
   /// {@return the other instances at the last heartbeat} Never waits.
   List<Other> others();
+
+  /// {@return whether another instance has missed its heartbeats since a moment} Never waits.
+  ///
+  /// @param nanoTime the moment, as `System.nanoTime()` has given it
+  boolean hasSeenSilenceSince(long nanoTime);
+
+  /// {@return the reply to a request for a [Pinned] actor} The holder of that actor may have died,
+  /// which takes longer to notice than an ask waits by default. So the request is repeated if it has
+  /// timed out while another instance was silent. This ends when that instance is taken for dead.
+  ///
+  /// @param system the system
+  /// @param ask makes the request, with the system's timeout of asks. A repeat must change nothing
+  /// @param <T> the type of the reply
+  static <T> T askThroughTakeover(ActorSystem system, Supplier<T> ask) {
+    while (true) {
+      long begin = System.nanoTime();
+      try {
+        return ask.get();
+      } catch (AskTimeoutException late) {
+        Duration waited = Duration.ofNanos(System.nanoTime() - begin);
+        // An ask ends early at an overloaded actor, or at the deadline of its own caller.
+        if (waited.multipliedBy(2).compareTo(system.settings().askTimeout()) < 0
+            || system
+                .settings()
+                .store()
+                .flatMap(Instances::of)
+                .filter(it -> it.hasSeenSilenceSince(begin))
+                .isEmpty()) {
+          throw late;
+        }
+      }
+    }
+  }
 
   /// {@return whether the last heartbeat has found no other instance; true for a cluster node}
   boolean isAlone();

@@ -2,6 +2,8 @@ package dev.talma.workflow;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.jdbc.Instances;
 import dev.talma.workflow.internal.limit.LimitActor;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.LimitCommand;
@@ -131,7 +133,7 @@ public final class Limit {
   /// @param system the system, or a node of a cluster
   /// @throws IllegalStateException if the system has no limit with this name
   public void applyTo(ActorSystem system) {
-    Command.Answer _ = LimitActor.of(system, name()).ask(new LimitCommand.ChangeLimit(rules));
+    Command.Answer _ = ask(system, new LimitCommand.ChangeLimit(rules));
   }
 
   /// {@return where the limit stands}
@@ -139,7 +141,11 @@ public final class Limit {
   /// @param system the system, or a node of a cluster
   /// @throws IllegalStateException if the system has no limit with this name
   public Status status(ActorSystem system) {
-    return LimitActor.of(system, name()).ask(new LimitCommand.ShowLimit());
+    return ask(system, new LimitCommand.ShowLimit());
+  }
+
+  private <T> T ask(ActorSystem system, Request<LimitCommand, T> request) {
+    return Instances.askThroughTakeover(system, () -> LimitActor.of(system, name()).ask(request));
   }
 
   /// {@return the name and the bounds}

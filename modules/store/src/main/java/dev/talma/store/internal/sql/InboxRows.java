@@ -5,7 +5,6 @@ import dev.talma.codec.JsonTranslator;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.InboxStore;
 import dev.talma.durable.References;
-import dev.talma.durable.SqlCall;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
@@ -285,8 +284,5 @@ final class InboxRows implements InboxStore, SqlCatalog {
               SqlFunctions.publish(session, type);
               return true;
             });
-    if (type.sqlCalls().stream().anyMatch(call -> call.kind() != SqlCall.Kind.SEND)) {
-      ViewIndex.ensure(sessions);
-    }
   }
 }

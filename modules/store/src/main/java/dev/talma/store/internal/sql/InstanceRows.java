@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,9 +71,18 @@ final class InstanceRows implements Instances {
           backend = excluded.backend, seen = excluded.seen
         returning types)
       select id, name, coalesce(cardinality(finishing), -1), types && (select types from own), %s,
-        (extract(epoch from now() - seen) * 1000)::bigint, exists (select from pg_stat_get_activity(backend))
+        (extract(epoch from now() - seen) * 1000)::bigint, %%s
       from talma_instance where id > 0 and id <> $holder order by id"""
           .formatted(BEAT_ID);
+
+  private static final String BEAT_AND_CONNECTIONS =
+      BEAT.formatted("exists (select from pg_stat_get_activity(backend))");
+
+  /// For a role that cannot see sessions, each instance seems connected, as behind PgBouncer.
+  private static final String BEAT_ONLY = BEAT.formatted("true");
+
+  private static final String MAY_WRITE =
+      "select 1 where has_table_privilege('talma_instance', 'insert') and current_setting('transaction_read_only') = 'off'";
 
   private static final String REMOVE =
       "with gone as (delete from talma_relay where receiver = ? or expires < now()) delete from talma_instance where id = ?";
@@ -105,10 +115,16 @@ final class InstanceRows implements Instances {
   private volatile boolean hasLeft;
   private volatile List<Other> others = List.of();
 
+  /// The `System.nanoTime()` at which another instance was last seen to miss its heartbeats.
+  private volatile OptionalLong lastSilence = OptionalLong.empty();
+
   // The lock of this object guards these fields.
   private Map<Long, Silence> silences = Map.of();
   private long lastLook;
   private int knownOutages;
+
+  /// The statement of a heartbeat; null until the rights of the role are known, and after a failure.
+  private @Nullable String beatSql;
 
   InstanceRows(Sessions sessions, OwnTables tables, long id) {
     this.sessions = sessions;
@@ -137,7 +153,15 @@ final class InstanceRows implements Instances {
     return pinned;
   }
 
-  /// Called before a load or a search, when the tables exist.
+  /// Called before a search, when the tables exist. A system that may only read, such as a dashboard,
+  /// can hold no actor, so it needs no row. It asks each time, because a standby can be promoted.
+  void registerIfWritable() {
+    if (name != null && !isRegistered && call("read its rights", it -> it.finds(MAY_WRITE))) {
+      register();
+    }
+  }
+
+  /// Called before a load, when the tables exist.
   void register() {
     if (name != null && !isRegistered) {
       synchronized (this) {
@@ -175,6 +199,9 @@ final class InstanceRows implements Instances {
               ? known.longer(gap, followsOutage)
               : Silence.after(row.beat, row.age, followsOutage);
       next.put(row.instance.id(), silence);
+      if (row.sharesType && silence.isNoticeable()) {
+        lastSilence = OptionalLong.of(now);
+      }
       if (!(silence.meansDeath(row.isConnected) && remove(row)) && row.sharesType) {
         living.add(row.instance);
       }
@@ -184,9 +211,14 @@ final class InstanceRows implements Instances {
   }
 
   private List<Row> write(Session session, Optional<Set<ActorId>> finishing) throws SQLException {
+    String sql = beatSql;
+    beatSql = null;
+    if (sql == null) {
+      sql = session.finds("select 1 where $seesSessions") ? BEAT_AND_CONNECTIONS : BEAT_ONLY;
+    }
     List<Row> rows = new ArrayList<>();
     session.read(
-        BEAT,
+        sql,
         row ->
             rows.add(
                 new Row(
@@ -206,6 +238,7 @@ final class InstanceRows implements Instances {
             finishing.orElse(Set.of()).stream()
                 .map(it -> it.type() + ":" + Texts.write(it.name()))
                 .toArray(String[]::new)));
+    beatSql = sql;
     return rows;
   }
 
@@ -241,6 +274,12 @@ final class InstanceRows implements Instances {
   }
 
   @Override
+  public boolean hasSeenSilenceSince(long nanoTime) {
+    OptionalLong last = lastSilence;
+    return last.isPresent() && last.getAsLong() - nanoTime >= 0;
+  }
+
+  @Override
   public boolean isAlone() {
     return name == null || (isRegistered && others.isEmpty());
   }
@@ -250,7 +289,10 @@ final class InstanceRows implements Instances {
     if (!tables.exist(Set.of())) {
       return Map.of();
     }
-    register();
+    registerIfWritable();
+    if (name != null && !isRegistered) {
+      return Map.of(); // the role may lack the right to read the instances, too
+    }
     Rows rows =
         ActorRows.names(actors).plus("pinned boolean", i -> pinned.contains(actors.get(i).type()));
     return sessions.read(

@@ -358,7 +358,7 @@ public final class JdbcStore
       return List.of();
     }
     tables.require(type);
-    instances.ifPresent(InstanceRows::register);
+    instances.ifPresent(InstanceRows::registerIfWritable);
     return sessions.read(
         "read which actors have to run",
         session -> ActorRows.due(session, snapshots, type, until, limit));

@@ -22,11 +22,15 @@ final class MigrationLocks {
         || coalesce(' (' || concat_ws(', ', a.usename, nullif(a.application_name, '')) || ')', '')
       from pg_locks as l join pg_class as c on c.oid = l.relation
         join pg_namespace as n on n.oid = c.relnamespace
-        left join pg_stat_activity as a on a.pid = l.pid
+        left join %s as a on a.pid = l.pid
       where l.granted and l.pid is distinct from pg_backend_pid()
         and l.database = (select oid from pg_database where datname = current_database())
         and n.nspname = current_schema and starts_with(c.relname, 'talma_')\
       """;
+
+  /// Takes the place of `pg_stat_activity` for a role that may not read it.
+  private static final String NO_SESSIONS =
+      "(select 0 as pid, '' as usename, '' as application_name where false)";
 
   private final Sessions sessions;
   private final Database database;
@@ -71,7 +75,10 @@ final class MigrationLocks {
         "read the locks of its tables",
         session -> {
           Map<String, String> found = new TreeMap<>();
-          session.read(HOLDERS, row -> found.put(row.getString(1), row.getString(2)));
+          String names =
+              session.finds("select 1 where $seesSessions") ? "pg_stat_activity" : NO_SESSIONS;
+          session.read(
+              HOLDERS.formatted(names), row -> found.put(row.getString(1), row.getString(2)));
           return found;
         });
   }

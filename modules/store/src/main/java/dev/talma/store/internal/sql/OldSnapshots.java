@@ -54,6 +54,9 @@ final class OldSnapshots {
 
   /// See [dev.talma.jdbc.Vacuumed#oldSnapshot].
   Optional<String> look(Session session, Instant now) throws SQLException {
+    if (!session.finds("select 1 where $seesSessions")) {
+      return Optional.empty();
+    }
     Look[] read = new Look[1];
     session.read(
         OLDEST,

@@ -179,6 +179,11 @@ public final class Postgres implements Database {
           "alter table talma_state add $column rows_epoch bigint, drop constraint if exists %s, add %s not valid"
               .formatted(MapMarks.CONSTRAINT, MapMarks.CHECK);
       case "functions", "readers", "joins", "expiry" -> SqlFunctions.migration(word + ".sql");
+      case "rights" ->
+          SqlFunctions.migration("rights.sql").replace("$helpers", FunctionRights.HELPERS);
+      // An administrator of a shared server can hide the sessions from other roles.
+      case "seesSessions" ->
+          "has_table_privilege('pg_catalog.pg_stat_activity', 'select') and has_function_privilege('pg_catalog.pg_stat_get_activity(integer)', 'execute')";
       case "instances" -> InstanceRows.TABLES;
       case "impatient" -> "set local lock_timeout = '5s'";
       // a waiting change of a table blocks all other nodes

@@ -14,6 +14,9 @@ record Silence(long beat, Duration watched, boolean isDoubtful) {
   /// The time in which a living instance replaces a lost connection.
   private static final Duration RECONNECT = Duration.ofSeconds(2);
 
+  /// Instances that know of each other have four heartbeats in this time.
+  private static final Duration NOTICEABLE = Duration.ofSeconds(1);
+
   /// {@return the silence after a heartbeat that is seen for the first time}
   ///
   /// @param age how old the heartbeat is, by the clock of the database
@@ -28,6 +31,11 @@ record Silence(long beat, Duration watched, boolean isDoubtful) {
         beat,
         watched.plus(followsOutage ? RECONNECT.dividedBy(2) : sinceLastLook),
         isDoubtful || followsOutage);
+  }
+
+  /// Whether the instance has missed its heartbeats, so its actors may soon be taken over.
+  boolean isNoticeable() {
+    return watched.compareTo(NOTICEABLE) >= 0;
   }
 
   /// @param isConnected whether the server still has the connection of the last heartbeat

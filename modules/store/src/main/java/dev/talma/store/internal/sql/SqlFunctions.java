@@ -8,23 +8,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The functions through which other programs fill the inbox on PostgreSQL, and the table
 /// `talma_call`, against which they check each call. Of the systems that run a type, the last to
 /// start decides what it accepts.
 final class SqlFunctions {
-  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-
   private static final String MAY_CHANGE =
       "select 1 where has_table_privilege('talma_call', 'delete')";
   private static final String FORGET = "delete from talma_call where type = ?";
@@ -32,23 +25,6 @@ final class SqlFunctions {
       """
       insert into talma_call (type, kind, message, declared, stored_as, is_part, form, example)
       values (?, ?, ?, ?, ?, ?, ?::jsonb, ?)""";
-
-  /// The rights on the functions that nobody may have meant to give: that of all roles, which a
-  /// restore without grants brings back, and those that default privileges give to new functions.
-  /// The last column says whether this process revokes the right.
-  private static final String DOUBTFUL_RIGHTS =
-      """
-      select p.oid::regprocedure::text,
-        case a.grantee when 0 then 'public' else a.grantee::regrole::text end,
-        a.grantee = 0 and pg_has_role(p.proowner, 'usage')
-      from pg_proc as p, aclexplode(coalesce(p.proacl, acldefault('f', p.proowner))) as a
-      where p.proname in ('talma_send', 'talma_start', 'talma_deliver')
-        and p.pronamespace = (select relnamespace from pg_class where oid = to_regclass('talma_call'))
-        and a.grantee <> p.proowner
-        and (a.grantee = 0 or exists (
-          select 1 from pg_default_acl as d, aclexplode(d.defaclacl) as given
-          where d.defaclobjtype = 'f' and d.defaclrole = p.proowner
-            and d.defaclnamespace in (0, p.pronamespace) and given.grantee = a.grantee))""";
 
   private SqlFunctions() {}
 
@@ -77,7 +53,7 @@ final class SqlFunctions {
     session.read("$impatient", _ -> {});
     session.read("$lock", _ -> {});
     if (!type.sqlCalls().isEmpty()) {
-      checkRights(session, type);
+      FunctionRights.check(session, type.name());
     }
     int _ = session.write(FORGET, type.name());
     Map<String, SqlCall> published = new HashMap<>();
@@ -103,35 +79,6 @@ final class SqlFunctions {
                   .formatted(type.name(), other.declared(), call.declared(), message.name()));
         }
       }
-    }
-  }
-
-  /// Closes the functions to `public`, or else warns. The right of a named role may be meant, so it
-  /// stays. The caller has the lock of the migrations, because two revokes at once would fail.
-  private static void checkRights(Session session, ActorType<?> type) throws SQLException {
-    List<String> open = new ArrayList<>();
-    Set<String> holders = new TreeSet<>();
-    session.read(
-        DOUBTFUL_RIGHTS,
-        row -> {
-          if (row.getBoolean(3)) {
-            open.add(row.getString(1));
-          } else {
-            holders.add(row.getString(2));
-          }
-        });
-    if (!open.isEmpty()) {
-      String revoke = "revoke all on function " + String.join(", ", open) + " from public";
-      int _ = session.run(revoke, new Object[0], null);
-      LOG.info("Each role could call the SQL functions {}. Now a role needs a grant", open);
-    }
-    if (!holders.isEmpty()) {
-      String roles = String.join(", ", holders);
-      LOG.warn(
-          "The SQL functions of the type {} are open to {}, as after a restore or by default privileges. As their owner, run: revoke all on function talma_send, talma_start, talma_deliver from {}",
-          type.name(),
-          roles,
-          roles);
     }
   }
 

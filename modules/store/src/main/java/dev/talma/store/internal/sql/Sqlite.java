@@ -121,7 +121,8 @@ public final class Sqlite implements Database {
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "brief", "statesFirst", "writable" ->
           "select 1"; // only one transaction writes at a time
-      case "functions", "readers", "joins", "instances" -> "select 1"; // only PostgreSQL has them
+      case "functions", "readers", "joins", "instances", "rights" ->
+          "select 1"; // only PostgreSQL has them
       case "expiry" ->
           """
           create trigger if not exists talma_delete_rows after delete on talma_state when old.rows_expire

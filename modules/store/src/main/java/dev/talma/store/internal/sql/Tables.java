@@ -252,6 +252,9 @@ public final class Tables {
       create index if not exists talma_action_expires on talma_action (expires)\
       """;
 
+  /// The barrier of the view, and the rights on the helpers of the [SqlFunctions].
+  private static final String RIGHTS = "$rights";
+
   /// Never change a released migration: add one.
   private static final List<String> MIGRATIONS =
       List.of(
@@ -265,7 +268,8 @@ public final class Tables {
           ENDS_AND_NEXT_STEPS,
           FUNCTIONS,
           READERS_JOINS_AND_EXPIRY + ";\n$instances",
-          ACTIONS);
+          ACTIONS,
+          RIGHTS);
 
   private static final String BEGIN =
       """
