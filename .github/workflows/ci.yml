@@ -10,6 +10,11 @@ permissions:
 
 jobs:
   checks:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [lint, tests, docs, examples, projects, long, soak] # the stages of .ci/run
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -21,4 +26,4 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.stage }}

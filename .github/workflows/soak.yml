@@ -10,6 +10,11 @@ permissions:
 
 jobs:
   soak:
+    name: PostgreSQL ${{ matrix.postgres }}
+    strategy:
+      fail-fast: false
+      matrix:
+        postgres: [12, 18] # the oldest and the newest supported version
     runs-on: ubuntu-latest
     timeout-minutes: 330
     steps:
@@ -21,6 +26,12 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: postgres
+          create-args: -c conda-forge postgresql=${{ matrix.postgres }}
+          init-shell: none
+      - run: echo "TALMA_POSTGRES=$MAMBA_ROOT_PREFIX/envs/postgres/bin" >>"$GITHUB_ENV"
       - run: .ci/tools
       - run: ./talma soak
         env:
@@ -28,7 +39,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: logs
+          name: logs-${{ matrix.postgres }}
           path: |
             **/target/surefire-reports
             tests/chaos/target/chaos/*.log
