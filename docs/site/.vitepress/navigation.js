@@ -22,6 +22,7 @@ const PARTS = {
     'Personal data': 'docs/manual/personal-data.md',
     Recipes: 'docs/manual/recipes.md',
     'Go to production': 'docs/manual/production.md',
+    Overload: 'docs/manual/overload.md',
     'Rehearse a deploy': 'docs/manual/rehearsal.md',
     'Watch and mend': 'docs/manual/operations.md',
     Upgrading: 'docs/manual/upgrading.md',
@@ -55,6 +56,7 @@ const PARTS = {
     'Spring Boot': 'docs/reference/spring.md',
     'Spring properties': 'docs/reference/properties.md',
     Operations: {
+      'Overload: the numbers': 'docs/reference/overload.md',
       Problems: 'docs/reference/problems.md',
       Observer: 'docs/reference/observer.md',
       'Command line': 'docs/reference/cli.md',

@@ -82,6 +82,11 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "More work comes than {{ $labels.system }} can do"
+      - alert: CommitIsRejected
+        expr: talma_problems{kind="rejected_commit"} > 0
+        labels: {severity: ticket}
+        annotations:
+          summary: "The store of {{ $labels.system }} has rejected a change for good"
       - alert: MemoryIsLow
         expr: talma_problems{kind="low_memory"} > 0
         for: 5m

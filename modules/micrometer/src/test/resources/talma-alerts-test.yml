@@ -186,6 +186,19 @@ tests:
           - exp_labels: {kind: second_instance, system: a, severity: ticket}
             exp_annotations: {summary: "Two instances of a run without a cluster"}
       - {alertname: SecondInstanceRuns, eval_time: 28m}
+  - name: "CommitIsRejected: at once, and until the problem ends"
+    interval: 1m
+    input_series:
+      - series: 'talma_problems{kind="rejected_commit",system="a"}'
+        values: '0 0 1x4 0x20'
+    alert_rule_test:
+      - {alertname: CommitIsRejected, eval_time: 1m}
+      - alertname: CommitIsRejected
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {kind: rejected_commit, system: a, severity: ticket}
+            exp_annotations: {summary: "The store of a has rejected a change for good"}
+      - {alertname: CommitIsRejected, eval_time: 20m}
   - name: "MemoryIsLow: a blip, then a lasting problem"
     interval: 1m
     input_series:

@@ -3,6 +3,7 @@ package dev.talma;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Index;
 import dev.talma.durable.Retries;
+import dev.talma.durable.RetryLanes;
 import dev.talma.durable.Rows;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.ValueType;
@@ -411,6 +412,40 @@ public final class ActorType<M> {
     return with(copy -> copy.retries = Optional.of(value));
   }
 
+  /// {@return the result of [#withRetryLanes]; [RetryLanes#standard()] by default}
+  public RetryLanes retryLanes() {
+    return options.retryLanes;
+  }
+
+  /// {@return a copy of this type with other retry lanes} They bound how many failed stored messages
+  /// and reminders of this type are retried at a time.
+  ///
+  /// @param value the lanes, or [RetryLanes#off()]
+  public ActorType<M> withRetryLanes(RetryLanes value) {
+    Objects.requireNonNull(value, "the retry lanes");
+    return with(copy -> copy.retryLanes = value);
+  }
+
+  /// {@return the result of [#withMaxRunning]; empty by default: only the heap is a bound}
+  public Optional<Integer> maxRunning() {
+    return options.maxRunning;
+  }
+
+  /// {@return a copy of this type whose actors together handle at most so many reminders and stored
+  /// messages at a time on each node} The others wait, and lose no attempt. Asks and messages that
+  /// are not stored do not count, and go ahead of the work that waits.
+  ///
+  /// @param value at least 1
+  /// @throws IllegalArgumentException if the value is not positive
+  public ActorType<M> withMaxRunning(int value) {
+    if (value < 1) {
+      throw new IllegalArgumentException(
+          "The limit of running work of the type %s must be positive, not %d"
+              .formatted(name, value));
+    }
+    return with(copy -> copy.maxRunning = Optional.of(value));
+  }
+
   /// {@return whether the initial state is [constant][#withConstantInitialState()]}
   public boolean hasConstantInitialState() {
     return options.isInitialStateConstant;
@@ -507,6 +542,8 @@ public final class ActorType<M> {
     private Optional<Duration> eventRetention = Optional.empty();
     private Optional<Type> stateType = Optional.empty();
     private Optional<Retries> retries = Optional.empty();
+    private RetryLanes retryLanes = RetryLanes.standard();
+    private Optional<Integer> maxRunning = Optional.empty();
     private boolean isInitialStateConstant;
     private boolean comparesRequests;
     private Optional<Duration> stateExpiry = Optional.empty();
@@ -530,6 +567,8 @@ public final class ActorType<M> {
       eventRetention = from.eventRetention;
       stateType = from.stateType;
       retries = from.retries;
+      retryLanes = from.retryLanes;
+      maxRunning = from.maxRunning;
       isInitialStateConstant = from.isInitialStateConstant;
       comparesRequests = from.comparesRequests;
       stateExpiry = from.stateExpiry;

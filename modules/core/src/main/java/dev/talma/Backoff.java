@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
@@ -11,7 +12,7 @@ import java.util.random.RandomGenerator;
 /// next wait is `min` again.
 ///
 /// @param min the first wait; if it is zero, the second wait is 1 ms
-/// @param max the longest wait, before jitter
+/// @param max the longest wait, before jitter. A wait of more than 73 years counts as 73 years
 /// @param factor at least 1
 /// @param jitter the part of the wait that is random, from 0 to 1
 public record Backoff(Duration min, Duration max, double factor, double jitter) {
@@ -66,9 +67,9 @@ public record Backoff(Duration min, Duration max, double factor, double jitter) 
       return Duration.ZERO;
     }
     // if `min` is zero, the first crash has no wait, and the doubling begins with the second crash
-    double first = (double) (min.isZero() ? FLOOR_NANOS : min.toNanos());
+    double first = (double) (min.isZero() ? FLOOR_NANOS : Nanos.of(min));
     int doublings = min.isZero() ? crashes - 1 : crashes;
-    double nanos = Math.min(first * Math.pow(factor, doublings), (double) max.toNanos());
+    double nanos = Math.min(first * Math.pow(factor, doublings), (double) Nanos.of(max));
     double spread = 1 + jitter * (2 * random.nextDouble() - 1);
     return Duration.ofNanos((long) (nanos * spread));
   }

@@ -290,7 +290,7 @@ public final class ClusterSettings {
   ///
   /// @param value a positive duration
   public ClusterSettings withLeaveTimeout(Duration value) {
-    return with(copy -> copy.leaveTimeout = value);
+    return with(copy -> copy.leaveTimeout = Durations.bounded(value));
   }
 
   /// {@return these settings with other settings of the actor system}

@@ -3,6 +3,7 @@ package dev.talma.admission;
 import dev.talma.ActorSystem;
 import dev.talma.durable.Storage;
 import dev.talma.internal.SystemStorage;
+import dev.talma.internal.support.Timeouts;
 import java.util.Optional;
 
 /// Lets the stored work of one type run, as far as the system has room for it.
@@ -17,10 +18,27 @@ public interface WorkGate {
     return ((SystemStorage) Storage.of(system)).gate(type);
   }
 
+  /// Runs a task when the changes of the calling durable actor are stored, or are lost.
+  ///
+  /// @param task it must not wait
+  static void afterCommit(Runnable task) {
+    SystemStorage.afterCommit(task);
+  }
+
+  /// {@return whether a failure was caused by a timeout with [dev.talma.AskTimeoutException#isOverload()]}
+  ///
+  /// @param thrown the exception of an attempt
+  static boolean isOverload(Throwable thrown) {
+    return Timeouts.isOverload(thrown);
+  }
+
+  /// {@return the retry lanes of the type}
+  RetryGate retries();
+
   /// Waits until the code of an item may run. An interrupt does not end the wait.
   ///
   /// @param item the item
-  /// @return its turn; empty if the item is [gone][Demand#GONE]
+  /// @return its turn; empty if the item is [gone][Demand#GONE], or has to make way for a request
   /// @throws IllegalStateException if the item has ended the process too often, and must not run
   Optional<Turn> enter(Item item);
 
@@ -29,15 +47,36 @@ public interface WorkGate {
   /// @param runs how many functions of the type have begun, and do not wait
   boolean hasRoomBeside(int runs);
 
+  /// Called when a function of a workflow has found no room.
+  ///
+  /// @param queue where the functions of the type wait
+  void queued(FunctionQueue queue);
+
   /// Tells how much memory the data of one actor take.
   ///
   /// @param bytes about how many bytes
   void loaded(long bytes);
 
-  /// Lets the items of an actor run again that have ended the process too often.
+  /// Clears an item of the suspicion that it ends the process, because it has made progress.
+  ///
+  /// @param name the name of its actor
+  /// @param id see [Item#id()]
+  void progressed(String name, String id);
+
+  /// Called for the retry of an operator. Lets the items of an actor run that have ended the process
+  /// too often, or wait for their lane.
   ///
   /// @param name the name of the actor
   void forgive(String name);
+
+  /// The functions of a workflow type that wait for room, as an operator sees them.
+  interface FunctionQueue {
+    /// {@return how many functions have room}
+    int running();
+
+    /// {@return how many functions are known to wait}
+    int waiting();
+  }
 
   /// A stored message, a reminder, or an attempt of a step.
   interface Item {
@@ -55,6 +94,12 @@ public interface WorkGate {
 
     /// {@return who waits for the item now} Any thread calls this.
     Demand demand();
+
+    /// {@return whether its actor takes the item in the middle of another message} No bound holds such
+    /// an item back, because the other message may have a turn.
+    default boolean isNested() {
+      return false;
+    }
   }
 
   /// Whether an item may have ended a process.
@@ -83,18 +128,15 @@ public interface WorkGate {
     GONE
   }
 
-  /// The right of an item to run. Only the first call that ends it counts.
+  /// The right of an item to run.
   interface Turn {
-    /// Called when the code has succeeded.
-    void succeeded();
+    /// {@return whether the store has a mark that counts this attempt if the process ends}
+    boolean isMarked();
 
-    /// Called when the code has failed.
-    ///
-    /// @param thrown its exception
-    /// @return whether it has only timed out in a queue, so that the attempt does not count
-    boolean failed(Throwable thrown);
+    /// Ends the turn, but keeps the mark: storing the result can end the process, too.
+    void leave();
 
-    /// Ends the turn without an outcome.
+    /// Ends the turn, and takes back the mark. Further calls do nothing.
     void end();
   }
 }

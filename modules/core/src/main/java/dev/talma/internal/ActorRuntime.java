@@ -249,9 +249,8 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       countHandled();
     }
     Work work = envelope.work();
-    if (work != null && work.turn != null) {
-      work.turn.succeeded();
-      work.turn = null; // the work stays in memory until its commit
+    if (work != null) {
+      StoredWork.succeeded(this, work);
     }
     if (gate != null) {
       gate.steps().handled(work);

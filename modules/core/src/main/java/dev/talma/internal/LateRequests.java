@@ -17,9 +17,6 @@ import java.util.function.Predicate;
 ///
 /// *Threading*: any thread.
 final class LateRequests {
-  /// An actor without a late request for this time has caught up.
-  private static final long FORGET_NANOS = 10_000_000_000L;
-
   private static final int MOST_LOOKS = 1_000;
 
   private final LocalSystem system;
@@ -54,7 +51,7 @@ final class LateRequests {
       long rest = ask.nanosLeft();
       boolean isMissed = ask.isLate && (rest == 0 || outcome instanceof AskFailure.TimedOut);
       Pace before = meter.pace;
-      meter.pace = before.after(left - rest, isMissed);
+      meter.pace = before.after(left - rest, isMissed, ask.system.time().nanoTime());
     }
   }
 
@@ -100,15 +97,22 @@ final class LateRequests {
     if (meter == null) {
       return true;
     }
+    long now = system.time().nanoTime();
+    Pace pace = meter.pace;
     if (isLate) {
-      meter.lastLate = system.time().nanoTime();
+      meter.lastLate = now;
       ticker.start();
+    } else {
+      meter.pace = pace.caughtUp();
     }
-    Pace pace = ask.needsMargin ? meter.pace.overloaded() : meter.pace;
+    boolean isOverloaded = pace.isOverloaded(now);
     if (left <= 0
-        || (pace.refuses(ask.timeoutNanos, left)
+        || ((isOverloaded || ask.needsMargin)
+            && pace.lacksMargin(ask.timeoutNanos, left)
             && (ask.needsMargin || isRefusalOfUse(cell, ask)))) {
-
+      if (isOverloaded) {
+        meter.pace = pace.refused(now);
+      }
       report(cell);
       return false;
     }
@@ -148,7 +152,7 @@ final class LateRequests {
       removeAbandoned(cell);
     }
     long now = system.time().nanoTime();
-    meters.values().removeIf(meter -> now - meter.lastLate > FORGET_NANOS);
+    meters.values().removeIf(meter -> now - meter.lastLate > Pace.EVIDENCE_NANOS);
     return !meters.isEmpty() && !system.isClosing();
   }
 

@@ -26,13 +26,18 @@ record MailboxItem(
     if (cell.life != Life.RUNNING || cell.system.isClosing()) {
       return Demand.GONE;
     }
-    if (cell.current != null) {
-      return Demand.ACTOR; // it receives in the middle of another message
+    if (isNested()) {
+      return Demand.ACTOR;
     }
     if (!has(MailboxItem::isAwaited)) {
       return Demand.NONE;
     }
     return has(each -> isAwaited(each) && each.sender != null) ? Demand.ACTOR : Demand.REQUEST;
+  }
+
+  @Override
+  public boolean isNested() {
+    return cell.current != null;
   }
 
   private static boolean isAwaited(Envelope waiting) {
@@ -51,9 +56,8 @@ record MailboxItem(
   /// Ends the turn of a message that its actor has left unfinished.
   static void endTurn(@Nullable Envelope envelope) {
     Work work = envelope == null ? null : envelope.work();
-    WorkGate.Turn turn = work == null ? null : work.turn;
-    if (turn != null) {
-      turn.end();
+    if (work != null) {
+      work.endTurn();
     }
   }
 }

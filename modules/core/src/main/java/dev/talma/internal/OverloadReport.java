@@ -1,5 +1,7 @@
 package dev.talma.internal;
 
+import dev.talma.admin.Bound;
+import dev.talma.internal.durable.admission.BoundGauges;
 import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Reports the problem [Problem.Kind#OVERLOAD]: which type is behind, and for how long.
 ///
@@ -55,9 +58,22 @@ final class OverloadReport {
           .report(
               Problem.Kind.OVERLOAD,
               type,
-              "The type %s has been behind for %d s: %s".formatted(type, seconds, sign.get()));
+              "The type %s has been behind for %d s: %s%s"
+                  .formatted(type, seconds, sign.get(), bounds(type)));
     }
     ticker.start();
+  }
+
+  /// {@return the bounds for which work of a type waits, as the end of a sentence} If no work is
+  /// known to wait, the type's bound is named anyway: the work may wait in the store.
+  private String bounds(String type) {
+    SystemStorage storage = system.storageIfAny();
+    List<Bound> all = storage == null ? List.of() : storage.bounds(type);
+    boolean hasWaiting = all.stream().anyMatch(it -> it.waiting() > 0);
+    return all.stream()
+        .filter(it -> hasWaiting ? it.waiting() > 0 : it.running() > 0)
+        .map(it -> "; " + it.describe())
+        .collect(Collectors.joining());
   }
 
   /// Also sets the gauges, because a new time series calls code of the program.
@@ -69,6 +85,10 @@ final class OverloadReport {
           system
               .problems()
               .publish(Gauge.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
+          SystemStorage storage = system.storageIfAny();
+          if (storage != null) {
+            BoundGauges.publish(system.problems(), storage.bounds(type));
+          }
           if (isOver) {
             system.problems().clear(Problem.Kind.OVERLOAD, type);
           }

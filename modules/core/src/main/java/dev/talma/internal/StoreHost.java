@@ -51,6 +51,14 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
+  public void rejected(ActorId actor, String why) {
+    SystemStorage storage = system.storageIfAny();
+    if (storage != null) {
+      storage.rejected.report(actor, why);
+    }
+  }
+
+  @Override
   public void aboutToBlock() {
     Dispatcher.aboutToBlock();
   }

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.ExitReason;
+import dev.talma.admission.RetryGate;
 import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
@@ -59,13 +60,19 @@ final class StoredWork {
     if (id == null || (durable != null && durable.hasCompanion())) {
       return true; // a workflow takes a turn for each step
     }
+    WorkGate gate = storage.gate(id.type());
     WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
+    var item = new MailboxItem(cell, id.name(), envelope, work, past);
+    RetryGate.Running lane = RetryGate.Running.NONE;
+    if (durable != null && work instanceof Work.Reminder reminder) {
+      lane = durable.enterLane(reminder, item.isNested()).orElse(null);
+      if (lane == null) {
+        return false;
+      }
+    }
+    work.turn = null;
     try {
-      work.turn =
-          storage
-              .gate(id.type())
-              .enter(new MailboxItem(cell, id.name(), envelope, work, past))
-              .orElse(null);
+      work.turn = gate.enter(item).orElse(null);
     } catch (IllegalStateException endsProcess) {
       if (work instanceof Work.Message message) {
         message.reject(new FinalRefusal(endsProcess));
@@ -73,19 +80,42 @@ final class StoredWork {
         Objects.requireNonNull(durable).park((Work.Reminder) work, new FinalRefusal(endsProcess));
       }
       return false;
+    } finally {
+      work.lane = lane;
+      if (work.turn == null) {
+        lane.end(false);
+      }
     }
     if (work.turn == null && work instanceof Work.Message message) {
-      message.giveBack(cell, "it ends before the message has had its turn");
+      message.giveBack(cell, "the message has not had its turn");
+    } else if (work.turn == null && item.demand() != WorkGate.Demand.GONE) {
+      Objects.requireNonNull(durable).deliverAgain((Work.Reminder) work);
     }
     return work.turn != null;
+  }
+
+  /// Called when the code of an actor has handled work. A crash mark stays until the commit.
+  static void succeeded(ActorRuntime<?> cell, Work work) {
+    WorkGate.Turn turn = work.turn;
+    if (turn == null) {
+      return;
+    }
+    work.turn = null; // the work stays in memory until its commit
+    work.lane.end(true);
+    DurableActor durable = DurableGate.of(cell);
+    if (durable != null && turn.isMarked()) {
+      turn.leave();
+      durable.afterCommit(turn::end);
+    } else {
+      turn.end();
+    }
   }
 
   /// Called when the code of an actor has thrown an exception. Work that has only queued loses no attempt.
   static void thrown(ActorRuntime<?> cell, Throwable thrown) {
     for (Work work : cell.workInHand()) {
-      boolean hasQueued =
-          work.turn == null ? Timeouts.isOverload(thrown) : work.turn.failed(thrown);
-      if (hasQueued && !hasSingleAttempt(cell)) {
+      work.endTurn();
+      if (Timeouts.isOverload(thrown) && !hasSingleAttempt(cell)) {
         work.disturb();
       }
     }

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.admin.Bound;
 import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
@@ -48,6 +49,7 @@ public final class SystemStorage implements Storage {
   private final Instant openedAt;
   final Queries queries;
   final Eviction eviction;
+  final RejectedCommits rejected;
   final Optional<Siblings> siblings;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
@@ -59,6 +61,7 @@ public final class SystemStorage implements Storage {
     this.system = system;
     this.store = store;
     var host = new StoreHost(system);
+    this.rejected = new RejectedCommits(system);
     this.eviction = new Eviction(host);
     this.durable = new DurableSystem(store, host);
     this.references = host;
@@ -243,6 +246,20 @@ public final class SystemStorage implements Storage {
   /// See [WorkGate#of].
   public WorkGate gate(String type) {
     return durable.admission.gate(type);
+  }
+
+  /// See [WorkGate#afterCommit].
+  public static void afterCommit(Runnable task) {
+    Objects.requireNonNull(DurableGate.of(Runner.currentCell())).afterCommit(task);
+  }
+
+  /// See [Bound#in].
+  public List<Bound> bounds() {
+    return durable.admission.bounds();
+  }
+
+  List<Bound> bounds(String type) {
+    return durable.admission.bounds(type);
   }
 
   boolean isOld(Work work) {

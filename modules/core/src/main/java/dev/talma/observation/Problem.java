@@ -79,6 +79,16 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "Work is parked",
             "Read its error, mend the cause, and retry the work. Discard deletes it for good.");
 
+    /// A change of a durable actor or a workflow can never be stored, for example a text that the
+    /// encoding of the database lacks. The subject is the type. The problem ends five minutes after
+    /// the last such change.
+    public static final Kind REJECTED_COMMIT =
+        new Kind(
+            "rejected_commit",
+            Severity.DEGRADED,
+            "A commit was rejected",
+            "Read the error, and fix the data, the code or the database. Then retry the stuck workflows and the parked work.");
+
     /// Reminders were due more than 30 s ago. The subject is the type of their actors.
     public static final Kind OVERDUE_REMINDERS =
         new Kind(
@@ -182,7 +192,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           OLD_SNAPSHOT,
           LOW_MEMORY,
           OVERLOAD,
-          SECOND_INSTANCE);
+          SECOND_INSTANCE,
+          REJECTED_COMMIT);
     }
   }
 }

@@ -245,7 +245,8 @@ final class Agent implements Handler<Question> {
             .filter(ActorType::isDurable)
             .map(ActorType::name)
             .toList(),
-        steps.stepsOf(listed));
+        steps.stepsOf(listed),
+        TypeBound.in(system));
   }
 
   private static boolean isLong(Busy actor, Look look) {

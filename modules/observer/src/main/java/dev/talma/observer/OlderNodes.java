@@ -112,7 +112,8 @@ final class OlderNodes {
         old.loads(),
         old.hasStore(),
         old.durableTypes(),
-        old.steps());
+        old.steps(),
+        old.bounds());
   }
 
   private static Reply.Trouble trouble(Reply.Trouble old) {

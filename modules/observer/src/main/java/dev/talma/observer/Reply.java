@@ -49,6 +49,7 @@ sealed interface Reply {
   /// @param hasStore whether the node can answer questions about a store
   /// @param durableTypes the durable types in the settings of the node
   /// @param steps the running steps of the listed workflows, by their paths
+  /// @param bounds how much stored work of each type may run; none from an older node
   record Pulse(
       String system,
       long time,
@@ -72,7 +73,8 @@ sealed interface Reply {
       List<Rates.OfType> loads,
       boolean hasStore,
       List<String> durableTypes,
-      Map<String, Running> steps)
+      Map<String, Running> steps,
+      List<TypeBound> bounds)
       implements Reply {}
 
   /// Something that needs attention.

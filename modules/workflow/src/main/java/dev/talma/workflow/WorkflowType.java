@@ -6,6 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
+import dev.talma.durable.RetryLanes;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
@@ -81,7 +82,9 @@ public final class WorkflowType<I, R> {
             .durable()
             .withJournal()
             .withSqlCalls(sqlCalls())
+            .withRetryLanes(options.retryLanes)
             .withCompanion(this::beginIn);
+    anywhere = options.maxRunning.map(anywhere::withMaxRunning).orElse(anywhere); // for operators
     this.definition =
         new Definition<>(
             options.role.map(anywhere::withRole).orElse(anywhere),
@@ -234,6 +237,15 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.isStrict = true);
   }
 
+  /// {@return a copy of this type with other retry lanes} They bound how many failed steps and undos
+  /// of this type are retried at a time on each node. The default is [RetryLanes#standard()].
+  ///
+  /// @param value the lanes, or [RetryLanes#off()]
+  public WorkflowType<I, R> withRetryLanes(RetryLanes value) {
+    Objects.requireNonNull(value, "the retry lanes");
+    return with(copy -> copy.retryLanes = value);
+  }
+
   /// {@return a copy of this type whose steps [wait for help][Retry#thenWaitForHelp()] when they
   /// have no attempts left} So the outage of a supplier ends no workflow.
   public WorkflowType<I, R> withWaitingForHelp() {
@@ -287,7 +299,7 @@ public final class WorkflowType<I, R> {
   /// @param value a positive duration
   public WorkflowType<I, R> withRetention(Duration value) {
     requirePositive(value.isPositive(), "retention", value);
-    return with(copy -> copy.retention = value);
+    return with(copy -> copy.retention = Durations.bounded(value));
   }
 
   /// {@return a copy of this type in which a move or a shutdown waits this long for a running step}
@@ -446,6 +458,7 @@ public final class WorkflowType<I, R> {
     private Optional<Class<?>> progress = Optional.empty();
     private Map<String, Class<?>> messages = Map.of();
     private Optional<Integer> maxRunning = Optional.empty();
+    private RetryLanes retryLanes = RetryLanes.standard();
     private int maxEntries = 50_000;
     private Duration retention = Duration.ofDays(30);
     private Duration stopTimeout = Duration.ofSeconds(10);
@@ -472,6 +485,7 @@ public final class WorkflowType<I, R> {
       progress = from.progress;
       messages = from.messages;
       maxRunning = from.maxRunning;
+      retryLanes = from.retryLanes;
       maxEntries = from.maxEntries;
       retention = from.retention;
       stopTimeout = from.stopTimeout;

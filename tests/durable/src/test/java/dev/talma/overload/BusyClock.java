@@ -15,7 +15,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 
 /// A virtual clock for programs that block. It moves only while no virtual thread and no thread of a
 /// store can run, so a slow machine lets no timeout pass.
-final class BusyClock implements TimeSource {
+public final class BusyClock implements TimeSource {
   static final Duration STEP = Duration.ofMillis(100);
 
   /// A notified thread is `BLOCKED` until the operating system runs it.
@@ -48,28 +48,28 @@ final class BusyClock implements TimeSource {
     return time.scheduleAt(due, task);
   }
 
-  long seconds() {
+  public long seconds() {
     return time.elapsed().toSeconds();
   }
 
   /// Blocks the calling thread until the clock has moved on.
-  void pass(Duration length) throws InterruptedException {
+  public void pass(Duration length) throws InterruptedException {
     var over = new CountDownLatch(1);
     Cancellable _ = time.schedule(length, over::countDown);
     over.await();
   }
 
-  void step() {
+  public void step() {
     step(STEP);
   }
 
-  void step(Duration length) {
+  public void step(Duration length) {
     awaitRest();
     time.advance(length);
     awaitRest();
   }
 
-  void awaitRest() {
+  public void awaitRest() {
     for (int quiet = 0; quiet < 2; ) {
       long before = readings.get();
       LockSupport.parkNanos(20_000);

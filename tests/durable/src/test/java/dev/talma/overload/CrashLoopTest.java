@@ -5,35 +5,28 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
-import dev.talma.durable.CrashMarks;
-import dev.talma.durable.Spy;
-import dev.talma.durable.Store;
-import dev.talma.durable.StoreException;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.store.MemoryStore;
-import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// One item ends each process that runs it. Here, a process dies by losing its store for good.
+/// One item ends each process that runs it.
 class CrashLoopTest {
-  private final BusyClock clock = new BusyClock();
-  private final MemoryStore store = new MemoryStore();
-  private final AtomicInteger markWrites = new AtomicInteger();
-  private volatile AtomicBoolean isDead = new AtomicBoolean();
+  private final Processes processes = new Processes();
+  private final BusyClock clock = processes.clock;
+  private final MemoryStore store = processes.store;
   private volatile boolean isPoisoned = true;
 
   private Jobs jobs(Source source) {
@@ -42,7 +35,7 @@ class CrashLoopTest {
         source,
         false,
         (name, _) -> {
-          AtomicBoolean own = isDead;
+          AtomicBoolean own = processes.isDead;
           clock.pass(Duration.ofSeconds(length + (name.equals("n0") ? 0 : 1)));
           if (name.equals("n0") && isPoisoned) {
             own.set(true);
@@ -54,49 +47,11 @@ class CrashLoopTest {
   }
 
   private ActorSystem start(Jobs jobs) {
-    var own = new AtomicBoolean();
-    isDead = own;
-    CrashMarks real = store.crashMarks().orElseThrow();
-    var marks =
-        new CrashMarks() {
-          @Override
-          public Map<String, Long> read(String type) {
-            return real.read(type);
-          }
-
-          @Override
-          public void write(String type, Map<String, Long> changes) {
-            if (!own.get()) {
-              markWrites.incrementAndGet();
-              real.write(type, changes);
-            }
-          }
-        };
-    Store mortal =
-        Spy.on(
-            store,
-            (method, arguments, call) -> {
-              if (own.get() && arguments != null) {
-                throw new StoreException("The process is dead");
-              }
-              return method.equals("crashMarks") ? Optional.of(marks) : call.run();
-            });
-    return ActorSystem.create(
-        "loop",
-        s ->
-            s.withStore(mortal)
-                .withTimeSource(clock)
-                .withShutdownTimeout(Duration.ofMillis(200))
-                .withTypes(jobs.actors, jobs.workflows.actors()));
+    return processes.start(jobs.actors, jobs.workflows.actors());
   }
 
   private void advanceUntil(String what, BooleanSupplier condition) {
-    Await.until(
-        what,
-        () -> {
-          clock.step(Duration.ofMillis(500));
-          return condition.getAsBoolean();
-        });
+    processes.advanceUntil(what, condition);
   }
 
   private List<String> setAside() {
@@ -120,7 +75,7 @@ class CrashLoopTest {
         }
         advanceUntil(
             "the process dies or gets through",
-            () -> isDead.get() || (jobs.done.size() == 4 && !setAside().isEmpty()));
+            () -> processes.isDead.get() || (jobs.done.size() == 4 && !setAside().isEmpty()));
       }
       clock.step(Duration.ofSeconds(5));
     }
@@ -130,7 +85,7 @@ class CrashLoopTest {
     try (ActorSystem system = start(jobs)) {
       long later = clock.seconds() + 90;
       advanceUntil("a stuck workflow has had its next try", () -> clock.seconds() > later);
-      assertFalse(isDead.get());
+      assertFalse(processes.isDead.get());
       isPoisoned = false;
       system.parkedWork().list(1).forEach(item -> system.parkedWork().retry(item.id()));
       jobs.workflows
@@ -166,6 +121,38 @@ class CrashLoopTest {
     assertEquals(List.of(), setAside());
   }
 
+  @Test
+  @Tag("long")
+  @Tag("OV-4")
+  void stepWhoseResultEndsEachProcessInItsCommitIsSetAside() {
+    var reports =
+        WorkflowType.of(
+            "order",
+            String.class,
+            String.class,
+            (_, flow) ->
+                flow.step(
+                    "query",
+                    String.class,
+                    _ -> {
+                      clock.pass(Duration.ofSeconds(1));
+                      return "a huge table";
+                    }));
+    processes.isDeadly = call -> call.contains("a huge table");
+    for (int deaths = 0; setAside().isEmpty(); deaths++) {
+      assertTrue(deaths <= 8, "the step is not set aside");
+      try (ActorSystem system = processes.start(reports.actors())) {
+        if (deaths == 0) {
+          reports.on(system, "n0").start("all");
+        }
+        advanceUntil(
+            "it dies or gets through", () -> processes.isDead.get() || !setAside().isEmpty());
+      }
+      clock.step(Duration.ofSeconds(5));
+    }
+    assertEquals(List.of("n0"), setAside());
+  }
+
   @ParameterizedTest
   @EnumSource
   void workThatHasMetNoCrashWritesNoMark(Source source) {
@@ -174,6 +161,6 @@ class CrashLoopTest {
       jobs.submit(system, Jobs.names(5));
       advanceUntil("all are done", () -> jobs.done.size() == 5);
     }
-    assertEquals(0, markWrites.get());
+    assertEquals(0, processes.markWrites.get());
   }
 }

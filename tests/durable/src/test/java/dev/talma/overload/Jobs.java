@@ -8,6 +8,7 @@ import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.durable.Transactions;
 import dev.talma.store.MemoryStore;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
@@ -51,7 +52,16 @@ final class Jobs {
   private final Source source;
   private final Code code;
 
+  /// The attempts of each job, and the delay before each retry.
+  private final Retry retry;
+
   Jobs(Source source, boolean areLoops, Code code) {
+    this(source, areLoops, Retry.standard(), code);
+  }
+
+  /// @param retry for the steps; an actor type needs `withRetries`
+  Jobs(Source source, boolean areLoops, Retry retry, Code code) {
+    this.retry = retry;
     this.source = source;
     this.code = code;
     this.actors =
@@ -91,8 +101,8 @@ final class Jobs {
     ActorSystem system = flow.system();
     flow.run("charge", _ -> {}, StepOptions.undo((_, _) -> undone.add(name)));
     return source == Source.STEP
-        ? flow.step("run " + name, Done.class, _ -> run(name, system))
-        : flow.async("run", Done.class, _ -> run(name, system)).get();
+        ? flow.step("run " + name, Done.class, _ -> run(name, system), StepOptions.retry(retry))
+        : flow.async("run", Done.class, _ -> run(name, system), StepOptions.retry(retry)).get();
   }
 
   private Done run(String name, ActorSystem system) throws Exception {

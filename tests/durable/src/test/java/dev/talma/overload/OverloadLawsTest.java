@@ -1,7 +1,6 @@
 package dev.talma.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
@@ -294,10 +293,10 @@ class OverloadLawsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"REMINDER", "STEP"})
+  @EnumSource
   @Tag("long")
-  @Tag("OV-2")
-  void timeoutOfABusyPoolCostsNoAttempt(Source source) {
+  @Tag("OV-7")
+  void burstAtABusyPoolFailsNoWork(Source source) {
     var jobs = new Jobs(source, false, (_, _) -> usePool());
     start(1, jobs.actors, jobs.workflows.actors());
     jobs.submit(nodes.getFirst(), Jobs.names(300));
@@ -306,19 +305,6 @@ class OverloadLawsTest {
     }
     assertEquals(
         List.of(300, 0, 0L), List.of(jobs.done.size(), jobs.undone.size(), store.countParked()));
-  }
-
-  @Test
-  void cancellationEndsTheWaitForATurn() {
-    var jobs = new Jobs(Source.STEP, false, (_, _) -> usePool());
-    start(1, jobs.workflows.actors());
-    jobs.submit(nodes.getFirst(), Jobs.names(50));
-    IntStream.range(0, 14).forEach(_ -> clock.step(Duration.ofSeconds(1)));
-    var late = jobs.workflows.on(nodes.getFirst(), "n50").start("n50");
-    clock.awaitRest();
-    late.cancel();
-    Await.until("it is undone while the clock stands still", () -> jobs.undone.contains("n50"));
-    assertFalse(jobs.done.contains("n50"));
   }
 
   @Test
@@ -373,7 +359,7 @@ class OverloadLawsTest {
   }
 
   @Test
-  @Tag("OV-2")
+  @Tag("OV-7")
   void poolThatGivesUpSoonerThanItServesRefundsNothing() {
     var pool = new Semaphore(4);
     var jobs =

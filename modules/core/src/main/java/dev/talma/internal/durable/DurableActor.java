@@ -1,7 +1,9 @@
 package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
+import dev.talma.Cancellable;
 import dev.talma.ExitReason;
+import dev.talma.admission.RetryGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.UnreadableStateException;
@@ -15,10 +17,12 @@ import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.StackReserve;
+import dev.talma.internal.work.Afterwards;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Steps;
 import dev.talma.internal.work.Work;
+import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -302,7 +306,8 @@ public final class DurableActor implements Steps {
     gate().started(id.name());
     ownership.outbox.readMore(); // other senders may have made room
     data().reminders.followClock();
-    if (!ownership.outbox.hasStored()
+    if (!lanes().ringInvited()
+        && !ownership.outbox.hasStored()
         && !isDueWithin(WakeUpTimes.AFTER_CRASH)
         && !committer().isBusy()) {
       Step internal = new Step();
@@ -313,6 +318,25 @@ public final class DurableActor implements Steps {
 
   private TypeGate gate() {
     return system.admission.gate(id.type());
+  }
+
+  private ReminderLanes lanes() {
+    return new ReminderLanes(system, type, id, data().reminders);
+  }
+
+  /// See [ReminderLanes#enter].
+  public Optional<RetryGate.Running> enterLane(Work.Reminder work, boolean isNested) {
+    return lanes().enter(work, isNested, committer());
+  }
+
+  /// Puts a reminder that has made way for a request back into the mailbox, after a moment of real time.
+  public void deliverAgain(Work.Reminder work) {
+    Cancellable _ = TimeSource.system().schedule(Duration.ofMillis(20), () -> actor.deliver(work));
+  }
+
+  /// Runs a task when the present step is stored, or is lost.
+  public void afterCommit(Runnable task) {
+    outputs().step().outputs.add(new Afterwards(task));
   }
 
   /// Called when transactions have left messages for this actor. More may follow soon.

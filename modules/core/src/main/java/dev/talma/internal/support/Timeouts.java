@@ -33,13 +33,4 @@ public final class Timeouts {
   public static boolean isOverload(Throwable thrown) {
     return ofAsk(thrown).filter(AskTimeoutException::isOverload).isPresent();
   }
-
-  /// Whether any call has run out of time. Libraries share no class for that, only names such as
-  /// `SocketTimeoutException`. Pools of JDBC throw a `SQLTransientConnectionException`.
-  public static boolean isAny(Throwable thrown) {
-    return find(
-            thrown,
-            each -> each.getClass().getName().matches(".*(Timeout|SQLTransientConnection).*"))
-        .isPresent();
-  }
 }

@@ -1,5 +1,6 @@
 package dev.talma.internal.work;
 
+import dev.talma.admission.RetryGate;
 import dev.talma.admission.WorkGate;
 import dev.talma.durable.ActorId;
 import dev.talma.remote.AskFailure;
@@ -28,7 +29,19 @@ public abstract sealed class Work {
   /// The right to run, while the actor handles a message or a reminder. Any thread may end it.
   public WorkGate.@Nullable Turn turn;
 
+  /// The place of a retried reminder in its lane. It ends with the turn.
+  public RetryGate.Running lane = RetryGate.Running.NONE;
+
   private Work() {}
+
+  /// Ends the turn of work that has not succeeded.
+  public final void endTurn() {
+    WorkGate.Turn own = turn;
+    if (own != null) {
+      own.end();
+      lane.end(false);
+    }
+  }
 
   /// {@return how often the work has come again after it was parked}
   public int retries() {
@@ -222,6 +235,9 @@ public abstract sealed class Work {
     public abstract Object message();
 
     public abstract Instant due();
+
+    /// {@return how many attempts have failed}
+    public abstract int attempts();
 
     @Override
     public boolean isRepeated() {

@@ -1,5 +1,6 @@
 // What needs attention, the load, and the busiest actors.
 
+import { bounds } from "./bounds.js";
 import { h } from "./preact.js";
 import { advice, causes } from "./causes.js";
 import { skipEvent } from "./mend.js";
@@ -23,6 +24,7 @@ export function overview(state, act) {
     attention(state, act, nodes),
     load(state),
     types(nodes),
+    bounds(nodes),
     div(
       { class: "columns" },
       card(

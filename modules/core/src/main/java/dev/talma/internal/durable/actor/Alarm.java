@@ -69,6 +69,17 @@ final class Alarm {
     check();
   }
 
+  /// Delivers the message before its time, unless it was delivered.
+  void ring() {
+    synchronized (this) {
+      if (isOver) {
+        return;
+      }
+      cancel();
+    }
+    actor.deliver(work);
+  }
+
   synchronized void cancel() {
     isOver = true;
     cancel(timer);

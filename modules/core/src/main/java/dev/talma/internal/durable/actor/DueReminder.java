@@ -28,6 +28,11 @@ final class DueReminder extends Work.Reminder {
   }
 
   @Override
+  public int attempts() {
+    return entry.failure().map(StoredFailure::attempts).orElse(0);
+  }
+
+  @Override
   public int retries() {
     return entry.failure().map(StoredFailure::retries).orElse(0);
   }

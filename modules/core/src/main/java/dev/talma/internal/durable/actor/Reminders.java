@@ -240,6 +240,31 @@ public final class Reminders implements StepPart {
     step.wake = wake();
   }
 
+  /// Moves the next attempt of a failed reminder, between two steps.
+  public void postpone(Work.Reminder work, Instant until, Step step) {
+    ReminderEntry entry = Objects.requireNonNull(present((DueReminder) work));
+    StoredFailure was = entry.failure().orElseThrow();
+    StoredFailure later =
+        Failures.changed(was, was.status(), was.attempts(), was.retries(), until, was.error());
+    step.put(later);
+    ReminderEntry moved = entry.with(later, entry.interruptions());
+    replace(moved.slot(), moved);
+    arm(moved, false);
+    step.wake = wake();
+  }
+
+  /// Delivers a postponed reminder now. {@return false if the actor has no such reminder}
+  ///
+  /// @param id see [Work#id()]
+  public boolean ring(String id) {
+    Optional<Alarm> alarm =
+        alarms.values().stream()
+            .filter(it -> it.work.attempts() > 0 && it.work.id().equals(id))
+            .findAny();
+    alarm.ifPresent(Alarm::ring);
+    return alarm.isPresent();
+  }
+
   /// Lets a parked reminder come again.
   public void release(StoredFailure failure) {
     Object message = actor.translator().readMessage(ScheduledMessages.message(failure.message()));

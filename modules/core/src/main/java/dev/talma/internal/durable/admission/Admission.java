@@ -1,5 +1,6 @@
 package dev.talma.internal.durable.admission;
 
+import dev.talma.admin.Bound;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.io.MessageNumbers;
@@ -10,9 +11,10 @@ import dev.talma.internal.support.Ticker;
 import dev.talma.internal.work.Work;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// The admission control of one system: its gates, and the heap that they share.
@@ -23,17 +25,15 @@ public final class Admission {
 
   private static final long LATE_SECONDS = 10;
 
-  /// Other work waits at most so long for an item that runs alone.
-  private static final long LONGEST_ALONE_NANOS = 30_000_000_000L;
-
   final SystemHost host;
   final StoreWriter writer;
   final Ticker ticker;
 
-  // The places of the items that may have ended a process: see CrashLoop.
-  final Semaphore smallGroup = new Semaphore(16, true);
-  final Semaphore alone = new Semaphore(1, true);
-  volatile long aloneSince;
+  /// The suspect that is set aside if the process ends now: see [Trial].
+  final AtomicReference<@Nullable Trial> blamed = new AtomicReference<>();
+
+  /// The suspect that may run alone.
+  private final AtomicReference<@Nullable Trial> alone = new AtomicReference<>();
 
   private final Map<String, TypeGate> gates = new ConcurrentHashMap<>();
   private volatile @Nullable Reading last;
@@ -142,13 +142,27 @@ public final class Admission {
         : work instanceof Work.Reminder reminder && !reminder.due().isAfter(takeover.time);
   }
 
-  /// Whether an item runs alone now.
-  boolean isExclusive() {
-    return alone.availablePermits() == 0 && System.nanoTime() - aloneSince < LONGEST_ALONE_NANOS;
+  /// A suspect keeps the place only for the time of its type's isolation.
+  boolean takePlaceAlone(Trial trial) {
+    Trial holder = alone.get();
+    return (holder == null || holder.isOverdue()) && alone.compareAndSet(holder, trial);
   }
 
-  boolean isAnyRunning() {
-    return gates.values().stream().anyMatch(TypeGate::isRunning);
+  void freePlaceAlone(Trial trial) {
+    boolean _ = alone.compareAndSet(trial, null);
+  }
+
+  // --- operators
+
+  /// See [Bound#in].
+  public List<Bound> bounds() {
+    return gates.keySet().stream().sorted().flatMap(type -> bounds(type).stream()).toList();
+  }
+
+  /// {@return the bounds of one type; none if it has no stored work}
+  public List<Bound> bounds(String type) {
+    TypeGate gate = gates.get(type);
+    return gate == null ? List.of() : gate.bounds();
   }
 
   /// Called when all actors have ended, before the store closes.

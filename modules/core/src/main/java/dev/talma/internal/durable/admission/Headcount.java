@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /// Counts a group of running items, and remembers how many of them a reading of the heap has measured.
 ///
-/// *Threading*: under the lock of the [TypeGate]; any thread may read [#inCode].
+/// *Threading*: under the lock of the [Turns]; any thread may read [#inCode].
 final class Headcount {
   /// After this time in its code, an item is taken to have its memory.
   private static final long SETTLE_NANOS = 250_000_000;

@@ -2,7 +2,7 @@
 ///
 /// Work passes two places. A `StartWindow` lets its actor come into memory, where Talma knows the
 /// sizes. The `TypeGate` lets the code of the program run, whose memory Talma can only measure.
-/// `Capacity` and `Congestion` make the decisions for both. `CrashLoop` finds the work that ends
+/// `Capacity` makes the decisions for both. A retry first passes the `Lanes` of its type. `CrashLoop` finds the work that ends
 /// the process.
 @NullMarked
 package dev.talma.internal.durable.admission;

@@ -7,6 +7,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreAdapter;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.support.Nanos;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +32,12 @@ public final class FailedWork {
   /// @param receiver the type that handles the work; null if it is unknown
   public static RetryDecision decide(
       RetryDecision.Cause cause, int attempts, int interruptions, @Nullable ActorType<?> receiver) {
-    Retries retries =
-        Optional.ofNullable(receiver).flatMap(ActorType::retries).orElseGet(Retries::standard);
-    return RetryDecision.of(cause, attempts, interruptions, retries, ThreadLocalRandom.current());
+    return RetryDecision.of(
+        cause, attempts, interruptions, retries(receiver), ThreadLocalRandom.current());
+  }
+
+  static Retries retries(@Nullable ActorType<?> receiver) {
+    return Optional.ofNullable(receiver).flatMap(ActorType::retries).orElseGet(Retries::standard);
   }
 
   /// Called when the store has parked work.
@@ -51,6 +55,8 @@ public final class FailedWork {
   /// Whether the receiver of a message may have forgotten that it has handled the message.
   boolean mayBeForgotten(StoredMessage message) {
     return store.forgetsIdOf(message)
-        && message.sent().isBefore(host.time().now().minus(host.settings().requestRetention()));
+        && message
+            .sent()
+            .isBefore(host.time().now().minusNanos(Nanos.of(host.settings().requestRetention())));
   }
 }

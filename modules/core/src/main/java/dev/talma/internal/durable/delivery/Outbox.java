@@ -3,6 +3,7 @@ package dev.talma.internal.durable.delivery;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Done;
+import dev.talma.admission.RetryGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredMessage;
@@ -388,6 +389,10 @@ public final class Outbox {
         return;
       }
     }
+    RetryGate.Running lane = enterLane(channel, entry);
+    if (lane == null) {
+      return;
+    }
     var header =
         new Courier.Header(
             new MessageId(id, entry.stored.number()),
@@ -398,7 +403,35 @@ public final class Outbox {
         header,
         message,
         MessageNumbers.isCast(entry.stored.number()),
-        answer -> answered(channel, entry, answer));
+        answer -> {
+          lane.end(answer instanceof Done);
+          answered(channel, entry, answer);
+        });
+  }
+
+  /// Only the sender knows how often a message has failed, so its system counts the retry, in the
+  /// lanes of the receiver's type. {@return null if the channel pauses}
+  private synchronized RetryGate.@Nullable Running enterLane(
+      Channel channel, OutboxEntry.Stored entry) {
+    if (entry.failure == null || entry.failure.attempts() == 0) {
+      return RetryGate.Running.NONE;
+    }
+    int left =
+        FailedWork.retries(host.type(entry.to.type())).attempts() - entry.failure.attempts() - 1;
+    Object pause = new Object();
+    Runnable resume = () -> host.inBackground("talma-outbox", () -> resume(channel, pause));
+    // No actor has the empty name, so no receiver takes this ticket for one of its reminders.
+    switch (admission.gate(entry.to.type()).retries().enter("", entry.failure.id(), left, resume)) {
+      case RetryGate.Running lane -> {
+        return lane;
+      }
+      case RetryGate.Wait(Duration atMost) -> {
+        boolean _ = channel.contains(entry) && channel.takeBack(entry);
+        channel.pause = pause;
+        Cancellable _ = host.time().schedule(atMost, () -> resume(channel, pause));
+        return null;
+      }
+    }
   }
 
   private void awaitType(Channel channel, OutboxEntry.Stored entry) {

@@ -421,12 +421,7 @@ public final class Committer {
     try {
       commit = before.commit(batch, owned, type, Objects.requireNonNull(translator), timing);
     } catch (Throwable unwritable) {
-      report(
-          new CommitEvent.Refused(
-              notStored(
-                  unwritable instanceof Exception
-                      ? unwritable
-                      : new IllegalStateException(unwritable))));
+      refused(unwritable instanceof Exception ? unwritable : new IllegalStateException(unwritable));
       return;
     }
     if (commit.change().state() instanceof Change.StateChange.Replaced(String text)) {
@@ -455,11 +450,16 @@ public final class Committer {
                 // in the background, because the text of an exception may come from code of the
                 // program
                 case Store.Outcome.Rejected(Exception cause) ->
-                    host.inBackground(
-                        "talma-output", () -> report(new CommitEvent.Refused(notStored(cause))));
+                    host.inBackground("talma-output", () -> refused(cause));
                 case null -> report(new CommitEvent.Failed(notStored(failure)));
               }
             });
+  }
+
+  private void refused(Throwable cause) {
+    StateNotStoredException refusal = notStored(cause);
+    host.rejected(id, String.valueOf(refusal.getMessage()));
+    report(new CommitEvent.Refused(refusal));
   }
 
   private StateNotStoredException notStored(Throwable cause) {

@@ -9,6 +9,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.Translator;
 import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.support.Nanos;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -76,7 +77,9 @@ record StoredHead(
             next.revision,
             newState,
             next.wakeUpTime(timing.hasUnconfirmed || !batch.sent.isEmpty(), timing.now),
-            (next.hasState ? type.stateExpiry() : timing.ofEmpty).map(timing.now::plus),
+            (next.hasState ? type.stateExpiry() : timing.ofEmpty)
+                .map(Nanos::of)
+                .map(timing.now::plusNanos),
             present(batch.timers),
             absent(batch.timers),
             batch.sent,

@@ -66,6 +66,11 @@ public interface SystemHost {
   /// @param sign the end of the problem's sentence
   void behind(String type, Supplier<String> sign);
 
+  /// Reports a change that can never be stored.
+  ///
+  /// @param why a sentence that names the actor
+  void rejected(ActorId actor, String why);
+
   /// Called before a thread blocks that may run an actor.
   void aboutToBlock();
 

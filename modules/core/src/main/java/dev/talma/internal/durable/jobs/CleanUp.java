@@ -9,6 +9,7 @@ import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreQueue;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.support.Nanos;
 import dev.talma.observation.Problem;
 import java.time.Duration;
 import java.time.Instant;
@@ -103,7 +104,7 @@ final class CleanUp {
       }
       reportRemovedReaders(type.name(), time);
     }
-    Instant oldest = now.minus(host.settings().requestRetention());
+    Instant oldest = now.minusNanos(Nanos.of(host.settings().requestRetention()));
     return call(store -> store.clean(oldest, now.minus(LATEST_REPEAT), now));
   }
 

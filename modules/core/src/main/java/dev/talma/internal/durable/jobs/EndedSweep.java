@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.EndedActors;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
+import dev.talma.internal.support.Nanos;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -42,7 +43,7 @@ final class EndedSweep {
       return;
     }
     next = now.plus(Collections.min(List.of(retention.get().dividedBy(100), LONGEST_PAUSE)));
-    Instant latest = now.minus(retention.get());
+    Instant latest = now.minusNanos(Nanos.of(retention.get()));
     while (!host.isClosing()
         && writer.attempt(_ -> ended.get().deleteUntil(type.name(), latest)).join()) {
       // more is left

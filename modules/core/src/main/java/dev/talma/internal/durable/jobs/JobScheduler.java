@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.admission.Admission;
+import dev.talma.internal.durable.admission.BoundGauges;
 import dev.talma.internal.durable.delivery.Outboxes;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -71,7 +72,7 @@ public final class JobScheduler {
     this.admission = admission;
     this.cleanUp = new Job("talma-clean-up", new CleanUp(writer, host, log, outboxes, types)::run);
     this.monitor = new StoreMonitor(writer, host);
-    this.check = new Job("talma-checkup", monitor::run);
+    this.check = new Job("talma-checkup", this::check);
     this.inbox = new InboxPoll(writer, host, admission, types, poll::request);
   }
 
@@ -92,6 +93,11 @@ public final class JobScheduler {
       Cancellable _ =
           host.time().schedule(delay.compareTo(BEFORE_START) < 0 ? BEFORE_START : delay, wake);
     }
+  }
+
+  private void check() {
+    BoundGauges.publish(host.problems(), admission.bounds());
+    monitor.run();
   }
 
   private void poll() {

@@ -264,7 +264,7 @@ public final class RehearsalChecks implements AutoCloseable {
               return Done.DONE;
             });
     try {
-      Done _ = replay.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      Done _ = replay.get(TimeUnit.MILLISECONDS.convert(timeout), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
       boolean usesActor = cause instanceof AskException || cause instanceof SystemClosedException;

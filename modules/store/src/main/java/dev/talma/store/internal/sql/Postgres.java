@@ -40,6 +40,7 @@ public final class Postgres implements Database {
   final DataSource given;
   private final PoolBypass source;
   private final boolean isForTool;
+  private final TextEncoding encoding = new TextEncoding();
   private final AtomicInteger closedInARow = new AtomicInteger();
   private volatile String name = "PostgreSQL";
 
@@ -101,13 +102,14 @@ public final class Postgres implements Database {
     }
   }
 
-  private static PostgresSettings readSettings(
-      Connection connection, Optional<PostgresDriver> driver) throws SQLException {
+  private PostgresSettings readSettings(Connection connection, Optional<PostgresDriver> driver)
+      throws SQLException {
     int timeout = connection.getNetworkTimeout();
     boolean autoCommit = connection.getAutoCommit();
     connection.setNetworkTimeout(Runnable::run, timeout == 0 ? FIRST_ANSWER_MS : timeout);
     connection.setAutoCommit(true);
     PostgresSettings read = PostgresSettings.read(connection, driver);
+    encoding.check(connection, name);
     connection.setAutoCommit(autoCommit);
     connection.setNetworkTimeout(Runnable::run, timeout);
     return read;

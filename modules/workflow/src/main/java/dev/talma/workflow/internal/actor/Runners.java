@@ -23,6 +23,7 @@ import dev.talma.workflow.internal.run.ParallelCode;
 import dev.talma.workflow.internal.run.Run;
 import dev.talma.workflow.internal.run.RunStart;
 import dev.talma.workflow.internal.run.Runner;
+import dev.talma.workflow.internal.run.Uncommitted;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
@@ -60,6 +61,8 @@ final class Runners {
   private final Consumer<Event> answers;
   private final Map<Integer, Started> slots = new ConcurrentHashMap<>(2);
 
+  final Uncommitted uncommitted = new Uncommitted();
+
   /// The room that the queue has granted, until a run takes it.
   private RunQueue.@Nullable Room room;
 
@@ -76,7 +79,12 @@ final class Runners {
     this.queue = companion.queue;
     this.runs = companion.runs;
     this.answers = answers;
-    Cancellable _ = Cancellable.endingWithRun(() -> slots.values().forEach(it -> it.run.cutOff()));
+    Cancellable _ = Cancellable.endingWithRun(this::end);
+  }
+
+  private void end() {
+    slots.values().forEach(it -> it.run.cutOff());
+    uncommitted.close();
   }
 
   private Optional<Run> in(int slot) {
@@ -108,6 +116,7 @@ final class Runners {
   Optional<Event> reports() {
     SortedMap<Integer, RunNews> news = new TreeMap<>();
     slots.forEach((slot, each) -> each.run.takeReport().ifPresent(it -> news.put(slot, it)));
+    news.keySet().forEach(uncommitted::taken);
     return news.isEmpty() ? Optional.empty() : Optional.of(new Event.Reported(news));
   }
 
@@ -117,6 +126,7 @@ final class Runners {
       Run run = each.getValue().run;
       if (each.getValue().number == number) {
         run.cutOff();
+        uncommitted.taken(each.getKey());
         return Optional.of(new Event.RunEnded(each.getKey(), run.take()));
       }
     }
@@ -151,6 +161,9 @@ final class Runners {
         freeUnusedRoom();
         room = queue.enter(self.name(), isUrgent).orElse(null);
         isQueued = room == null;
+        if (isQueued) {
+          runs.gate.queued(queue);
+        }
         hurry();
         answers.accept(new Event.Room(room != null));
       }
@@ -174,6 +187,7 @@ final class Runners {
       case Action.CutOff(Command request, WorkflowStatus before) -> {
         Run run = in(Event.FUNCTION).orElseThrow();
         run.cutOff();
+        uncommitted.taken(Event.FUNCTION);
         answers.accept(new Event.CutOff(run.take(), request, before));
       }
       case Action.HandOff(int slot, String id) -> runs.handOff(self, in(slot).orElseThrow(), id);
@@ -205,6 +219,7 @@ final class Runners {
     long number = NUMBERS.incrementAndGet();
     var run = new Run(self, ctx.self(), next);
     run.demand = demand;
+    run.uncommitted = new Uncommitted.Slot(uncommitted, slot);
     Actor<Run.Signal> code = work.apply(run).stopTimeout(self.type().stopTimeout());
     try {
       ActorRef<Run.Signal> runner =

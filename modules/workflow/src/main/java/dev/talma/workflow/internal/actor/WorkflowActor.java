@@ -7,6 +7,8 @@ import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
+import dev.talma.admission.RetryGate;
+import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoreException;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.spi.BehaviourContext;
@@ -20,6 +22,7 @@ import dev.talma.workflow.internal.decide.WorkflowMachine;
 import dev.talma.workflow.internal.limit.LimitClient;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.End;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Permit;
@@ -87,6 +90,7 @@ public final class WorkflowActor {
       public void init(Context<Command> ctx) {
         actor = new WorkflowActor(ctx, type.on(ctx.system(), name));
         actor.decide(new Event.Loaded());
+        actor.endHalts();
       }
 
       @Override
@@ -96,7 +100,10 @@ public final class WorkflowActor {
 
       @Override
       public void terminate(ExitReason reason, Context<Command> ctx) {
-        if (!(reason instanceof ExitReason.Crashed)) {
+        if (reason instanceof ExitReason.Crashed(StateNotStoredException rejected)
+            && actor != null) {
+          actor.companion.runs.rejections.add(name, actor.runners.uncommitted.attempts(), rejected);
+        } else if (!(reason instanceof ExitReason.Crashed)) {
           WorkflowActor leaving = Objects.requireNonNull(actor);
           leaving.decide(leaving.runners.leave());
         }
@@ -110,6 +117,12 @@ public final class WorkflowActor {
         || message instanceof Command.RestartNow
         || message instanceof Command.Rerun) {
       companion.runs.gate.forgive(self.name());
+      companion.runs.rejections.forget(self.name());
+    } else if (message instanceof Command.Admit) {
+      takeInvitations();
+    } else if (message instanceof Command.StoreValue(Optional<String> step, Encoded value)) {
+      step.filter(key -> !machine.checkpoint(key).equals(Optional.of(value)))
+          .ifPresent(key -> companion.runs.gate.progressed(self.name(), key));
     }
     switch (message) {
       case Command.TakeReport() -> {}
@@ -118,6 +131,26 @@ public final class WorkflowActor {
       case Command.Fetched fetched -> fetched(fetched);
       case Command _ when SqlValues.isFromSql(message) -> fromSql(message);
       default -> decide(eventOf(message));
+    }
+  }
+
+  /// Gives each step one more attempt that was halted before this start of the application.
+  private void endHalts() {
+    machine.failingCalls().stream()
+        .filter(companion.runs::endsHaltOf)
+        .forEach(step -> decide(new Event.MayRetry(step.key())));
+  }
+
+  /// Continues the calls for which a retry lane has room.
+  private void takeInvitations() {
+    RetryGate lanes = companion.runs.gate.retries();
+    for (String key : lanes.invited(self.name())) {
+      if (machine.failingCalls().stream()
+          .anyMatch(it -> it.key().equals(key) && !it.waitsForHelp())) {
+        decide(new Event.MayRetry(key));
+      } else {
+        lanes.withdraw(self.name(), key);
+      }
     }
   }
 
@@ -207,6 +240,9 @@ public final class WorkflowActor {
       case Action.Save save -> {
         stored.run(save);
         companion.failing.saved(self, save.state());
+        if (!save.state().isOpen()) {
+          companion.runs.rejections.forget(self.name());
+        }
       }
       case Action.OnStore change -> stored.run(change);
       case Action.OnRun order -> runners.run(order);

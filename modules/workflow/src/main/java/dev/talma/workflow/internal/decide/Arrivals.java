@@ -9,6 +9,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Recipient;
 import dev.talma.workflow.internal.model.Remains;
 import java.time.Instant;
@@ -145,7 +146,9 @@ record Arrivals(WorkflowState state, FunctionScheduler function, Recipients reci
       state.changeExtras(it -> it.withPublished(Optional.of(value.value())));
     } else if (state.isOpen()) {
       Map<String, Encoded> checkpoints = new HashMap<>(state.extras().checkpoints());
-      checkpoints.put(value.step().orElseThrow(), value.value());
+      if (!value.value().equals(checkpoints.put(value.step().orElseThrow(), value.value()))) {
+        state.change(it -> it.with(Progress.Restarts.NONE)); // a new checkpoint is progress
+      }
       state.changeExtras(it -> it.withCheckpoints(checkpoints));
     }
   }

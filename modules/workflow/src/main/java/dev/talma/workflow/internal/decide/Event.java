@@ -34,6 +34,9 @@ public sealed interface Event {
   record PermitAsked(Command.NeedsPermit question, boolean isAskedFor, boolean isInUse)
       implements Event {}
 
+  /// A call may make its next attempt: its retry lane has room, or a new start has ended its halt.
+  record MayRetry(String key) implements Event {}
+
   /// Runs have left reports.
   ///
   /// @param news by their slots

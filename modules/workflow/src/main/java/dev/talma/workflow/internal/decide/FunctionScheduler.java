@@ -13,6 +13,7 @@ import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// | `Running` | the mark "has work" |
 /// | `Queued` | the search of the node's queue |
 /// | `BackingOff`, `Finishing` | the reminder |
+/// | `AwaitingLane` | the invitation of its lane, or the reminder |
 /// | `AwaitingPermit` | its ticket in the backlog of the limit |
 /// | `AwaitingChild` | the child, or the reminder if the child has not answered |
 /// | `Waiting` | the reminder if the wait has an end, and the arrival for which it waits |
@@ -182,6 +184,18 @@ final class FunctionScheduler {
     }
   }
 
+  /// See [Event.MayRetry].
+  void mayRetry(String key) {
+    Optional<Pending> call = state.progress().pending().filter(it -> it.key().equals(key));
+    if (call.flatMap(Pending::halted).isPresent()) {
+      retry();
+    } else if (call.isPresent() && run != null) {
+      run.hasOffer = true;
+    } else if (call.isPresent() && state.activity() instanceof Activity.AwaitingLane) {
+      resume();
+    }
+  }
+
   /// Lets a failed call make its next attempt now.
   void retry() {
     freeThread();
@@ -282,8 +296,14 @@ final class FunctionScheduler {
     activity.until().ifPresent(due -> state.remind(Reminder.WAKE, due));
   }
 
+  /// A halted step has no next try. Its reminder only lets a new start of the application find it.
   void stuck(String why) {
-    pause(new Activity.Stuck(why, Optional.of(state.now().plus(RetryRule.WHILE_STUCK))));
+    Instant next = state.now().plus(RetryRule.WHILE_STUCK);
+    boolean isHalted = state.progress().pending().flatMap(Pending::halted).isPresent();
+    pause(new Activity.Stuck(why, isHalted ? Optional.empty() : Optional.of(next)));
+    if (isHalted) {
+      state.remind(Reminder.WAKE, next);
+    }
   }
 
   void awaitFinishing(Frontier.Finishing step) {

@@ -180,7 +180,8 @@ final class ParallelScheduler {
                   step.next == Next.NOT_BEGUN
                       ? Progress.Restarts.NONE
                       : state.progress().restarts())
-              .with(state.extras());
+              .with(state.extras().withTicket(step.served));
+      step.served = Optional.empty();
       step.hasRun = true;
       step.hasOffer = false;
       state.emit(
@@ -197,10 +198,30 @@ final class ParallelScheduler {
         all.stream().min(URGENCY).map(it -> it.activity.status()),
         all.stream().anyMatch(it -> it.isActive() && (it.hasRun || function.canReplay())));
     Optional<Instant> first =
-        all.stream().flatMap(each -> each.until().stream()).min(Comparator.naturalOrder());
+        all.stream()
+            .flatMap(each -> each.until().or(() -> nextLook(each)).stream())
+            .min(Comparator.naturalOrder());
     if (!first.equals(state.reminder(Reminder.PARALLEL))) {
       first.ifPresentOrElse(
           due -> state.remind(Reminder.PARALLEL, due), () -> state.cancel(Reminder.PARALLEL));
+    }
+  }
+
+  /// A halted step keeps a reminder, so that a new start of the application finds it.
+  private Optional<Instant> nextLook(ParallelStep step) {
+    Instant latest = state.now().plus(RetryRule.WHILE_STUCK);
+    return step.pending
+        .halted()
+        .map(_ -> state.reminder(Reminder.PARALLEL).filter(latest::isAfter).orElse(latest));
+  }
+
+  /// See [Event.MayRetry].
+  void mayRetry(String key) {
+    for (ParallelStep step : withKey(key).stream().toList()) {
+      step.hasOffer |= step.hasRun;
+      if (step.activity instanceof Activity.AwaitingLane || step.pending.halted().isPresent()) {
+        step.wake(state.now());
+      }
     }
   }
 
@@ -228,7 +249,14 @@ final class ParallelScheduler {
         signal(step, Action.Signal.Kind.DISMISS);
         pause(step, pending, needsHelp);
       }
-      case Report.Stuck(_, _, Failure why) -> {
+      case Report.Stuck(_, _, _, Optional<Pending> halted) when halted.isPresent() ->
+          pause(step, halted.get(), true);
+      case Report.AwaitsLane(Activity.AwaitingLane pause) -> {
+        if (!step.hasOffer) {
+          step.activity = pause;
+        }
+      }
+      case Report.Stuck(_, _, Failure why, _) -> {
         Optional<Instant> nextTry = Optional.of(state.now().plus(RetryRule.WHILE_STUCK));
         pause(step, step.pending.failed(why, step.pending.attempts(), nextTry), true);
       }

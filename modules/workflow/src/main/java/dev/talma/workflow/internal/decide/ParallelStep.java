@@ -27,6 +27,9 @@ final class ParallelStep {
   /// The limit for which the step is queued.
   Optional<Permit.Wanted> wanted;
 
+  /// The queue of a limit that the step has just left.
+  Optional<Permit.Queue> served = Optional.empty();
+
   boolean isCancelled;
   boolean hasRun;
 
@@ -61,6 +64,7 @@ final class ParallelStep {
   void wake(Instant now) {
     activity = new Activity.Running(Optional.of(pending.toCall()));
     finishing = Optional.empty();
+    served = wanted.map(it -> new Permit.Queue(pending.key(), it));
     wanted = Optional.empty();
     pending = pending.with(Optional.of(now));
   }

@@ -79,6 +79,10 @@ final class Reports {
         state.changeExtras(it -> it.withTicket(Optional.of(queue)));
         rest(run, pause);
       }
+      case Report.AwaitsLane(Activity.AwaitingLane pause) -> {
+        run.hasOffer |= run.hasRetry;
+        rest(run, pause);
+      }
       case Report.AwaitsChild(Activity.AwaitingChild pause, Optional<Pending> call) -> {
         state.change(it -> it.withPending(call));
         run.hasOffer |= run.hasArrivals();
@@ -114,11 +118,20 @@ final class Reports {
   /// A misuse undoes nothing, but a cancellation still can (law 7).
   private void stuck(LiveRun ended, Report.Stuck stuck) {
     function.forgetRun();
+    boolean owesAttempt =
+        ended.hasRetry
+            && stuck.halted().isPresent()
+            && stuck.halted().equals(state.progress().pending());
     state.changeExtras(it -> it.withBug(Optional.of(stuck.failure())));
+    if (stuck.halted().isPresent()) {
+      state.change(it -> it.withPending(stuck.halted()));
+    }
     function.stuck(stuck.detail());
     function.recordStop();
     state.emit(new Action.Count("stuck", stuck.cause()));
-    if (!ended.knows(state.cancels())) {
+    if (owesAttempt) {
+      function.retry();
+    } else if (!ended.knows(state.cancels())) {
       function.resume();
     }
   }

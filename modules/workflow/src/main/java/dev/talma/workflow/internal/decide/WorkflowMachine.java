@@ -6,6 +6,7 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.internal.model.Activity;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
@@ -76,6 +77,10 @@ public final class WorkflowMachine {
       case Event.Received(Command message) -> received(message);
       case Event.MayBegin begin -> begin(begin);
       case Event.PermitAsked asked -> permits.asked(asked);
+      case Event.MayRetry(String key) -> {
+        function.mayRetry(key);
+        parallel.mayRetry(key);
+      }
       case Event.Reported(SortedMap<Integer, RunNews> news) -> news.forEach(this::reported);
       case Event.RunEnded(int slot, RunNews news) when slot == Event.FUNCTION ->
           reports.runEnded(news);
@@ -121,6 +126,16 @@ public final class WorkflowMachine {
     } else {
       reruns.rerun(event, answers);
     }
+  }
+
+  /// {@return the open calls whose last attempt has failed}
+  public List<Pending> failingCalls() {
+    return state.isOpen() ? state.progress().failingCalls().toList() : List.of();
+  }
+
+  /// {@return the stored checkpoint of a step}
+  public Optional<Encoded> checkpoint(String key) {
+    return Optional.ofNullable(state.extras().checkpoints().get(key));
   }
 
   private void reported(int slot, RunNews news) {

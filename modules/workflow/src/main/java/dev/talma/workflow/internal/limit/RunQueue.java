@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.limit;
 
+import dev.talma.admission.WorkGate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import java.util.function.IntPredicate;
 /// and lets [Effects#admit] wake that workflow.
 ///
 /// *Threading*: any thread. The effects run outside of the lock.
-public final class RunQueue {
+public final class RunQueue implements WorkGate.FunctionQueue {
   /// The size of a page of the search. At most so many workflows are being woken, too.
   public static final int PAGE = 1_000;
 
@@ -118,6 +119,16 @@ public final class RunQueue {
 
   private boolean hasRoom() {
     return fits.test(permits + reserved.size()) && permits + reserved.size() < most;
+  }
+
+  @Override
+  public synchronized int running() {
+    return permits + reserved.size();
+  }
+
+  @Override
+  public synchronized int waiting() {
+    return waiting.size();
   }
 
   /// Wakes further workflows, if the memory has got room.

@@ -31,6 +31,13 @@ public sealed interface Activity {
   /// A call waits for a time, an arrival, or its next attempt.
   record Waiting(Pending call) implements Activity {}
 
+  /// The next attempt of a call is due, and waits for its retry lane.
+  ///
+  /// @param askAgain when the wait is over, unless it has started again
+  record AwaitingLane(Pending call, Instant askAgain) implements Activity {
+    static final String PREFIX = "a retry lane for ";
+  }
+
   /// The undos wait for the end of a cancelled child.
   ///
   /// @param askAgain present if the child has not answered
@@ -63,7 +70,8 @@ public sealed interface Activity {
     return switch (this) {
       case NotStarted _ -> Phase.NOT_STARTED;
       case Running _, Queued _, Finishing _ -> Phase.RUNNING;
-      case BackingOff _, AwaitingPermit _, Waiting _, AwaitingChild _ -> Phase.WAITING;
+      case BackingOff _, AwaitingPermit _, Waiting _, AwaitingLane _, AwaitingChild _ ->
+          Phase.WAITING;
       case Stuck _ -> Phase.STUCK;
       case Ended(WorkflowStatus end) -> end.phase();
     };
@@ -74,6 +82,7 @@ public sealed interface Activity {
     return switch (this) {
       case BackingOff(_, Instant next) -> Optional.of(next);
       case Waiting(Pending call) -> call.until();
+      case AwaitingLane(_, Instant askAgain) -> Optional.of(askAgain);
       case AwaitingChild(_, Optional<Instant> askAgain) -> askAgain;
       case Stuck(_, Optional<Instant> nextTry) -> nextTry;
       case NotStarted _, Running _, Queued _, AwaitingPermit _, Finishing _, Ended _ ->
@@ -96,6 +105,8 @@ public sealed interface Activity {
               call.failure()
                   .map(why -> "the next attempt of the " + call.toCall() + ", after " + why)
                   .orElseGet(() -> "the " + call.toCall());
+          case AwaitingLane(Pending call, _) ->
+              AwaitingLane.PREFIX + new Waiting(call).status().detail();
           case AwaitingChild(String child, _) -> "the " + new Call(Call.Kind.CANCEL, child);
           case Finishing(String step) -> "the " + step;
           case Stuck(String why, _) -> why;

@@ -26,7 +26,7 @@ public final class ActivityReader {
               : running(status, own.frontier().flatMap(Frontier::finishing));
       case WAITING ->
           pauseWithoutCall(status)
-              .or(() -> own.pending().map(Activity.Waiting::new))
+              .or(() -> own.pending().map(call -> waiting(call, status)))
               .orElseGet(
                   () -> new Activity.AwaitingChild(own.parts().child().orElse(""), status.until()));
       case STUCK -> new Activity.Stuck(status.detail(), status.until());
@@ -42,7 +42,7 @@ public final class ActivityReader {
     }
     return switch (pause.phase()) {
       case STUCK -> new Activity.Stuck(pause.detail(), pause.until());
-      case WAITING -> pauseWithoutCall(pause).orElseGet(() -> new Activity.Waiting(step.pending()));
+      case WAITING -> pauseWithoutCall(pause).orElseGet(() -> waiting(step.pending(), pause));
       default -> running(pause, step.finishing());
     };
   }
@@ -50,6 +50,12 @@ public final class ActivityReader {
   /// {@return whether a status says that the function or a parallel step waits for a permit}
   public static boolean awaitsPermit(WorkflowStatus shown) {
     return pauseWithoutCall(shown).filter(Activity.AwaitingPermit.class::isInstance).isPresent();
+  }
+
+  private static Activity waiting(Pending call, WorkflowStatus status) {
+    return status.until().isPresent() && status.detail().startsWith(Activity.AwaitingLane.PREFIX)
+        ? new Activity.AwaitingLane(call, status.until().get())
+        : new Activity.Waiting(call);
   }
 
   private static Activity running(WorkflowStatus status, Optional<Frontier.Finishing> elsewhere) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 /// @param failure the exception of the last attempt
 /// @param refusals for an undo, how often an actor has refused each of its asks
 /// @param since when the call has begun; empty if `95c412dd` has stored it
+/// @param halt read it with [#halted()]
 @KnownAs("dev.talma.workflow.Pending")
 public record Pending(
     StoredCall call,
@@ -24,7 +25,21 @@ public record Pending(
     int attempts,
     Optional<Failure> failure,
     Map<String, Integer> refusals,
-    Optional<Instant> since) {
+    Optional<Instant> since,
+    Optional<Halt> halt) {
+
+  /// Says that the code of a step has run, and that Talma could not store an outcome. Another
+  /// attempt of the same program would only repeat the effect.
+  ///
+  /// @param key repeats that of the call, because an older node copies unknown fields to the next call
+  /// @param start names the start of the application that has made the attempt
+  public record Halt(String key, String start, Instant time) {
+    /// Whether a system is a new start of the application, and so may have other code. A node that
+    /// already ran at the halt is none, so a move brings no attempt.
+    public boolean isOverIn(String otherStart, Instant startedAt, Instant now) {
+      return !otherStart.equals(start) && (!startedAt.isBefore(time) || now.isBefore(time));
+    }
+  }
 
   /// A [Call] with only the kinds of `95c412dd`. A node of that release refuses a store whose
   /// states may have a further constant.
@@ -64,19 +79,46 @@ public record Pending(
 
   public static Pending of(Call call, String key, Instant now, Optional<Instant> until) {
     return new Pending(
-        StoredCall.of(call), key, until, 0, Optional.empty(), Map.of(), Optional.of(now));
+        StoredCall.of(call),
+        key,
+        until,
+        0,
+        Optional.empty(),
+        Map.of(),
+        Optional.of(now),
+        Optional.empty());
   }
 
   public Pending failed(Failure why, int failedAttempts, Optional<Instant> next) {
-    return new Pending(call, key, next, failedAttempts, Optional.of(why), refusals, since);
+    return new Pending(
+        call, key, next, failedAttempts, Optional.of(why), refusals, since, Optional.empty());
+  }
+
+  /// {@return the call after an attempt that does not count, and must not be repeated}
+  public Pending halt(Failure why, String start, Instant now) {
+    var cause = new Halt(key, start, now);
+    return new Pending(
+        call,
+        key,
+        Optional.empty(),
+        attempts,
+        Optional.of(why),
+        refusals,
+        since,
+        Optional.of(cause));
+  }
+
+  /// {@return present while only an operator or a new start can cause the next attempt}
+  public Optional<Halt> halted() {
+    return halt.filter(it -> it.key.equals(key) && waitsForHelp());
   }
 
   public Pending with(Optional<Instant> time) {
-    return new Pending(call, key, time, attempts, failure, refusals, since);
+    return new Pending(call, key, time, attempts, failure, refusals, since, halt);
   }
 
   public Pending begunAt(Instant time) {
-    return new Pending(call, key, until, attempts, failure, refusals, Optional.of(time));
+    return new Pending(call, key, until, attempts, failure, refusals, Optional.of(time), halt);
   }
 
   /// Whether only an operator can cause the next attempt.
@@ -87,7 +129,7 @@ public record Pending(
   public Pending refused(String ask) {
     Map<String, Integer> more = new HashMap<>(refusals);
     more.merge(ask, 1, Integer::sum);
-    return new Pending(call, key, until, attempts, failure, Map.copyOf(more), since);
+    return new Pending(call, key, until, attempts, failure, Map.copyOf(more), since, halt);
   }
 
   public boolean isDue(Instant now) {

@@ -24,7 +24,16 @@ public sealed interface Report {
   /// The run has ended, and the workflow is stuck.
   ///
   /// @param cause the tag for the metrics
-  record Stuck(String detail, String cause, Failure failure) implements Report {}
+  /// @param halted the step that must not run again by itself: see [Pending.Halt]
+  record Stuck(String detail, String cause, Failure failure, Optional<Pending> halted)
+      implements Report {
+    public Stuck(String detail, String cause, Failure failure) {
+      this(detail, cause, failure, Optional.empty());
+    }
+  }
+
+  /// The run has ended, and continues when its retry lane has room.
+  record AwaitsLane(Activity.AwaitingLane pause) implements Report {}
 
   /// The run has ended, and goes on when a limit offers a permit.
   record Queued(Permit.Queue queue, Activity.AwaitingPermit pause) implements Report {}

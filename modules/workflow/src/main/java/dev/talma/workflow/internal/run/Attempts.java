@@ -58,6 +58,8 @@ final class Attempts<T> {
 
   private final RetryRule rule;
   private final StepRules<?> options;
+  private final AttemptLog log;
+  private final Halts halts;
 
   private Pending pending;
 
@@ -77,6 +79,8 @@ final class Attempts<T> {
     this.hasUndo = options.undo().isPresent();
     this.options = options;
     this.rule = RetryRule.of(call.kind(), options, calls.isPastPivot, calls.waitsForHelp());
+    this.log = new AttemptLog(calls, call, rule);
+    this.halts = new Halts(calls, call);
     this.pending = calls.pending(call, Optional.empty());
     if (pending.failure().isEmpty() && context.run.next() == Frontier.Next.BEGUN) {
       // A crash has hidden when the first attempt began.
@@ -102,6 +106,9 @@ final class Attempts<T> {
       boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
       if (calls.isCancelDue() && !mustFinish) {
         context.release();
+        if (pending.attempts() > 0) {
+          context.runs.gate.retries().withdraw(calls.self.name(), pending.key());
+        }
         if (mayHaveBegun) {
           return Encoded.CANCELLED_AFTER;
         }
@@ -115,8 +122,9 @@ final class Attempts<T> {
         calls.attempts = 1;
         return earlier.get();
       }
+      halts.requireNone(pending);
       if (rule.isDue(pending, calls.time.now())) {
-        WorkGate.Turn turn = StepTurn.await(calls, call, pending.key());
+        StepTurn turn = StepTurn.await(calls, call, pending, retry.attempts());
         try {
           Optional<Encoded> result = stopsForOldKey() ? Optional.empty() : attempt(turn);
           if (result.isPresent()) {
@@ -173,7 +181,7 @@ final class Attempts<T> {
     if (stopped.isPresent()) {
       context.release();
       if (!stopped.get().equals(pending)) {
-        log(
+        log.failed(
             pending,
             stopped.get(),
             new IllegalStateException(stopped.get().failure().orElseThrow().message()));
@@ -200,7 +208,7 @@ final class Attempts<T> {
   }
 
   /// Makes one attempt. {@return its result; empty if it has failed}
-  private Optional<Encoded> attempt(WorkGate.Turn turn) {
+  private Optional<Encoded> attempt(StepTurn turn) {
     options.limit().ifPresent(this::acquire);
     OuterTransaction.Way way =
         call.kind() == Kind.STEP || calls.isCompensating
@@ -214,7 +222,7 @@ final class Attempts<T> {
   }
 
   /// @param isOwn whether the attempt gets a new transaction
-  private Optional<Encoded> attempt(WorkGate.Turn turn, boolean isOwn) {
+  private Optional<Encoded> attempt(StepTurn turn, boolean isOwn) {
     context.requireRunning();
     long begin = calls.time.nanoTime();
     Object attempt =
@@ -236,9 +244,11 @@ final class Attempts<T> {
             Durations.bounded(retry.timeout()),
             () -> {
               context.runs.hung.watch("the " + call + " of " + calls.self, returned);
-              giveUp(attempt, before, isLate, turn.failed(late()));
+              turn.failed();
+              giveUp(attempt, before, isLate);
             });
     calls.inside = Optional.of(before);
+    context.withoutOutcome = Optional.of(before).filter(_ -> call.kind() == Kind.STEP);
     calls.attempts = before.attempts() + 1;
 
     Span span = flow.instruments().begin(call);
@@ -263,7 +273,8 @@ final class Attempts<T> {
     flow.instruments().end(span, isLate.get() ? late() : thrown, calls.time.nanoTime() - begin);
     context.requireLive();
     if (thrown != null) {
-      fail(thrown, turn.failed(thrown));
+      turn.failed();
+      fail(thrown, WorkGate.isOverload(thrown));
       return Optional.empty();
     }
     if (result == null) {
@@ -271,9 +282,20 @@ final class Attempts<T> {
           new IllegalArgumentException(
               "The " + call + " has returned null. Return a value, or use flow.run"));
     }
+    Encoded encoded = encoded(result);
+    halts.leavesOutcome(before);
     turn.succeeded();
-    T value = result;
-    return Optional.of(context.converted(() -> encode.apply(value)));
+    return Optional.of(encoded);
+  }
+
+  private Encoded encoded(T result) {
+    try {
+      return context.converted(() -> encode.apply(result));
+    } catch (Unwind known) {
+      throw known;
+    } catch (Error tooLarge) { // the function must not catch it, and run the step again
+      throw context.fault(tooLarge);
+    }
   }
 
   private T run(Pending step) throws Exception {
@@ -308,6 +330,7 @@ final class Attempts<T> {
             fail(thrown, false);
             context.exchange(waiting(pending));
           } else if (hasOtherWay) {
+            context.withoutOutcome = Optional.empty();
             context.runs.hasLostCommit = true; // the replay runs the step again
           } else {
             throw context.fault(
@@ -320,11 +343,12 @@ final class Attempts<T> {
 
   // --- failures
 
-  /// @param hasQueued whether the attempt has only timed out in a queue, and so does not count. A step with a
+  /// @param hasQueued whether the attempt has only timed out in the mailbox of a busy actor, and so does not count. A step with a
   ///   single attempt must not run twice, so that attempt always counts
   private void fail(Throwable thrown, boolean hasQueued) {
     context.requireRunning(); // a shutdown may have caused the exception
     if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
+      halts.leavesOutcome(pending);
       throw context.fault(thrown);
     }
     Pending before = pending;
@@ -336,15 +360,19 @@ final class Attempts<T> {
                   calls.after(options.service().retryAfter().apply(failure).orElse(Duration.ZERO)));
       pending = pending.with(pending.until().map(it -> it.isBefore(asked) ? asked : it));
     }
-    log(before, pending, thrown);
+    context.withoutOutcome = Optional.empty();
+    if (pending.attempts() != before.attempts()) {
+      halts.leavesOutcome(before);
+    }
+    log.failed(before, pending, thrown);
   }
 
   /// Runs in a timer.
-  private void giveUp(Object attempt, Pending before, AtomicBoolean isLate, boolean hasQueued) {
-    Pending after = failed(before, late(), hasQueued);
+  private void giveUp(Object attempt, Pending before, AtomicBoolean isLate) {
+    Pending after = failed(before, late(), false);
     isLate.set(true);
     if (context.run.cutOff(attempt, waiting(after))) {
-      log(before, after, late());
+      log.failed(before, after, late());
       try {
         context.run.remind(); // a step that ignores its interrupt delays the end of the runner
       } catch (TalmaException _) {
@@ -374,34 +402,5 @@ final class Attempts<T> {
         thrown instanceof RequestFailedException && thrown.getCause() != null
             ? thrown.getCause()
             : thrown);
-  }
-
-  private void log(Pending before, Pending after, Throwable thrown) {
-    if (after.attempts() == RetryRule.FINAL) {
-      return;
-    }
-    if (!rule.isStuck(after)) {
-      LOG.warn(
-          "An attempt of the {} of the workflow {} has failed; {}",
-          call,
-          calls.self,
-          rule.isExhausted(after) ? "it was the last one" : "it is tried again",
-          thrown);
-    } else if (after.waitsForHelp()) {
-      LOG.error(
-          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow",
-          calls.self,
-          call,
-          thrown);
-    } else if (context.runs.showsStuck(!rule.isExhausted(before))) {
-      LOG.error(
-          "The workflow {} is stuck at the {}, which is tried again each minute. {}",
-          calls.self,
-          call,
-          call.kind() == Kind.UNDO
-              ? "Later undos wait. Repair the cause, or skip this undo"
-              : "It is past its point of no return, so nothing is undone. Repair the cause",
-          thrown);
-    }
   }
 }

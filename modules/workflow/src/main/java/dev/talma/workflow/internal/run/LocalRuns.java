@@ -9,7 +9,9 @@ import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.GuardedBy;
+import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.RunNews;
 import dev.talma.workflow.internal.model.StepInProgress;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +49,11 @@ public final class LocalRuns {
   final HungSteps hung;
   public final StepSweep steps;
   public final WorkGate gate;
+  public final Rejections rejections = new Rejections();
   final Runnable stepBegan;
+
+  /// Names this start of the application: see [Pending.Halt].
+  private final String start = UUID.randomUUID().toString();
 
   private final ActorSystem system;
   private final Storage storage;
@@ -109,6 +116,37 @@ public final class LocalRuns {
       all = List.copyOf(runs);
     }
     return all.stream().flatMap(it -> it.attempt(time).stream()).toList();
+  }
+
+  // --- halts and lanes
+
+  Pending halt(Pending step, Failure why) {
+    return step.halt(why, start, time.now());
+  }
+
+  /// Whether a step was halted before this start of the application, and so gets one more attempt.
+  public boolean endsHaltOf(Pending step) {
+    return step.halted()
+        .filter(it -> it.isOverIn(start, storage.openedAt(), time.now()))
+        .isPresent();
+  }
+
+  /// {@return a task that tells a workflow that a retry lane has room for one of its calls} If the
+  /// workflow does not hear of that, its reminder comes.
+  Runnable invitation(WorkflowRef<?, ?> workflow, String key) {
+    Runnable tell =
+        () -> {
+          try {
+            if (storage.isLocal(workflow.id()) && !isDraining()) {
+              var _ = workflow.ask(new Command.Admit(), "its retry lane");
+              return;
+            }
+          } catch (TalmaException _) {
+            return; // the lane keeps the place only for a moment
+          }
+          gate.retries().withdraw(workflow.name(), key);
+        };
+    return () -> inActor(tell);
   }
 
   // --- the first call

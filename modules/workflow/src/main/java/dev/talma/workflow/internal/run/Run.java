@@ -88,6 +88,9 @@ public final class Run {
   /// Who waits for the end of the workflow.
   public volatile WorkGate.Demand demand = WorkGate.Demand.NONE;
 
+  /// Where the run notes the outcomes that are on their way to the store.
+  public Uncommitted.Slot uncommitted = new Uncommitted.Slot(new Uncommitted(), 0);
+
   /// Makes a run that has no runner yet.
   ///
   /// @param owner the workflow's actor

@@ -24,7 +24,7 @@ interface RunTask {
               BehaviourContext.of(ctx), self.type().name(), self.name(), start.progress().trace()));
     } catch (Throwable thrown) {
       if (!context.isStopping()) {
-        stuck(start, context.run, context.fault().orElse(thrown));
+        stuck(start, context, context.fault().orElse(thrown));
       }
     } finally {
       context.release();
@@ -36,12 +36,15 @@ interface RunTask {
     return cause instanceof Replay.MismatchException || cause instanceof UnreadableStateException;
   }
 
-  private static void stuck(RunStart start, Run run, Throwable cause) {
+  private static void stuck(RunStart start, RunContext context, Throwable cause) {
     Failure failure = Failure.of(cause);
     String detail = isChange(cause) ? failure.message() : failure.toString();
-    run.leave(
+    context.run.leave(
         new Report.Stuck(
-            detail, isChange(cause) ? "changed code" : cause.getClass().getSimpleName(), failure));
+            detail,
+            isChange(cause) ? "changed code" : cause.getClass().getSimpleName(),
+            failure,
+            context.withoutOutcome.map(step -> start.runs().halt(step, failure))));
     if (start.runs().showsStuck(start.progress().phase() != Phase.STUCK)) {
       throw ApiAccess.get().stuck(start.self(), detail, cause);
     }

@@ -4,16 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.durable.RetryLanes;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Runs the deciders of the admission control against random heaps and suppliers.
+/// Runs the deciders of the admission control against random heaps and retries.
 class DecisionsTest {
   private static final long SEED = Long.getLong("talma.seed", 1);
   private static final long MB = 1 << 20;
@@ -50,22 +53,6 @@ class DecisionsTest {
   }
 
   @Test
-  void limitRisesAgainAlsoIfEachSuccessIsSlow() {
-    var congestion = new Congestion();
-    assertTrue(hasQueued(congestion, 4, i -> 80 * i));
-    IntStream.range(4, 1_000).forEach(_ -> congestion.ended());
-    var running = new ArrayDeque<Congestion.Begin>();
-    for (int success = 0; success < 200; success++) {
-      while (congestion.hasRoom()) {
-        running.add(congestion.begin(300));
-      }
-      congestion.succeeded(running.remove(), 550);
-      congestion.ended();
-    }
-    assertTrue(running.size() >= 50, running.size() + " items");
-  }
-
-  @Test
   void fullHeapStillLetsWorkAdvance() {
     var full = new Capacity(100 * MB, 99 * MB, 5);
     assertEquals(Capacity.FEW, full.running(0, 0));
@@ -83,31 +70,64 @@ class DecisionsTest {
     assertEquals(0, new Capacity(100 * MB, 80 * MB, 1).starting(10_000, 0, 70 * MB, false));
   }
 
-  /// {@return whether the last of 1,000 items has queued, if it times out at 300}
-  ///
-  /// @param took the time of each success, by its number
-  private static boolean hasQueued(int successes, IntUnaryOperator took) {
-    return hasQueued(new Congestion(), successes, took);
-  }
+  @Test
+  @Tag("OV-4")
+  void isolationOfATypeEndsAfterOneMinuteInAll() {
+    long second = 1_000_000_000L;
+    var isolation = new Isolation();
+    isolation.arrive(0);
+    assertTrue(isolation.take(Isolation.Place.ALONE));
+    assertFalse(isolation.take(Isolation.Place.GROUP));
+    assertTrue(isolation.holdsBack(39 * second));
+    isolation.free(Isolation.Place.ALONE);
+    isolation.depart(40 * second);
 
-  private static boolean hasQueued(Congestion congestion, int successes, IntUnaryOperator took) {
-    List<Congestion.Begin> all = Stream.generate(() -> congestion.begin(0)).limit(1_000).toList();
-    for (int i = 0; i < successes; i++) {
-      congestion.succeeded(all.get(i), took.applyAsInt(i));
-      congestion.ended();
-    }
-    boolean hasQueued = congestion.timedOut(all.getLast(), 300);
-    assertEquals(!hasQueued, congestion.hasRoom());
-    return hasQueued;
+    isolation.arrive(500 * second);
+    assertTrue(isolation.take(Isolation.Place.ALONE));
+    isolation.renew(); // a change of the members does not extend an isolation
+    assertTrue(isolation.holdsBack(519 * second));
+    assertFalse(isolation.holdsBack(520 * second));
+    assertEquals(0, isolation.limit(520 * second));
   }
 
   @Test
-  @Tag("OV-2")
-  void onlyAQueueExcusesATimeoutAndSetsALimit() {
-    assertTrue(hasQueued(300, i -> i), "a queue");
-    assertFalse(hasQueued(500, _ -> 200), "a slow supplier begins to hang");
-    assertFalse(hasQueued(0, i -> i), "all hang");
-    assertFalse(hasQueued(500, _ -> 5), "half of them hang");
-    assertFalse(hasQueued(990, i -> 100 + i / 5), "a few of many slow calls are too slow");
+  @Tag("OV-7")
+  void noRetryStartsInAFullLaneBeforeItsWaitIsOverAndNoneWaitsLonger() {
+    var rule = new RetryLanes(2, Duration.ofNanos(60));
+    var queue = new LaneQueue();
+    record Retry(LaneQueue.Key key, int left, long arrival) {}
+    Set<Retry> waiting = new HashSet<>();
+    List<Boolean> running = new ArrayList<>();
+    Deque<Retry> asking = new ArrayDeque<>();
+    long progress = 0;
+    for (long now = 0; now < 5_000 || !waiting.isEmpty(); now++) {
+      if (now < 5_000 && random.nextInt(3) > 0) {
+        asking.add(new Retry(new LaneQueue.Key("n" + now, "id"), random.nextInt(3), now));
+      }
+      if (!running.isEmpty() && random.nextInt(now / 500 % 2 == 0 ? 50 : 2) == 0) {
+        boolean isProgress =
+            running.remove(random.nextInt(running.size())) && random.nextInt(9) == 0;
+        queue.ended(isProgress, now);
+        progress = isProgress ? now : progress;
+      }
+      queue.invitations(rule, now).forEach(Runnable::run);
+      while (!asking.isEmpty()) {
+        Retry retry = asking.remove();
+        var decision = queue.enter(rule, retry.key(), retry.left(), () -> asking.add(retry), now);
+        if (decision instanceof LaneQueue.Decision.Start(boolean hasWaited)) {
+          assertEquals(waiting.remove(retry), hasWaited);
+          assertTrue(
+              running.size() < 2 << (2 * retry.left())
+                  || now - Math.max(retry.arrival(), progress) >= 60,
+              "seed " + SEED);
+          running.add(hasWaited);
+        } else {
+          waiting.add(retry);
+        }
+      }
+      for (Retry each : waiting) {
+        assertTrue(now - Math.max(each.arrival(), progress) <= 60, "seed " + SEED);
+      }
+    }
   }
 }

@@ -1,0 +1,108 @@
+package dev.talma.internal.durable.admission;
+
+import dev.talma.ActorType;
+import dev.talma.admin.Bound;
+import dev.talma.admission.RetryGate;
+import dev.talma.durable.RetryLanes;
+import dev.talma.internal.durable.admission.LaneQueue.Decision;
+import dev.talma.internal.support.GuardedBy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/// Runs the [LaneQueue] of one type: this class has the lock and the clock, and sends the invitations.
+///
+/// *Threading*: any thread. An invitation is sent outside of the lock.
+final class Lanes implements RetryGate {
+  private final String type;
+  private final Admission admission;
+
+  @GuardedBy("this")
+  private final LaneQueue queue = new LaneQueue();
+
+  Lanes(String type, Admission admission) {
+    this.type = type;
+    this.admission = admission;
+  }
+
+  private RetryLanes rule() {
+    ActorType<?> known = admission.host.type(type);
+    return known == null ? RetryLanes.standard() : known.retryLanes();
+  }
+
+  private long now() {
+    return admission.host.time().nanoTime();
+  }
+
+  @Override
+  public Answer enter(String name, String id, int attemptsLeft, Runnable invite) {
+    RetryLanes rule = rule();
+    Decision decision;
+    synchronized (this) {
+      decision = queue.enter(rule, new LaneQueue.Key(name, id), attemptsLeft, invite, now());
+    }
+    return switch (decision) {
+      case Decision.Wait(long nanos) -> {
+        admission.ticker.start();
+        yield new Wait(Duration.ofNanos(nanos));
+      }
+      case Decision.Start(boolean hasWaited) -> {
+        var isOver = new AtomicBoolean();
+        yield (Running)
+            hasSucceeded -> {
+              if (!isOver.getAndSet(true)) {
+                ended(hasWaited && hasSucceeded);
+              }
+            };
+      }
+    };
+  }
+
+  private void ended(boolean isProgress) {
+    synchronized (this) {
+      queue.ended(isProgress, now());
+    }
+    invite();
+  }
+
+  @Override
+  public synchronized Set<String> invited(String name) {
+    return queue.invited(name);
+  }
+
+  @Override
+  public void withdraw(String name, String id) {
+    synchronized (this) {
+      queue.withdraw(new LaneQueue.Key(name, id));
+    }
+    invite();
+  }
+
+  synchronized void excuse(String name) {
+    queue.excuse(name);
+  }
+
+  /// Invites the retries whose lane has room, or whose wait is over.
+  void invite() {
+    RetryLanes rule = rule();
+    List<Runnable> due;
+    synchronized (this) {
+      due = queue.invitations(rule, now());
+    }
+    due.forEach(Runnable::run);
+  }
+
+  /// {@return the bound, if a retry waits}
+  Optional<Bound> bound() {
+    RetryLanes rule = rule();
+    synchronized (this) {
+      int running = queue.running();
+      int waiting = queue.waiting();
+      return queue
+          .bound(rule)
+          .map(width -> new Bound(type, Bound.Reason.LANE, width, running, waiting));
+    }
+  }
+}

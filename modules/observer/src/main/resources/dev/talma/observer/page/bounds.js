@@ -1,0 +1,37 @@
+// @ts-check
+// How much stored work of each type may run, and why.
+
+import { card, list, number, tag } from "./parts.js";
+
+const { span } = tag;
+
+/** @typedef {{ actorType: string, reason: string, limit: number, running: number, waiting: number }} Bound */
+
+/**
+ * Each node counts alone, so each has its own rows. Bounds for which work waits come first.
+ * @param {[string, { bounds: Bound[] }][]} nodes
+ */
+export function bounds(nodes) {
+  const all = nodes
+    .flatMap(([node, pulse]) => pulse.bounds.map((bound) => ({ node, bound })))
+    .sort((one, other) => other.bound.waiting - one.bound.waiting || other.bound.running - one.bound.running)
+    .slice(0, 20);
+  if (all.length === 0) return null;
+  return card(
+    "Bounds of stored work",
+    nodes.length > 1 ? "on each node" : null,
+    list(
+      [["Type", "main"], ["Reason", ""], ["Bound", "number"], ["Running", "number minor"], ["Waiting", "number"]],
+      all.map(({ node, bound }) => ({
+        key: `${node} ${bound.actorType} ${bound.reason}`,
+        cells: [
+          span({ title: bound.actorType }, nodes.length > 1 ? `${bound.actorType} on ${node}` : bound.actorType),
+          bound.reason,
+          number(bound.limit),
+          number(bound.running),
+          span({ class: bound.waiting > 0 ? "error" : "" }, number(bound.waiting)),
+        ],
+      })),
+    ),
+  );
+}

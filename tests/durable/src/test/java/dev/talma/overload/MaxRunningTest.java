@@ -1,0 +1,135 @@
+package dev.talma.overload;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.ActorSystem;
+import dev.talma.observation.Gauge;
+import dev.talma.overload.Jobs.Source;
+import dev.talma.spi.Metrics;
+import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// Ten jobs of a type with `withMaxRunning(3)` block until the test lets them go.
+class MaxRunningTest {
+  private final BusyClock clock = new BusyClock();
+  private final CountDownLatch service = new CountDownLatch(1);
+  private final AtomicInteger running = new AtomicInteger();
+  private final AtomicInteger peak = new AtomicInteger();
+  private final Map<String, DoubleSupplier> gauges = new ConcurrentHashMap<>();
+  private Jobs jobs;
+  private ActorSystem system;
+
+  private void work() throws InterruptedException {
+    peak.accumulateAndGet(running.incrementAndGet(), Math::max);
+    service.await();
+    running.decrementAndGet();
+  }
+
+  private void start(Source source) {
+    jobs = new Jobs(source, source == Source.TRANSACTION, (_, _) -> work());
+    Metrics metrics = _ -> recorder();
+    system =
+        ActorSystem.create(
+            "bounded",
+            s ->
+                s.withStore(new MemoryStore())
+                    .withTimeSource(clock)
+                    .withMetrics(metrics)
+                    .withTypes(
+                        jobs.actors.withMaxRunning(3), jobs.workflows.withMaxRunning(3).actors()));
+    jobs.submit(system, Jobs.names(10));
+  }
+
+  private Metrics.Recorder recorder() {
+    return (Metrics.Recorder)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Metrics.Recorder.class},
+            (_, method, arguments) -> {
+              if (method.getName().equals("gaugeStarted")) {
+                gauges.put(
+                    ((Gauge) arguments[0]).name() + " " + arguments[1],
+                    (DoubleSupplier) arguments[2]);
+              }
+              return null;
+            });
+  }
+
+  private double gauge(String name) {
+    return gauges.getOrDefault(name, () -> Double.NaN).getAsDouble();
+  }
+
+  private void advanceUntil(String what, BooleanSupplier condition) {
+    Await.until(
+        what,
+        () -> {
+          clock.step(Duration.ofMillis(500));
+          return condition.getAsBoolean();
+        });
+  }
+
+  @AfterEach
+  void close() {
+    service.countDown();
+    system.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMINDER", "MESSAGE", "TRANSACTION", "STEP"})
+  @Tag("OV-5")
+  @Tag("OV-8")
+  void problemAndGaugesNameTheSetting(Source source) {
+    start(source);
+    String type = source == Source.STEP ? "order" : "job";
+    advanceUntil(
+        "the problem names the bound",
+        () ->
+            system
+                .problems()
+                .now()
+                .toString()
+                .contains("the setting withMaxRunning bounds it at 3 (3 running, 7 waiting)"));
+    advanceUntil(
+        "the gauges show the bound",
+        () ->
+            gauge("talma.bound.setting " + type) == 3 && gauge("talma.bound.waiting " + type) == 7);
+    assertEquals(0, gauge("talma.bound.heap " + type));
+    service.countDown();
+    advanceUntil(
+        "all are done", () -> jobs.done.size() == 10 && gauge("talma.bound.waiting " + type) == 0);
+    assertEquals(3, peak.get());
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMINDER", "MESSAGE", "TRANSACTION"})
+  @Tag("OV-8")
+  void asksGoAheadOfWaitingWorkAndDoNotLiftTheBound(Source source) {
+    start(source);
+    advanceUntil("seven wait", () -> gauge("talma.bound.waiting job") == 7);
+    var answered = new AtomicInteger();
+    for (String name : Jobs.names(10)) {
+      var _ =
+          system
+              .actor(jobs.actors, name)
+              .askAsync(new Jobs.SendTo(List.of()), Duration.ofDays(1))
+              .thenRun(answered::incrementAndGet);
+    }
+    Await.until("the seven waiting actors answer", () -> answered.get() == 7);
+    service.countDown();
+    advanceUntil("all are done", () -> jobs.done.size() == 10);
+    assertEquals(3, peak.get());
+  }
+}

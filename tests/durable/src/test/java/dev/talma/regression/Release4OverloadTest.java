@@ -1,0 +1,188 @@
+package dev.talma.regression;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.overload.BusyClock;
+import dev.talma.overload.Processes;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.Retry;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Healthy work that release 4 has served, and that the overload protection of release 5 has harmed.
+class Release4OverloadTest {
+  private final Processes processes = new Processes();
+  private final BusyClock clock = processes.clock;
+
+  record Lookup(int millis) implements Request<Lookup, Integer> {}
+
+  @Test
+  @Tag("long")
+  @Tag("OV-7")
+  void deadHostSlowsNoCallToAHealthyOneAsInRelease4() {
+    Map<Integer, Integer> calls = new ConcurrentHashMap<>();
+    var orders =
+        WorkflowType.of(
+            "order",
+            Integer.class,
+            Integer.class,
+            (number, flow) ->
+                flow.step(
+                    "call",
+                    Integer.class,
+                    Retry.upTo(3),
+                    _ -> {
+                      calls.merge(number, 1, Integer::sum);
+                      clock.pass(Duration.ofMillis(number % 2 == 0 ? 200 : 1_000));
+                      if (number % 2 == 0) {
+                        throw new SocketTimeoutException("no route");
+                      }
+                      return number;
+                    }));
+    try (ActorSystem system = processes.start(orders.actors())) {
+      for (int i = 0; i < 200; i++) {
+        int number = i;
+        orders.on(system, "o" + number).start(number);
+        Await.until("the first attempt starts at once", () -> calls.containsKey(number));
+        clock.step(Duration.ofMillis(50));
+      }
+      processes.advanceUntil(
+          "all have ended",
+          () ->
+              orders.list(system, Phase.DONE, "", 200).size() == 100
+                  && orders.list(system, Phase.FAILED, "", 200).size() == 100);
+      assertEquals(3, Collections.max(calls.values()));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("OV-3")
+  void oldTimeoutsRejectNoQuickAskAtHalfLoadAsInRelease4() {
+    var prices =
+        ActorType.of(
+            "price",
+            Lookup.class,
+            () ->
+                Actor.<Lookup>handler(
+                    () ->
+                        (lookup, ctx) -> {
+                          if (lookup.millis() > 0) {
+                            clock.pass(Duration.ofMillis(lookup.millis()));
+                          }
+                          ctx.reply(lookup, 1);
+                        }));
+    var failures = new AtomicInteger();
+    try (ActorSystem system = processes.start(prices)) {
+      system.actor(prices, "eu").ask(new Lookup(0));
+      for (int tick = 0; tick < 450; tick++) {
+        List<Integer> lookups =
+            tick == 0 || tick == 80
+                ? List.of(2_700, 2_700)
+                : tick >= 180 && tick % 60 == 0 ? List.of(1_500, 1_500) : List.of(0);
+        for (int millis : lookups) {
+          var _ =
+              system
+                  .actor(prices, "eu")
+                  .askAsync(new Lookup(millis))
+                  .exceptionally(_ -> failures.incrementAndGet());
+        }
+        clock.step();
+        if (tick == 179) {
+          assertTrue(failures.getAndSet(0) >= 2, "the early lookups have not timed out");
+        }
+      }
+      clock.step(Duration.ofSeconds(2));
+      clock.step(Duration.ofSeconds(2));
+      assertEquals(0, failures.get());
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("OV-4")
+  void stepWithCheckpointsOutlivesAnyNumberOfKillsAsInRelease4() {
+    var stored = new Semaphore(0);
+    var imports =
+        WorkflowType.of(
+            "import",
+            Integer.class,
+            Integer.class,
+            (parts, flow) ->
+                flow.step(
+                    "copy",
+                    Integer.class,
+                    _ -> {
+                      int part = flow.attempt().checkpoint(Integer.class).orElse(0) + 1;
+                      flow.attempt().checkpoint(Integer.class, part);
+                      stored.release();
+                      if (part < parts) {
+                        clock.pass(Duration.ofMinutes(4));
+                      }
+                      return part;
+                    }));
+    for (int kills = 0; kills < 9; kills++) {
+      ActorSystem system = processes.start(imports.actors());
+      imports.on(system, "all").start(10);
+      processes.advanceUntil("a further part is stored", stored::tryAcquire);
+      processes.kill(system);
+    }
+    try (ActorSystem system = processes.start(imports.actors())) {
+      assertEquals(10, imports.on(system, "all").result(Duration.ofDays(1)));
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("OV-4")
+  void unrelatedKillsDelayNoOtherTypeAsInRelease4() {
+    var begun = new Semaphore(0);
+    var summaries =
+        WorkflowType.of(
+            "summary",
+            String.class,
+            String.class,
+            (text, flow) -> {
+              flow.run(
+                  "summarize",
+                  _ -> {
+                    begun.release();
+                    clock.pass(Duration.ofMinutes(4));
+                  });
+              return text;
+            });
+    var checkouts =
+        WorkflowType.of(
+            "checkout",
+            String.class,
+            String.class,
+            (cart, flow) -> flow.step("charge", String.class, _ -> cart));
+    for (int kills = 0; kills <= 5; kills++) {
+      ActorSystem system = processes.start(summaries.actors(), checkouts.actors());
+      try {
+        List.of("a", "b", "c").forEach(name -> summaries.on(system, name).start(name));
+        processes.advanceUntil("a summary runs", begun::tryAcquire);
+        var checkout = checkouts.on(system, "cart " + kills).start("tea");
+        Await.until("the checkout is done", () -> checkout.status().phase() == Phase.DONE);
+      } finally {
+        processes.kill(system);
+        int _ = begun.drainPermits();
+      }
+    }
+  }
+}
