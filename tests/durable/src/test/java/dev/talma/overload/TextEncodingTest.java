@@ -3,6 +3,7 @@ package dev.talma.overload;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.ActorSystem;
 import dev.talma.observation.Problem;
 import dev.talma.store.Stores;
@@ -21,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
-import org.slf4j.event.Level;
 
 class TextEncodingTest {
   private static PGSimpleDataSource database(String encoding) throws SQLException {
