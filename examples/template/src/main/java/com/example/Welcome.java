@@ -9,7 +9,7 @@ import java.time.Duration;
 final class Welcome {
   static final WorkflowType<String, Done> TYPE =
       WorkflowType.of("welcome", String.class, Done.class, Welcome::welcome)
-          .withWaitingForHelp(); // a step without attempts left waits for retry()
+          .strict(); // a step without attempts left waits for retry()
 
   private Welcome() {}
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 /// The workflow of the tutorial. A folder stands for the service of a warehouse.
 record Orders(Path warehouse) {
   WorkflowType<String, Done> type() {
-    return WorkflowType.of("order", String.class, Done.class, this::order).withWaitingForHelp();
+    return WorkflowType.of("order", String.class, Done.class, this::order).strict();
   }
 
   private Done order(String item, Workflow flow) {

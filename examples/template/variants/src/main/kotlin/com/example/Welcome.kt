@@ -10,7 +10,7 @@ import kotlinx.coroutines.runBlocking
 /** A workflow: it calls other services, and goes on after a crash. */
 val WELCOME: WorkflowType<String, Done> =
     WorkflowType.of("welcome", String::class.java, Done::class.java, ::welcome)
-        .withWaitingForHelp() // a step without attempts left waits for retry()
+        .strict() // a step without attempts left waits for retry()
 
 private fun welcome(address: String, flow: Workflow): Done {
     flow.run("greeting") { key -> runBlocking { mail(address, "Welcome", key) } }

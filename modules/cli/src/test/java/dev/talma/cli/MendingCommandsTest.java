@@ -14,6 +14,7 @@ import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
@@ -87,6 +88,8 @@ class MendingCommandsTest {
       WorkflowType.of("order", String.class, String.class, this::order)
           .withProgress(String.class)
           .withWaitingForHelp();
+  private final WorkflowType<String, String> strictOrders =
+      WorkflowType.of("strict", String.class, String.class, this::order).strict();
   private final String store;
   private final Projection sums;
   private final ActorSystem shop;
@@ -102,7 +105,12 @@ class MendingCommandsTest {
                 s.withStore(Stores.postgres(source))
                     .withTimeSource(time)
                     .withAskTimeout(DAY)
-                    .withTypes(mails, orders.actors(), DEPOT.actors(), sums.actors()));
+                    .withTypes(
+                        mails,
+                        orders.actors(),
+                        strictOrders.actors(),
+                        DEPOT.actors(),
+                        sums.actors()));
   }
 
   @AfterEach
@@ -168,6 +176,30 @@ class MendingCommandsTest {
     assertEquals(4, charges.get());
     run("workflows restart order c").fails(1, "it is done");
     run("workflows show order b2 --json").prints("\"origin\":\"b\"", "\"attempts\":1");
+  }
+
+  @Test
+  void operatorLetsStrictWorkflowsStartOverOrOverridesTheirLaws() {
+    for (String name : List.of("a", "b", "c")) {
+      var order = strictOrders.on(shop, name).start("tea");
+      Await.until(name + " is stuck", () -> order.status().phase() == Phase.STUCK);
+      assertEquals(Cancellation.CANCELLED, order.cancel(DAY));
+    }
+    isDown = false;
+    run("workflows start-over strict a a2").fails(1, "the step \"charge\", the step \"ship\"");
+    run("workflows start-over strict a a2 --confirm")
+        .prints("Done: let the workflow strict:a start over as \"a2\"");
+    run("workflows start-over strict a a3 --confirm").fails(1, "has taken its place");
+    run("workflows all start-over strict --name b --suffix +").fails(1, "with a confirmation");
+    run("workflows all start-over strict --name b --suffix + --confirm").prints("Done: 1.");
+    run("workflows all retry strict --name b --confirm").fails(2, "only for start-over");
+    run("workflows restart strict c").fails(1, "do not cover a restart");
+    run("workflows restart strict c --override").prints("Done: restart", "with an override");
+    for (String name : List.of("a2", "b+", "c")) {
+      Await.until(
+          name + " is done", () -> strictOrders.on(shop, name).status().phase() == Phase.DONE);
+    }
+    assertEquals(6, charges.get());
   }
 
   @Test

@@ -30,7 +30,7 @@ sealed interface Change {
       implements Change {}
 
   /// See [dev.talma.durable.Intervention#startOver].
-  record StartOver(ActorId workflow, String name, boolean isConfirmed) implements Change {}
+  record NewStart(ActorId workflow, String name, boolean isConfirmed) implements Change {}
 
   /// The page of `a6cd283a` sends this.
   record Fork(ActorId workflow, String name, String step) implements Change {}

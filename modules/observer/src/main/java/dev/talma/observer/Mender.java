@@ -34,7 +34,7 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
             ? new Reply.Previewed(Preview.of(rerun, system))
             : one(it.isPreview() ? rerun.asPreview() : rerun);
       }
-      case Change.StartOver it ->
+      case Change.NewStart it ->
           one(Intervention.startOver(it.workflow(), it.name(), it.isConfirmed(), by));
       case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
       case Change.Bounds it ->

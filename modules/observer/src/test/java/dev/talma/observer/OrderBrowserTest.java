@@ -127,7 +127,8 @@ class OrderBrowserTest extends OperatorDesk {
     fill("//main//a[@title='/order:4711']");
     shows(".action", "from 127.0.0.1", "ticket 815", "STUCK", "unknown tax number");
     shows(".timeline", "undo charge", "\"customer\": 9007199254740993");
-    assertEquals(List.of("Fork", "Restart"), text(browser, "aside .actions").lines().toList());
+    assertEquals(
+        List.of("Start over", "Fork", "Restart"), text(browser, "aside .actions").lines().toList());
     picture("refunded-order");
     fill("//aside//a[@title='/label:4711']");
     shows(".head", "done", "Parent /order:4711");

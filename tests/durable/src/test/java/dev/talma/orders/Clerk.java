@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 /// The customer and the operator of one order. The operator reads only what Talma shows, answers no
 /// open question, and follows the advice of a stuck workflow.
 final class Clerk {
-  private static final Pattern UNDO = Pattern.compile("the undo \"([^\"]+)\" keeps failing");
+  private static final Pattern UNDO =
+      Pattern.compile("the undo \"([^\"]+)\" (?:keeps failing|waits for help)");
   private static final Pattern ITEM = Pattern.compile("\\.(\\d)\"");
   private static final Pattern CHILD = Pattern.compile("\"part:([^\"]+)\"");
   private static final Duration LOOK = Duration.ofSeconds(10);

@@ -3,6 +3,7 @@ package dev.talma.orders;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
 import dev.talma.durable.bank.FastClock;
 import dev.talma.durable.bank.Site;
 import dev.talma.engines.Nodes;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.sqlite.SQLiteDataSource;
 
-/// Runs generated orders. `-Dtalma.rounds=25` runs 5,000 in memory. So does, in less time,
+/// Runs generated orders. `-Dtalma.rounds=25` runs 5,000 of each mode in memory. So does, in less time,
 /// `-Dtalma.rounds=5 -Dtalma.orders=100`, where more orders share each fault.
 @Tag("WF-31")
 @Tag("long")
@@ -78,6 +79,52 @@ class OrdersTest {
         .check(trial -> runInMemory(trial, orders(seed, AT_ONCE)));
   }
 
+  private static List<StrictOrder> strictOrders(long trial, int count) {
+    return LongStream.range(0, count).mapToObj(i -> StrictOrder.of(trial * 100 + i)).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("trials")
+  @Tag("WF-33")
+  void strictOrderIsPaidRightWithoutNeedlessHelp(long seed) {
+    simulation(seed)
+        .withFaults(8, 3 * AT_ONCE)
+        .check(
+            trial -> {
+              var market = new StrictMarket(trial, strictOrders(seed, AT_ONCE));
+              trial.start(new MemoryStore(), market.types());
+              market.run();
+            });
+  }
+
+  @ParameterizedTest
+  @MethodSource("fewTrials")
+  @Tag("WF-33")
+  void strictOrderIsPaidRightOnTwoNodes(long seed) throws SQLException {
+    var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
+    simulation(seed)
+        .withFaults(4, 150)
+        .check(
+            trial -> {
+              DataSource source = TestPostgres.newSchema();
+              var market = new StrictMarket(trial, strictOrders(seed + 500_000, 30));
+              startNodes(trial, source, market.types());
+              market.run();
+            });
+  }
+
+  private static void startNodes(Trial trial, DataSource source, ActorType<?>[] types) {
+    trial.startNodes(
+        new FastClock(),
+        faulty ->
+            new Site(
+                trial,
+                it -> faulty.apply(it.withStore(Stores.postgres(source))),
+                types,
+                Optional.of(Nodes.Engine.POSTGRES),
+                2));
+  }
+
   @ParameterizedTest
   @MethodSource("fewTrials")
   void movingStepsIntoChildrenLeavesTheBalance(long seed) {
@@ -111,15 +158,7 @@ class OrdersTest {
                       it -> it.withStore(Stores.postgres(source)).withTypes(market.types()))) {
                 Await.until("SQL knows the type", Nodes.LONG, market.accounts::takesCalls);
               }
-              trial.startNodes(
-                  new FastClock(),
-                  faulty ->
-                      new Site(
-                          trial,
-                          it -> faulty.apply(it.withStore(Stores.postgres(source))),
-                          market.types(),
-                          Optional.of(Nodes.Engine.POSTGRES),
-                          2));
+              startNodes(trial, source, market.types());
               market.run();
             });
   }

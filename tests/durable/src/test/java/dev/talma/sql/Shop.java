@@ -112,6 +112,7 @@ final class Shop {
 
   static final WorkflowType<Order, Receipt> CHECKOUT =
       WorkflowType.of("checkout", Order.class, Receipt.class, Shop::checkout)
+          .strict()
           .withMessages(Decision.class)
           .withSqlStart()
           .withSqlMessages(Approved.class);

@@ -115,7 +115,7 @@ class ChildAsStepTest extends Office {
   }
 
   @Test
-  void parentIsStuckAtAChildThatNothingUndoes() {
+  void parentAsksAboutAChildThatNothingUndoes() {
     start(
         (_, flow) -> {
           pay(flow);
@@ -123,8 +123,8 @@ class ChildAsStepTest extends Office {
         });
     await(payment(), Phase.DONE, "");
     job().cancel();
-    await(Phase.STUCK, "has not got its result");
-    job().skipUndo("payment:1-payment");
+    await(Phase.STUCK, "nobody has received the result");
+    job().skipUndo("what stands");
     await(Phase.CANCELLED, "skipped");
     assertEquals(List.of("charge"), effects);
   }
@@ -159,10 +159,65 @@ class ChildAsStepTest extends Office {
           return failAtNote(flow);
         });
     await(Phase.WAITING, "Note");
-    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
-    job().deliver("1", new Note("no mailbox"));
+    job().cancel();
     await(Phase.STUCK, "point of no return");
     assertEquals(List.of("charge", "later"), effects);
+  }
+
+  @Test
+  void tiedUndoDoesNotOverrideThePivotOfAnEndedChild() {
+    child =
+        (_, flow) -> {
+          flow.pivot("shipped");
+          return "parcel";
+        };
+    start(
+        (_, flow) -> {
+          charge(flow);
+          throw new WorkflowFailedException(
+              flow.child(payments, "1-payment", "card", StepOptions.undo((_, _) -> {})).get());
+        });
+    await(Phase.STUCK, "strict()");
+    assertEquals(List.of("charge"), effects);
+  }
+
+  @Test
+  void newRunCannotGoBackBehindThePivotOfAnOpenOrEndedChild() {
+    child =
+        (_, flow) -> {
+          flow.pivot("shipped");
+          return flow.receive(Note.class).text();
+        };
+    start((_, flow) -> charge(flow) + pay(flow).get() + flow.receive(Note.class).text());
+    await(payment(), Phase.WAITING, "Note");
+    await(Phase.WAITING, "payment");
+    assertContains("point of no return", assertThrows(IllegalStateException.class, job()::restart));
+    payment().deliver("1", new Note("d"));
+    await(Phase.WAITING, "Note");
+    assertContains("point of no return", assertThrows(IllegalStateException.class, job()::restart));
+    assertThrows(IllegalStateException.class, () -> job().fork("2", "charge"));
+
+    job().fork("2", "Note").deliver("1", new Note("!"));
+    assertEquals("charged!", job("2").result(LONG));
+  }
+
+  @Test
+  void newRunCannotForgetAConfirmedCancellation() {
+    start((_, flow) -> charge(flow) + flow.receive(Note.class).text());
+    await(Phase.WAITING, "Note");
+    Workflow.Body<String, String> first = code;
+    code = (_, flow) -> step(flow, "ship");
+    crashAndRestart();
+    job().cancel();
+    await(Phase.STUCK, "the journal has");
+    assertContains("would forget", assertThrows(IllegalStateException.class, job()::restart));
+    assertContains(
+        "would forget", assertThrows(IllegalStateException.class, () -> job().fork("2", "charge")));
+
+    code = first;
+    job().retry();
+    await(Phase.CANCELLED, "");
+    assertEquals(List.of("charge", "own undo"), effects);
   }
 
   @Test
@@ -289,8 +344,7 @@ class ChildAsStepTest extends Office {
         });
     await(job("parcel 1"), Phase.WAITING, "Note");
     await(Phase.WAITING, "Note");
-    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
-    job().deliver("1", new Note("no mailbox"));
+    job().cancel();
     await(Phase.STUCK, "point of no return");
     assertEquals(List.of("charge"), effects);
   }

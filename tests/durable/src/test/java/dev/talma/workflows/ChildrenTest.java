@@ -58,8 +58,7 @@ class ChildrenTest extends Office {
             });
     await(job("grandchild"), Phase.WAITING, "Note");
     await(job("child"), Phase.WAITING, "grandchild");
-    job().cancel();
-    advanceUntil("it is too late", () -> job().cancel(Duration.ZERO) == Cancellation.TOO_LATE);
+    assertEquals(Cancellation.TOO_LATE, job().cancel(Duration.ZERO));
     assertContains("job:grandchild", assertThrows(IllegalStateException.class, job()::cancel));
     crashAndRestart();
     job("grandchild").deliver("1", new Note("delivered"));
@@ -87,6 +86,28 @@ class ChildrenTest extends Office {
     job("child").deliver("1", new Note("delivered"));
     assertEquals("delivered", job().result(LONG));
     assertEquals(List.of("ship"), effects);
+  }
+
+  @Test
+  void cancellationThatAChildHasOvertakenCanBeRepeatedAfterThatChild() {
+    start(
+        (input, flow) -> {
+          if (input.equals("in")) {
+            return flow.child(type, "child", "ship").get() + flow.receive(Approved.class);
+          }
+          flow.run("pack", _ -> gate.pass());
+          return ship(flow);
+        });
+    gate.awaitArrival();
+    await(Phase.WAITING, "child");
+    job().cancel();
+    await(Phase.WAITING, "the cancellation of \"job:child\"");
+    gate.open();
+    await(Phase.WAITING, "the wait for \"job:child\"");
+    job("child").deliver("1", new Note("delivered"));
+    await(Phase.WAITING, "Approved");
+    crashAndRestart();
+    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
   }
 
   @Test

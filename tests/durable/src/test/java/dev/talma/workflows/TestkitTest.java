@@ -88,7 +88,7 @@ class TestkitTest {
   final WorkflowType<Trip, Ticket> trips =
       WorkflowType.of("trip", Trip.class, Ticket.class, this::book)
           .withMessages(Approved.class)
-          .withWaitingForHelp();
+          .strict();
 
   Ticket book(Trip trip, Workflow flow) {
     Room room =

@@ -81,7 +81,7 @@ final class AgentLoop {
                   "agent", String.class, String.class, (task, flow) -> agent(model, task, flow))
               .withMessages(Approved.class)
               .withProgress(Stage.class)
-              .withWaitingForHelp();
+              .strict();
       try (var system =
           ActorSystem.create(
               "travel",

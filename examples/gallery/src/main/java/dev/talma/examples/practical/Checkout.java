@@ -50,7 +50,9 @@ final class Checkout {
   }
 
   private static void run(FlakyShop shop, Path file) {
-    var type = WorkflowType.of("checkout", Order.class, String.class, new Checkout(shop)::checkout);
+    var type =
+        WorkflowType.of("checkout", Order.class, String.class, new Checkout(shop)::checkout)
+            .strict();
     try (var system =
         ActorSystem.create(
             "shop", s -> s.withStore(Stores.sqlite(file)).withTypes(type.actors()))) {

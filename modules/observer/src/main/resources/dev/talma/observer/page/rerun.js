@@ -70,7 +70,7 @@ export function startOver(act, workflow, effect) {
   const what = `Start ${workflow.type}:${workflow.name} over as ${name}`;
   const reason = name === null ? null : askReason(`${what}?`);
   if (reason === null) return undefined;
-  const ask = (/** @type {boolean} */ isConfirmed) => act.mend(workflow.type, { type: "StartOver", workflow, name, isConfirmed }, reason);
+  const ask = (/** @type {boolean} */ isConfirmed) => act.mend(workflow.type, { type: "NewStart", workflow, name, isConfirmed }, reason);
   return changeOne(act, what, async () => {
     const reply = await ask(false);
     const needsConfirmation = reply.type === "Failed" && reply.reason.endsWith("with a confirmation");

@@ -160,7 +160,7 @@ function matches(state, act, { entries, next, below, actions, isNewestFirst }) {
     Object.assign(shown, { after, found: null });
     return act.refresh();
   };
-  const canStartOver = actions.includes("restart") && ["", "FAILED", "CANCELLED"].includes(shown.fields.phase);
+  const canStartOver = actions.includes("restart") && (shown.fields.phase === "" || !actions.includes("retry"));
   const all = actions.flatMap((action) => (action === "fork" && canStartOver ? ["start-over", action] : [action])).map((action) =>
     button({ key: action, class: action === "abandon" ? "danger" : "", onClick: () => mendAll(act, action) }, ACTIONS[action].title));
   const none = shown.after.length > 1 ? "No further workflow matches." : "No workflow matches.";

@@ -71,7 +71,7 @@ class PaymentsPageTest {
     return WorkflowType.of(
             "payment", Long.class, String.class, (cents, flow) -> pay(provider, cents, flow))
         .withMessages(Changed.class)
-        .withWaitingForHelp();
+        .strict();
   }
 
   static String pay(Provider provider, long cents, Workflow flow) {
@@ -203,7 +203,7 @@ class PaymentsPageTest {
   }
 
   @Test
-  void storedErrorOfCreateChargesNothingUntilCancelAndRestart() {
+  void storedErrorOfCreateChargesNothingUntilItIsCancelledAndStartsOver() {
     try (var system = system()) {
       provider.accept();
       provider.failOnce("create", true);
@@ -213,8 +213,8 @@ class PaymentsPageTest {
       assertEquals(0, provider.total());
       order.cancel();
       system.await("it is cancelled", () -> order.status().phase() == Phase.CANCELLED);
-      order.restart();
-      assertEquals(State.PAID, provider.state(TestWorkflows.finish(system, order)));
+      var again = order.startOver("again", false);
+      assertEquals(State.PAID, provider.state(TestWorkflows.finish(system, again)));
       assertEquals(8_000, provider.total());
     }
   }
@@ -241,7 +241,7 @@ class PaymentsPageTest {
       system.advance(Duration.ofDays(2));
       TestWorkflows.settle(system, order);
       provider.accept();
-      order.restart();
+      order.withOverride().restart();
       assertEquals("pi_0", TestWorkflows.finish(system, order));
       assertEquals(8_000, provider.total());
     }
@@ -251,16 +251,22 @@ class PaymentsPageTest {
   void cancelledSubscriptionKeepsThePaidMonths() {
     var subscriptions =
         WorkflowType.of(
-            "subscription",
-            Long.class,
-            String.class,
-            (cents, flow) -> {
-              for (int month = 1; month <= 12; month++) {
-                flow.child(payments, flow.name() + "-" + month, cents).get();
-                flow.sleep("month " + month, Duration.ofDays(30));
-              }
-              return "over";
-            });
+                "subscription",
+                Long.class,
+                String.class,
+                (cents, flow) -> {
+                  for (int month = 1; month <= 12; month++) {
+                    flow.child(
+                            payments,
+                            flow.name() + "-" + month,
+                            cents,
+                            StepOptions.undo((_, _) -> {}))
+                        .get();
+                    flow.sleep("month " + month, Duration.ofDays(30));
+                  }
+                  return "over";
+                })
+            .strict();
     try (var system = system()) {
       provider.accept();
       var subscription = subscriptions.on(system, "17").start(900L);
@@ -274,15 +280,15 @@ class PaymentsPageTest {
   }
 
   @Test
-  void paymentThatStaysPendingIsCancelledAndARestartMakesANewOne() {
+  void paymentThatStaysPendingIsCancelledAndANewStartMakesANewOne() {
     try (var system = system()) {
       var order = start(system);
       assertThrows(WorkflowFailedException.class, () -> TestWorkflows.finish(system, order));
       provider.accept();
       assertEquals(0, provider.total());
 
-      order.restart();
-      assertNotEquals(State.CANCELLED, provider.state(TestWorkflows.finish(system, order)));
+      var again = order.startOver("again", true);
+      assertNotEquals(State.CANCELLED, provider.state(TestWorkflows.finish(system, again)));
       assertEquals(8_000, provider.total());
     }
   }

@@ -1,0 +1,75 @@
+package dev.talma.observer;
+
+import static dev.talma.observer.Browsers.errors;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.talma.ActorSystem;
+import dev.talma.store.MemoryStore;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowType;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// An operator runs failed strict orders again, with only the page.
+@Tag("long")
+class StartOverBrowserTest extends OperatorDesk {
+  private volatile boolean isSoldOut = true;
+
+  private final WorkflowType<String, String> orders =
+      WorkflowType.of("order", String.class, String.class, this::order).strict();
+
+  private String order(String item, Workflow flow) {
+    if (item.equals("piano")) {
+      flow.run("mail", _ -> {});
+    }
+    flow.run(
+        "reserve",
+        _ -> {
+          if (isSoldOut) {
+            throw new WorkflowFailedException("sold out");
+          }
+        });
+    return item;
+  }
+
+  @Test
+  @Timeout(300)
+  void operatorConfirmsANewStartAndOverridesARestart() {
+    try (ActorSystem shop =
+        ActorSystem.create(
+            "shop",
+            s -> s.withStore(new MemoryStore()).withAskTimeout(SOON).withTypes(orders.actors()))) {
+      for (String name : List.of("A", "B", "C")) {
+        var order = orders.on(shop, name).start(name.equals("A") ? "piano" : "tea");
+        assertThrows(WorkflowFailedException.class, () -> order.result(SOON));
+      }
+      isSoldOut = false;
+      browser.get(
+          Observer.open(shop, ObserverSettings::withControl).address()
+              + "#workflows/shop/%2Forder:A");
+      fill("//aside//button[.='Start over']", "A2", "in stock again");
+      confirm("the step \"mail\"");
+      shows(".details", "Goes on as /order:A2");
+      assertEquals("piano", orders.on(shop, "A2").result(SOON));
+
+      go("#workflows/shop/%2Forder:B");
+      shows(".details", "order:B");
+      fill("//aside//button[.='Restart']");
+      shows("dialog", "it is strict");
+      fill("//dialog//input[@name='override']");
+      fill("//dialog//button[.='Restart' and not(@disabled)]");
+      shows(".notice", "Done: Restart, for order:B");
+      assertEquals("tea", orders.on(shop, "B").result(SOON));
+
+      go("#workflows?name=C");
+      fill("//main//button[.='Start over']", "-again", "in stock again");
+      shows(".notice", "1 done, 0 not done");
+      assertEquals("tea", orders.on(shop, "C-again").result(SOON));
+      assertEquals(List.of(), errors(browser));
+    }
+  }
+}
