@@ -1,6 +1,6 @@
 package dev.talma.observer;
 
-import static dev.talma.observer.Browsers.errors;
+import static dev.talma.support.Browsers.errors;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
