@@ -57,6 +57,11 @@ final class Clerk {
       pass(LOOK);
       last = help(order.name());
     }
+    int unclaimed = last.detail().indexOf("nobody has received the result");
+    if (unclaimed >= 0
+        && last.phase() != Phase.ABANDONED) { // beside a flow.undo, Talma only names such a child
+      refundByHand(last.detail().substring(unclaimed));
+    }
   }
 
   private void start() {

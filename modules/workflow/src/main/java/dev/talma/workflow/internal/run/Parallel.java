@@ -162,6 +162,8 @@ final class Parallel {
       }
       T result = decoded.orElseGet(() -> decode.apply(calls.successful(call, value)));
       decoded = Optional.of(result);
+      tied.ifPresent(
+          it -> it.isCancelled = false); // the function uses the result, so the call stands
       return result;
     }
 
