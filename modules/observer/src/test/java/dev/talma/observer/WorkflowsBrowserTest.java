@@ -156,6 +156,21 @@ class WorkflowsBrowserTest extends OperatorDesk {
 
   @Test
   @Timeout(300)
+  void overviewShowsTheBoundOfEachTypeWithItsReason() {
+    try (ActorSystem shop =
+        ActorSystem.create(
+            "shop",
+            s ->
+                s.withStore(Stores.sqlite(folder.resolve("shop.db")))
+                    .withTypes(orders.withMaxRunning(3).actors(), DEPOT.actors()))) {
+      open(shop, "");
+      shows("main", "Bounds of stored work", "the setting withMaxRunning", "the heap");
+      assertEquals(List.of(), errors(browser));
+    }
+  }
+
+  @Test
+  @Timeout(300)
   void oneActionLetsThousandOrdersGoOnAfterOutage() throws IOException {
     try (ActorSystem shop = shop()) {
       for (int i = 1_000; i < 2_000; i++) {

@@ -93,10 +93,9 @@ class ChangesTest extends Office {
   @Test
   void stuckStepKeepsTheOldWay() {
     start((_, flow) -> flow.step("old", String.class, key -> charges.put(key, "old")));
-    WorkflowStatus stuck = await(Phase.STUCK, "has returned null");
+    await(Phase.STUCK, "has returned null");
     crash();
     code = (_, flow) -> changed(flow);
-    pass(stuck);
     assertOneChargeAfterDeploy(code, "old");
   }
 

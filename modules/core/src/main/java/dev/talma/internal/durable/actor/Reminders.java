@@ -242,7 +242,10 @@ public final class Reminders implements StepPart {
 
   /// Moves the next attempt of a failed reminder, between two steps.
   public void postpone(Work.Reminder work, Instant until, Step step) {
-    ReminderEntry entry = Objects.requireNonNull(present((DueReminder) work));
+    ReminderEntry entry = present((DueReminder) work);
+    if (entry == null) {
+      return;
+    }
     StoredFailure was = entry.failure().orElseThrow();
     StoredFailure later =
         Failures.changed(was, was.status(), was.attempts(), was.retries(), until, was.error());
