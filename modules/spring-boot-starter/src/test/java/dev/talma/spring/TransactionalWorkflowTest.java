@@ -77,7 +77,7 @@ class TransactionalWorkflowTest {
   private final List<String> attempts = new CopyOnWriteArrayList<>();
   private volatile Workflow.Body<String, String> code = (input, _) -> input;
 
-  private final WorkflowType<String, String> type =
+  private WorkflowType<String, String> type =
       WorkflowType.of("order", String.class, String.class, (input, flow) -> code.run(input, flow))
           .withProgress(String.class);
 
@@ -162,6 +162,33 @@ class TransactionalWorkflowTest {
           assertTrue(why.contains("The step \"again\" has failed"), why);
           assertEquals(List.of("a", "c"), lines());
           assertEquals(List.of("a", "b", "b", "c", "a", "a", "undo"), attempts);
+        });
+  }
+
+  @Test
+  @Tag("WF-33")
+  void undoOfAFailedCallIsCommittedOnceInsideTheFunction() throws SQLException {
+    type = type.strict();
+    inTransaction(
+        (_, flow) -> {
+          try {
+            flow.run(
+                "card",
+                _ -> {
+                  throw new IOException("no answer");
+                },
+                QUICK.thenFail().withUndo((_, _) -> insert("refund")));
+          } catch (StepFailedException _) {
+            flow.run("wallet", _ -> insert("wallet"));
+          }
+          flow.pivot("paid");
+          flow.run("ship", _ -> insert("ship"));
+          return "placed";
+        },
+        system -> {
+          assertEquals("placed", type.on(system, "1").start("in").result(PATIENCE));
+          assertEquals(List.of("refund", "ship", "wallet"), lines());
+          assertEquals(List.of("wallet", "refund", "ship"), attempts);
         });
   }
 

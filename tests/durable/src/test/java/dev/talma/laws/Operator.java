@@ -21,7 +21,8 @@ import java.util.regex.Pattern;
 /// Carries out the actions of a history. Then it does what each stuck workflow advises, until all
 /// have ended.
 final class Operator {
-  private static final Pattern UNDO = Pattern.compile("the undo \"([^\"]+)\" keeps failing");
+  private static final Pattern UNDO =
+      Pattern.compile("the undo \"([^\"]+)\" (?:keeps failing|waits for help)");
   private static final Duration LOOK = Duration.ofSeconds(15);
 
   /// No history needs so long, even with all outages that a simulation can bring.

@@ -27,11 +27,16 @@ record RerunLimits(WorkflowState state) {
         .filter(_ -> state.history.isStrict() && !request.isOverride());
   }
 
+  /// {@return the first place from which a fork can continue, as far as the journal says}
+  int firstPlaceOfFork() {
+    return Math.max(firstPlaceWithCancellation(), startOfLastPivot(Map.of()));
+  }
+
   /// {@return the first place that keeps the cancellation of a caller}
   ///
   /// For example, a customer cancels an order that is stuck at changed code. A restart would begin
   /// without that cancellation, and would ship. The cancellation of a waiting parent outlasts a restart.
-  int firstPlaceWithCancellation() {
+  private int firstPlaceWithCancellation() {
     History history = state.history;
     if (!state.isOpen()
         || state.cancels().byCaller() == 0
@@ -56,7 +61,7 @@ record RerunLimits(WorkflowState state) {
   /// {@return the place of the last start of a child that has passed a pivot; 0 if there is none}
   ///
   /// @param answers how the open descendants stand, if they were asked
-  int startOfLastPivot(Map<String, Command.Standing> answers) {
+  private int startOfLastPivot(Map<String, Command.Standing> answers) {
     List<Entry> journal = state.history.entries();
     var inbox = new Inbox();
     journal.forEach(inbox::add);

@@ -255,8 +255,7 @@ record Reruns(
                     .map(Pending::toCall)
                     .stream())
             .toList();
-    var limits = new RerunLimits(state);
-    int first = Math.max(limits.firstPlaceWithCancellation(), limits.startOfLastPivot(Map.of()));
+    int first = new RerunLimits(state).firstPlaceOfFork();
     return IntStream.rangeClosed(
             Math.max(first, plan.fork.pivot() + 1),
             Math.min(calls.size() - 1, plan.keys.firstUndone()))

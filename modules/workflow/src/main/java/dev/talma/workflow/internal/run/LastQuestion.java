@@ -55,7 +55,7 @@ final class LastQuestion {
   }
 
   String advice() {
-    return "All undos have run, but %s. Take back by hand what was not compensated, and skip this undo. With WorkflowType.strict(), Talma need not ask"
+    return "All undos have run, but %s. If a side effect is left, take it back by hand, and skip this undo. With WorkflowType.strict(), Talma need not ask"
         .formatted(doubts.isEmpty() ? "a side effect may be left" : String.join("; ", doubts));
   }
 }
