@@ -89,7 +89,9 @@ class MendingCommandsTest {
           .withProgress(String.class)
           .withWaitingForHelp();
   private final WorkflowType<String, String> strictOrders =
-      WorkflowType.of("strict", String.class, String.class, this::order).strict();
+      WorkflowType.of("strict", String.class, String.class, this::order)
+          .withProgress(String.class)
+          .strict();
   private final String store;
   private final Projection sums;
   private final ActorSystem shop;

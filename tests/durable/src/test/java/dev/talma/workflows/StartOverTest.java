@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// An operator lets a failed or cancelled workflow run again under a new name.
 @ParameterizedClass
 @MethodSource("setups")
-@Tag("WF-34")
 class StartOverTest extends Office {
   sealed interface Customer {
     record Buy() implements Customer {}
@@ -57,6 +56,7 @@ class StartOverTest extends Office {
   }
 
   @Test
+  @Tag("WF-34")
   void cleanOrderStartsOverOnceWithNewKeys() {
     start(
         (input, flow) -> {
@@ -80,6 +80,7 @@ class StartOverTest extends Office {
   }
 
   @Test
+  @Tag("WF-34")
   void stepsThatMayStandNeedAConfirmation() {
     start(
         (input, flow) -> {
@@ -103,6 +104,7 @@ class StartOverTest extends Office {
   }
 
   @Test
+  @Tag("WF-34")
   void onlyAFailedOrCancelledWorkflowStartsOverAndGetsNoOldMessage() {
     code = (_, flow) -> flow.receive(Note.class).text() + flow.receive(Approved.class).by();
     assertContains("no such workflow", rejection("2", true));
@@ -120,6 +122,7 @@ class StartOverTest extends Office {
   }
 
   @Test
+  @Tag("WF-34")
   void durableActorGetsTheOutcomeOfTheNewStart() {
     code = StartOverTest::soldOutAtFirst;
     var customers =
