@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.Callable;
 import dev.talma.ActorSystem;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.store.MemoryStore;
@@ -28,6 +29,20 @@ class CrashLoopTest {
   private final BusyClock clock = processes.clock;
   private final MemoryStore store = processes.store;
   private volatile boolean isPoisoned = true;
+
+  /// A result whose conversion takes a while, as that of a huge one does.
+  record Table(String rows) {
+    static volatile Callable<String> whileRead;
+
+    @Override
+    public String rows() {
+      try {
+        return whileRead.call();
+      } catch (Exception interrupted) {
+        throw new IllegalStateException(interrupted);
+      }
+    }
+  }
 
   private Jobs jobs(Source source) {
     int length = source == Source.MESSAGE ? 60 : 1;
@@ -124,21 +139,23 @@ class CrashLoopTest {
   @Test
   @Tag("long")
   @Tag("OV-4")
-  void stepWhoseResultEndsEachProcessInItsCommitIsSetAside() {
+  void stepWhoseResultEndsEachProcessWhileItIsWrittenIsSetAside() {
+    Table.whileRead =
+        () -> {
+          AtomicBoolean own = processes.isDead;
+          clock.pass(Duration.ofSeconds(10));
+          own.set(true);
+          return "rows";
+        };
     var reports =
         WorkflowType.of(
             "order",
             String.class,
             String.class,
-            (_, flow) ->
-                flow.step(
-                    "query",
-                    String.class,
-                    _ -> {
-                      clock.pass(Duration.ofSeconds(1));
-                      return "a huge table";
-                    }));
-    processes.isDeadly = call -> call.contains("a huge table");
+            (name, flow) -> {
+              Table _ = flow.step("query", Table.class, _ -> new Table(name));
+              return name;
+            });
     for (int deaths = 0; setAside().isEmpty(); deaths++) {
       assertTrue(deaths <= 8, "the step is not set aside");
       try (ActorSystem system = processes.start(reports.actors())) {

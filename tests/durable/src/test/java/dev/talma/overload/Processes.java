@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 
 /// Starts one system after the other on the same store. A process dies by losing its store for good.
 public final class Processes {
@@ -24,9 +23,6 @@ public final class Processes {
 
   /// Whether the last process is dead.
   volatile AtomicBoolean isDead = new AtomicBoolean();
-
-  /// Takes the arguments of a call of the store as a text, and says whether the process dies of it.
-  volatile Predicate<String> isDeadly = _ -> false;
 
   public ActorSystem start(ActorType<?>... types) {
     var own = new AtomicBoolean();
@@ -51,9 +47,6 @@ public final class Processes {
         Spy.on(
             store,
             (method, arguments, call) -> {
-              if (arguments != null && isDeadly.test(java.util.Arrays.toString(arguments))) {
-                own.set(true);
-              }
               if (own.get() && arguments != null) {
                 throw new StoreException("The process is dead");
               }
