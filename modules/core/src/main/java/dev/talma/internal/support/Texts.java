@@ -35,7 +35,7 @@ public final class Texts {
   /// {@return the duration as text: `200 ms`, `1.5 s`, `2 h 5 min`} The duration is rounded to
   /// whole milliseconds, but to at least one.
   public static String of(Duration said) {
-    long seconds = said.getSeconds();
+    long seconds = said.toSeconds();
     if (seconds == Long.MIN_VALUE || seconds == Long.MAX_VALUE) { // the arithmetic would overflow
       return seconds + " s";
     }
