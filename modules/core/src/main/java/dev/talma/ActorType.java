@@ -10,6 +10,7 @@ import dev.talma.durable.ValueType;
 import dev.talma.internal.support.GenericType;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.StateCheck;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -474,6 +475,24 @@ public final class ActorType<M> {
     return with(copy -> copy.comparesRequests = true);
   }
 
+  /// {@return whether this type comes from [#withTrialMoves()]}
+  public boolean hasTrialMoves() {
+    return options.hasTrialMoves;
+  }
+
+  /// {@return a copy of this type whose actors move after each message, on the same machine} This is for
+  /// testkits. A test calls `TestActors.moving`, which has the rules.
+  ///
+  /// @throws IllegalStateException if the type has a state, and the artifact `talma-codec` is missing
+  public ActorType<M> withTrialMoves() {
+    if (options.stateType.filter(it -> StateCheck.CODEC.transfer(it).isEmpty()).isPresent()) {
+      throw new IllegalStateException(
+          "The states of the type %s cannot move without the codec. Add the artifact talma-codec to the tests"
+              .formatted(name));
+    }
+    return with(copy -> copy.hasTrialMoves = true);
+  }
+
   /// {@return how long the store keeps a state that does not change; empty by default: no limit}
   public Optional<Duration> stateExpiry() {
     return options.stateExpiry;
@@ -546,6 +565,7 @@ public final class ActorType<M> {
     private Optional<Integer> maxRunning = Optional.empty();
     private boolean isInitialStateConstant;
     private boolean comparesRequests;
+    private boolean hasTrialMoves;
     private Optional<Duration> stateExpiry = Optional.empty();
     private List<String> kept = List.of();
     private List<SqlCall> sqlCalls = List.of();
@@ -571,6 +591,7 @@ public final class ActorType<M> {
       maxRunning = from.maxRunning;
       isInitialStateConstant = from.isInitialStateConstant;
       comparesRequests = from.comparesRequests;
+      hasTrialMoves = from.hasTrialMoves;
       stateExpiry = from.stateExpiry;
       kept = from.kept;
       sqlCalls = from.sqlCalls;

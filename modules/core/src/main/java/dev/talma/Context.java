@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// What an actor can do besides reading its mailbox.
 ///
@@ -234,6 +235,28 @@ public interface Context<M> extends ActorOwner {
   /// @throws IllegalArgumentException if the state is of another class
   <S> Optional<S> saved(Class<S> type);
 
+  /// Runs a function if this actor starts with a [saved state][#saved(Class)]: after a move, after a
+  /// load, and after the restart of a durable actor. The actor continues with the function's result.
+  /// Monitors, children, links and adapters do not move, so create them again in this function.
+  ///
+  /// {@snippet :
+  /// ctx.onRestore(Room.class, room -> {
+  ///   room.members().forEach(member -> ctx.monitor(member, _ -> new Chat.Left(member)));
+  ///   return room;
+  /// });
+  /// }
+  ///
+  /// Call this method in the start code: in the start function of `Actor.stateful`, in `init`, or in a
+  /// loop before `saved`. The function runs during the call. In a server or a state machine, it takes
+  /// the place of the first events: the continuation of `init`, its inserted events, and the enter event.
+  ///
+  /// @param type the class of the state
+  /// @param restore gets the saved state, and returns the state to use
+  /// @param <S> the type of the state
+  /// @throws IllegalArgumentException if the state is of another class
+  /// @throws IllegalStateException if the actor is handling a message
+  <S> void onRestore(Class<? super S> type, UnaryOperator<S> restore);
+
   /// Deletes the stored state of this actor as soon as the actor has handled the current message.
   /// After this call, end the actor, or let it continue with a fresh state. The next actor with
   /// this name begins without a saved state. The [reminders][#remind(String, Duration, Object)] of
@@ -422,7 +445,8 @@ public interface Context<M> extends ActorOwner {
 
   // --- timers
 
-  /// Sends this actor a message after a delay. The timer ends when this actor stops or restarts.
+  /// Sends this actor a message after a delay. The timer ends when this actor stops, restarts or moves
+  /// to another node. A timer of [#timers()] moves with the actor.
   ///
   /// @param message the message
   /// @param delay zero or longer
@@ -452,7 +476,8 @@ public interface Context<M> extends ActorOwner {
   /// @throws IllegalArgumentException if the period is not positive
   Cancellable scheduleEvery(M message, Duration period);
 
-  /// {@return the timers of this actor that have a key}
+  /// {@return the timers of this actor that have a key} They move with a named actor, and keep their
+  /// remaining time. If the start code sets a timer with the same key after the move, that timer wins.
   Timers<M> timers();
 
   /// Timers with keys. A new timer replaces the timer that has the same key, so an actor can

@@ -42,6 +42,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,15 @@ final class ActorContext<M> implements BehaviourContext<M> {
             .map(sender -> sender instanceof ActorCell<?> local ? local.publicRef() : sender);
   }
 
+  @Override
+  public <T> Optional<ActorRef<T>> sender(Class<T> protocol) {
+    Optional<ActorRef<T>> sender = BehaviourContext.super.sender(protocol);
+    if (sender.isPresent() && !cell.owns(AbstractActorRef.of(sender.get()))) {
+      MoveChecks.repliesWith(cell, protocol);
+    }
+    return sender;
+  }
+
   /// Checks that the current thread runs the actor, and that the stack has room for all steps of
   /// the call.
   private void begin(String what) {
@@ -103,6 +113,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public <R> ReplyTo<R> deferReply(Request<M, R> request) {
     begin("Context.deferReply");
+    MoveChecks.uses(cell, Loss.DEFERRED_REPLY);
     return Replies.defer(cell, request);
   }
 
@@ -207,6 +218,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public <T> ActorRef<T> adapt(Class<T> type, Function<? super T, ? extends M> adapter) {
     begin("Context.adapt");
     Objects.requireNonNull(type, "type");
+    MoveChecks.uses(cell, Loss.ADAPTER);
     return Adapter.of(cell, type, Objects.requireNonNull(adapter, "adapter"));
   }
 
@@ -257,6 +269,42 @@ final class ActorContext<M> implements BehaviourContext<M> {
               + type.getName());
     }
     return Optional.of(boxed.cast(state));
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // only the type arguments of the state are unchecked
+  public <S> void onRestore(Class<? super S> type, UnaryOperator<S> restore) {
+    cell.requireSelf("Context.onRestore");
+    Objects.requireNonNull(restore, "restore");
+    if (cell.latest() != null) {
+      throw new IllegalStateException(
+          cell + " has called onRestore while it handles a message. Call it in the start code");
+    }
+    ActorResources has = cell.resources();
+    has.hasRestoreHook = true;
+    Object before = saved(type).orElse(null);
+    if (before != null) {
+      Object after =
+          Objects.requireNonNull(
+              restore.apply((S) before),
+              "The function of onRestore has returned null. Return the state to use");
+      if (after != before) {
+        save(after);
+        has.received = isDurable() ? null : after;
+      }
+    }
+  }
+
+  @Override
+  public boolean hasRestoreHook() {
+    ActorResources has = cell.resourcesIfAny();
+    return has != null && has.hasRestoreHook;
+  }
+
+  @Override
+  public void managesMoves() {
+    cell.requireSelf("Context.managesMoves");
+    cell.moveStage = MoveChecks.UNWATCHED;
   }
 
   @Override
@@ -386,6 +434,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   private <C> ActorRef<C> start(
       String what, @Nullable String name, Actor<C> actor, Consumer<ActorCell<?>> beforeStart) {
     cell.requireSelf(what);
+    MoveChecks.uses(cell, Loss.CHILD);
     return cell.system.start(cell, name, actor, beforeStart);
   }
 
@@ -401,6 +450,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
               return onEnd.apply(result);
             });
     cell.resources().asyncWork++;
+    MoveChecks.uses(cell, Loss.ASYNC);
     return worker;
   }
 
@@ -422,6 +472,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public ActorScope scope() {
     cell.requireSelf("Context.scope");
+    MoveChecks.uses(cell, Loss.CHILD);
     return cell.system.scopeIn(cell);
   }
 
@@ -571,6 +622,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
       AbstractActorRef<?> target, @Nullable Function<? super Down, ?> mapping) {
     ActorMonitor watch = new ActorMonitor(cell, target.pinned(), mapping);
     watch.begin();
+    MoveChecks.uses(cell, Loss.MONITOR);
     return watch;
   }
 
@@ -579,6 +631,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
     begin("Context.link");
     AbstractActorRef<?> target = linked(other);
     if (target != cell) {
+      MoveChecks.uses(cell, Loss.LINK);
       bind(target);
     }
   }

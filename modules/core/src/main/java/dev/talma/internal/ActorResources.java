@@ -86,6 +86,24 @@ public final class ActorResources {
   /// How many calls of `ctx.async` have not given their result to the actor yet.
   int asyncWork;
 
+  /// The [Loss]es that the current message may have caused, one bit for each.
+  int unchecked;
+
+  /// Whether the start code of this run has called `onRestore`.
+  boolean hasRestoreHook;
+
+  /// See [TrialMoves]. The field is set before the actor starts.
+  boolean isOnTrial;
+
+  /// Whether this run has had a message that the actor has not caused itself. Only for [TrialMoves].
+  boolean hasHadMessage;
+
+  /// When the last trial move has stopped the timers, in nanoseconds of the system's time source.
+  long trialMovedAt;
+
+  /// The [texts][TimerKeys] of the keys that were in use when the first moved timer came; null before.
+  @Nullable Set<String> keysOfStartCode;
+
   @Nullable Consumer<? super Signal> signalHandler;
   @Nullable Predicate<? super SystemMessage> systemHandler;
 
@@ -151,14 +169,24 @@ public final class ActorResources {
 
   /// Whether the actor has monitors, subscriptions, adapters or subscribers, which end with its run.
   boolean hasTies() {
-    return !watches.isEmpty()
-        || (subscriptions != null && !subscriptions.isEmpty())
-        || adapters != null
-        || ofLibraries != null;
+    return !watches.isEmpty() || hasSubscriptions() || adapters != null || ofLibraries != null;
   }
 
-  private boolean isAsking() {
+  boolean hasSubscriptions() {
+    return subscriptions != null && !subscriptions.isEmpty();
+  }
+
+  boolean isAsking() {
     return asks != null && !asks.isEmpty();
+  }
+
+  /// Whether the actor has not handled the outcome of an ask.
+  boolean isOpen(ContextAsk<?> ask) {
+    return asks != null && asks.contains(ask);
+  }
+
+  boolean hasDeferred() {
+    return deferred.isOpen();
   }
 
   Map<Class<?>, Adapter<?>> adapters() {
@@ -210,6 +238,7 @@ public final class ActorResources {
     }
     Set<Runnable> all = cell.resources().subscriptions();
     all.add(atEndOfRun);
+    MoveChecks.uses(cell, Loss.SUBSCRIPTION);
     return () -> {
       all.remove(atEndOfRun);
       subscription.cancel();
@@ -255,6 +284,10 @@ public final class ActorResources {
       asks = null;
     }
     asyncWork = 0;
+    unchecked = 0;
+    hasRestoreHook = false;
+    hasHadMessage = false;
+    keysOfStartCode = null;
     adapters = null;
     keyedTimers = null;
     ofLibraries = null;

@@ -60,6 +60,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// Whether a message has caused the last crash. The waiting requests have had no part in it.
   boolean hasCrashedAtMessage;
 
+  /// One of the stages of [MoveChecks].
+  byte moveStage = MoveChecks.UNWATCHED;
+
   private volatile int restarts;
 
   ActorRuntime(
@@ -135,9 +138,41 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     // an actor that handles a message finishes the message before it moves
     if (now.order() instanceof Life.Order.Leave(Handoff move)
         && runEndReason == null
-        && current == null) {
+        && current == null
+        && !move.waitsFor(this)) {
       runEndReason = move.reason();
     }
+  }
+
+  /// Called before a selective receive without a timeout waits. The awaited message goes to the new node
+  /// of an actor that has to move, so the move ends this receive, as a stop does.
+  final void waitsWithoutTimeout() {
+    if (current == null || moveStage == MoveChecks.UNWATCHED) {
+      return;
+    }
+    MoveChecks.check(this, Loss.RECEIVE);
+    Handoff move = move();
+    if (move != null && runEndReason == null && !move.waitsFor(this)) {
+      runEndReason = move.reason();
+    }
+  }
+
+  /// Called after the start code, and after each message.
+  ///
+  /// @param handled the message; null after the start code, or if the message is on hold
+  final void betweenMessages(@Nullable Envelope handled) {
+    if (moveStage != MoveChecks.UNWATCHED) {
+      MoveChecks.betweenMessages(this, handled);
+    }
+  }
+
+  /// Called before the start code.
+  final void beginCode() {
+    requireNotKilled();
+    if (moveStage != MoveChecks.UNWATCHED) {
+      MoveChecks.beforeRun(this);
+    }
+    steps().beginRun();
   }
 
   /// Checks an envelope before the user's code gets it, and applies signals.
@@ -517,7 +552,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// them dead letters. If the actor moves to another node, the messages stay in the mailbox until
   /// [Ending] forwards them.
   final void closeMailbox(ExitReason reason) {
-    settleMailbox(stopTaking(reason), reason);
+    if (!TrialMoves.isReason(reason)) {
+      settleMailbox(stopTaking(reason), reason);
+    }
   }
 
   final Life stopTaking(ExitReason reason) {
@@ -588,6 +625,10 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// children have ended. Only the receiver may call this. After the restart delay, another thread
   /// may be the receiver, so call this method before the delay.
   final void prepareRestart(RunResult.Again again) {
+    if (TrialMoves.isReason(again.reason())) {
+      TrialMoves.carry(this);
+      return;
+    }
     ActorResources has = resourcesIfAny();
     if (has != null) {
       Log.abandoned(this, has, again.reason());
@@ -622,7 +663,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       return before.order().reason();
     }
     reopenToChildren();
-    system.systemCounters().restarted();
+    if (!TrialMoves.isReason(runEndReason)) {
+      system.systemCounters().restarted();
+    }
     int count = restarts; // not atomic: only the receiver writes it
     restarts = count + 1;
     return null;

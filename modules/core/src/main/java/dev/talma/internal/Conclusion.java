@@ -42,6 +42,9 @@ final class Conclusion {
     if (thrown != null && !stopped) {
       return crashed(cell, thrown);
     }
+    if (TrialMoves.isReason(cell.runEndReason)) {
+      return new RunResult.Again(cell.runEndReasonOrNormal(), Duration.ZERO);
+    }
     return ended(
         cell, new RunResult.End(cell.runEndReasonOrNormal(), Optional.empty(), null, !stopped));
   }

@@ -163,6 +163,10 @@ final class Ending {
         ActorResources had = cell.resourcesIfAny();
         if (had != null) {
           Log.abandoned(cell, had, reason);
+          Handoff move = cell.move();
+          if (move != null) {
+            move.pack(cell, had);
+          }
           had.endRun(new AskFailure.Stopped(cell, reason));
           if (had.passivation != null) {
             had.passivation.cancel();

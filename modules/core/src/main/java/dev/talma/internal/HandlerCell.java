@@ -317,12 +317,12 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     beginRun();
     RUNNER.setOpaque(this, worker);
     try {
-      requireNotKilled(); // before the user's code begins
-      steps().beginRun();
+      beginCode();
       Handler<M> made = system.instruments == null ? make() : makeInSpan(system.instruments);
       handler = made;
       steps().started();
       endStep();
+      betweenMessages(null);
       phase = Phase.RUNNING;
       forgetInterrupt();
     } catch (Throwable t) {
@@ -363,9 +363,11 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
         } else {
           handleInSpan(envelope, system.instruments);
         }
-        settle(current); // not `envelope`: the handler may have put it on hold
+        Envelope handled = current; // not `envelope`: the handler may have put it on hold
+        settle(handled);
         current = null;
         endStep();
+        betweenMessages(handled);
         forgetInterrupt();
         return true;
       }

@@ -6,7 +6,10 @@ import dev.talma.internal.mailbox.Entry;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.SystemMessage;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -14,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The move of an actor to another node. When the actor has ended, its successor on the other node
-/// first gets the state, and then the messages in their order.
+/// first gets the state, then the timers with a key, and then the messages in their order.
 ///
 /// While the waiting messages are being sent to the successor, each new message goes to the queue
 /// `late`. Sending may block, so no thread holds the lock while it sends.
@@ -22,7 +25,12 @@ final class Handoff {
   private final ExitReason reason;
   private final AbstractActorRef<?> successor;
   private final AbstractActorRef<?> monitorTarget;
+  private final boolean continues;
+  private final @Nullable AskWait askWait;
   private final Consumer<? super Optional<Object>> onState;
+
+  /// The messages of the runtime that go in front of the waiting ones. Only the receiver uses this field.
+  private List<? extends SystemMessage> baggage = List.of();
 
   @GuardedBy("this")
   private final Queue<Envelope> late = new ArrayDeque<>();
@@ -33,16 +41,41 @@ final class Handoff {
   /// @param reason the exit reason of the actor
   /// @param successor the reference that gets the messages
   /// @param monitorTarget the reference that the monitors of the actor watch after the move
+  /// @param continues false if the actor ends because it was idle
+  /// @param askWait null if the actor does not stay for its asks
   /// @param onState gets the saved state of the actor, before the first message is sent
   Handoff(
       ExitReason reason,
       AbstractActorRef<?> successor,
       AbstractActorRef<?> monitorTarget,
+      boolean continues,
+      @Nullable AskWait askWait,
       Consumer<? super Optional<Object>> onState) {
     this.reason = Objects.requireNonNull(reason, "reason");
     this.successor = successor;
     this.monitorTarget = monitorTarget;
+    this.continues = continues;
+    this.askWait = askWait;
     this.onState = onState;
+  }
+
+  /// Called by the receiver. {@return whether the actor has to stay for the outcomes of its asks}
+  boolean waitsFor(ActorRuntime<?> cell) {
+    return askWait != null && cell.moveStage != MoveChecks.UNWATCHED && askWait.holds(cell);
+  }
+
+  /// Called by the receiver before the timers and monitors of the run end.
+  ///
+  /// Without a state or a message, the next actor would not start before its next message. If this one
+  /// has timers or ties, the start code of the next one has to create them at once.
+  void pack(ActorRuntime<?> cell, ActorResources has) {
+    if (continues && cell.moveStage != MoveChecks.UNWATCHED && baggage.isEmpty()) {
+      List<SystemMessage> all = new ArrayList<>(KeyedTimers.moving(has));
+      if (!has.timers.isEmpty() || has.hasTies() || has.hasRestoreHook) {
+        all.add(new WakeUp(false));
+      }
+      baggage = all;
+    }
   }
 
   ExitReason reason() {
@@ -64,6 +97,7 @@ final class Handoff {
     } catch (RuntimeException e) { // the messages still go to the successor
       Log.stateLost(successor, e);
     }
+    baggage.forEach(each -> passOn(new Envelope.OfSystem(each, null)));
     Entry.drain(first, this::passOn);
     Entry.drain(second, this::passOn);
     for (Envelope next = nextLate(); next != null; next = nextLate()) {
@@ -102,8 +136,8 @@ final class Handoff {
     }
   }
 
-  /// Sends one envelope to the successor. Sends no timer messages, and only those signals that kill
-  /// or stop the actor: all other signals were meant for the ended actor.
+  /// Sends one envelope to the successor. Sends only those signals that kill or stop the actor: all other
+  /// signals were meant for the ended actor. The message of a timer comes again from the moved timer.
   private void give(Envelope envelope) {
     if (envelope instanceof SystemSignal.KillCall) {
       successor.kill();
@@ -111,6 +145,8 @@ final class Handoff {
       successor.stopAtOnce(stop.reason);
     } else if (envelope instanceof Adapter.Adapted) { // the successor has other adapters
       Undeliverable.noProcess(successor, envelope, reason);
+    } else if (envelope instanceof Timer.Tick tick && tick.isLastOnHold()) {
+      successor.deliver(new Envelope(tick.message, null));
     } else if (envelope.isCounted()) {
       envelope.taken();
       successor.deliver(envelope);

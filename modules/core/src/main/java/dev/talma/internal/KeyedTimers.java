@@ -4,8 +4,11 @@ import dev.talma.Context;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 
 /// Starts and cancels the timers that have a key, for one actor. A new timer replaces the timer
 /// with the same key.
@@ -41,7 +44,41 @@ final class KeyedTimers<M> implements Context.Timers<M> {
     cell.requireSelf(what);
     Objects.requireNonNull(key, "key");
     StackReserve.require(4); // an overflow between two steps could leave a timer without its key
-    return cell.resources().keyedTimers();
+    ActorResources has = cell.resources();
+    if (has.keysOfStartCode != null) {
+      TimerKeys.text(key)
+          .map(text -> has.keyedTimers().remove(new TimerKeys.Moved(text)))
+          .ifPresent(timer -> has.keyedTimers().put(key, timer.withKey(key)));
+    }
+    return has.keyedTimers();
+  }
+
+  /// {@return the timers that move with an actor, the earliest first}
+  static List<MovedTimer<?>> moving(ActorResources has) {
+    return has.timers.stream()
+        .<MovedTimer<?>>flatMap(timer -> timer.moving().stream())
+        .sorted(Comparator.comparingLong(MovedTimer::delayNanos))
+        .toList();
+  }
+
+  /// Starts a timer that has moved with an actor, unless the start code has set one with the same key.
+  static void resume(ActorCell<?> cell, MovedTimer<?> moved) {
+    ActorResources has = cell.resources();
+    if (has.keysOfStartCode == null) {
+      has.keysOfStartCode =
+          has.keyedTimers().keySet().stream()
+              .flatMap(key -> TimerKeys.text(key).stream())
+              .collect(Collectors.toSet());
+    }
+    if (!has.keysOfStartCode.contains(moved.key())) {
+      var key = new TimerKeys.Moved(moved.key());
+      // A test may advance its clock during a trial move, which must not delay the timer.
+      long passed =
+          has.isOnTrial && cell.system.extension().isEmpty()
+              ? cell.system.time().nanoTime() - has.trialMovedAt
+              : 0;
+      has.keyedTimers().put(key, Timer.moved(cell, key, moved, moved.delayNanos() - passed));
+    }
   }
 
   private void replace(
@@ -53,6 +90,12 @@ final class KeyedTimers<M> implements Context.Timers<M> {
       former.cancel();
     }
     Timer _ = next.start(nanos);
+    if (cell instanceof ActorRuntime<?> actor
+        && actor.moveStage != MoveChecks.UNWATCHED
+        && !(key instanceof String)
+        && TimerKeys.text(key).isEmpty()) {
+      MoveChecks.uses(cell, Loss.KEY);
+    }
   }
 
   @Override

@@ -9,6 +9,7 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.Texts;
 import dev.talma.observation.DeadLetter;
+import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -125,6 +126,25 @@ final class Log {
                     + " begin afresh: begin with ctx.saved, call ctx.save after each change, and give the type withState."
                     + " If the type needs no state, declare withConstantInitialState()",
                 cell));
+  }
+
+  static void moveWouldLose(ActorCell<?> cell, ActorType<?> type, String what) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "If {} of the type \"{}\" moves to another node, as at a deploy, it loses {}. This is logged once for each type",
+                cell,
+                type.name(),
+                PlainText.of(what)));
+  }
+
+  static void senderNotReachable(ActorCell<?> cell, Class<?> protocol) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} answers its sender with {}, which the cluster does not know. That fails whenever the sender is on another node. Register the class with withMessages, on all nodes",
+                cell,
+                protocol.getName()));
   }
 
   static void movedUnread(ActorCell<?> cell) {

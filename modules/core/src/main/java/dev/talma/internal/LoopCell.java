@@ -162,8 +162,7 @@ final class LoopCell<M> extends ActorRuntime<M>
     awaitStore(Need.LOADED);
     boolean _ = Thread.interrupted(); // clears the last run's interrupt; a kill is noticed below
     try {
-      requireNotKilled(); // before the user's code begins
-      steps().beginRun();
+      beginCode();
       LoopSpans.beginRun(this);
       isOutsideUserCode = false;
       function().run(mailbox, context);

@@ -76,8 +76,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   /// @return false if the run is over
   private boolean findNext() {
     LoopSpans.end(cell, null);
+    Envelope handled = cell.current != null ? cell.current : cell.received;
     cell.settleAll();
     endStep();
+    cell.betweenMessages(handled);
     while (true) {
       Envelope envelope = cell.advance();
       if (envelope instanceof MarkNode node) {
@@ -87,8 +89,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         LoopSpans.begin(cell, envelope, false);
         handleSystemMessage(envelope);
         LoopSpans.end(cell, null);
+        handled = cell.current;
         cell.settleAll();
         endStep();
+        cell.betweenMessages(handled);
       } else if (envelope != null) {
         cell.current = envelope;
         LoopSpans.begin(cell, envelope, false);
@@ -295,9 +299,13 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
     requireUsable("Mailbox.receive");
     Objects.requireNonNull(selector, "selector");
     LoopSpans.endReceived(cell);
-    cell.settle(cell.received);
+    Envelope handled = cell.received;
+    cell.settle(handled);
     cell.received = null;
     endStep();
+    if (cell.current == null) {
+      cell.betweenMessages(handled);
+    }
     Envelope start = from == null ? null : placeOf(from);
     selecting = true;
     try {
@@ -429,6 +437,10 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
       if (!over && !warned && cell.inbox.isClogged()) {
         warned = true;
         Log.clogged(cell);
+      }
+      if (wait == Deadline.forever()) {
+        cell.waitsWithoutTimeout();
+        requireRunning();
       }
       MailboxItem.endTurn(cell.current); // the awaited message may need that turn
       Passivation.waits(cell, true);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class OpenAsks {
   private static final int PURGE_AT = 16;
 
-  private final List<PendingAsk> asks = new ArrayList<>(4);
+  private final List<PendingAsk> asks = new ArrayList<>(0);
   private int purgeAt = PURGE_AT;
 
   void add(PendingAsk ask) {

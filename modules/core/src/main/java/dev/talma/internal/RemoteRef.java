@@ -278,7 +278,8 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
 
   @Override
   public int waiting() {
-    return 0;
+    AbstractActorRef<?> here = here();
+    return here == null ? 0 : here.waiting();
   }
 
   @Override

@@ -24,6 +24,7 @@ public final class RuntimeProtocol implements SystemProtocol {
         RetryParked.class,
         RepeatableRequest.class,
         WaitProbe.class,
-        ProgressProbe.class);
+        ProgressProbe.class,
+        MovedTimer.class);
   }
 }

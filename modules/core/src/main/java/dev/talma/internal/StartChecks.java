@@ -3,12 +3,10 @@ package dev.talma.internal;
 import dev.talma.ActorType;
 import dev.talma.durable.Rows;
 import dev.talma.durable.Storage;
-import dev.talma.spi.ClassCheck;
+import dev.talma.internal.support.StateCheck;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,12 +15,6 @@ import org.slf4j.LoggerFactory;
 /// database, so it also works during an outage.
 public final class StartChecks {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
-
-  /// A program without the codec neither stores nor sends with it.
-  private static final ClassCheck CODEC =
-      ServiceLoader.load(ClassCheck.class, ClassCheck.class.getClassLoader())
-          .findFirst()
-          .orElse((_, _, _) -> List.of());
 
   private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -85,7 +77,7 @@ public final class StartChecks {
 
   private Optional<String> refusal(Type type, String place, boolean isStored) {
     try {
-      warnings.addAll(CODEC.check(type, place, isStored));
+      warnings.addAll(StateCheck.CODEC.check(type, place, isStored));
       return Optional.empty();
     } catch (IllegalArgumentException | TypeNotPresentException | LinkageError e) {
       return Optional.of(String.valueOf(e.getMessage()));

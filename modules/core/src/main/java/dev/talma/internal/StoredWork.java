@@ -191,6 +191,10 @@ final class StoredWork {
       }
       return true;
     }
+    if (message instanceof MovedTimer<?> timer) {
+      KeyedTimers.resume(cell, timer);
+      return true;
+    }
     DurableActor durable = DurableGate.of(cell);
     if (message instanceof InboxFilled) {
       if (durable != null) {

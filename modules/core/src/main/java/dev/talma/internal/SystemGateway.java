@@ -231,6 +231,8 @@ public final class SystemGateway implements Gateway {
       ActorRef<?> successor,
       ActorRef<?> monitorTarget,
       String detail,
+      boolean continues,
+      Duration askWait,
       Consumer<? super Optional<Object>> onState) {
     AbstractActorRef.local(target)
         .depart(
@@ -238,6 +240,8 @@ public final class SystemGateway implements Gateway {
                 ExitReason.shutdown(detail),
                 AbstractActorRef.of(successor),
                 AbstractActorRef.of(monitorTarget),
+                continues,
+                askWait.isZero() ? null : new AskWait(askWait),
                 onState));
   }
 

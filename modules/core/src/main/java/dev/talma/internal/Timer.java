@@ -24,6 +24,14 @@ final class Timer implements Cancellable {
     FIXED_DELAY
   }
 
+  /// Who has set the timer of a named actor.
+  private enum Origin {
+    /// The start code, which sets it again after a move.
+    START,
+    MESSAGE,
+    MOVE
+  }
+
   private final ActorCell<?> cell;
   private final Object message;
   private final Repeat repeat;
@@ -32,8 +40,14 @@ final class Timer implements Cancellable {
   /// How many times the actor had restarted when it set this timer.
   private final int run;
 
-  /// The key of the timer in [KeyedTimers]; null if it has none.
-  private final @Nullable Object key;
+  /// The key of the timer in [KeyedTimers]; null if it has none. Only the actor changes it.
+  private @Nullable Object key;
+
+  private Origin origin;
+  private boolean hasDelay;
+
+  /// The due time of the last message that the actor has taken. Only the actor uses it.
+  private long takenDue = Long.MIN_VALUE;
 
   /// The reference that gets the reply, if the message is a request; otherwise null.
   private final @Nullable AbstractActorRef<?> replies;
@@ -75,6 +89,10 @@ final class Timer implements Cancellable {
     this.periodNanos = periodNanos;
     this.run = cell.restarts();
     this.key = key;
+    this.origin =
+        cell instanceof ActorRuntime<?> actor && actor.moveStage == MoveChecks.STARTING
+            ? Origin.START
+            : Origin.MESSAGE;
     this.replies = replies;
     this.trail = EventTrail.onward(cell);
     this.trace = repeat == Repeat.NONE ? Instruments.current(cell.system) : Trace.NONE;
@@ -98,8 +116,53 @@ final class Timer implements Cancellable {
     return new Timer(cell, message, repeat, periodNanos, key, null);
   }
 
+  /// {@return a running timer that continues one of the former actor}
+  static Timer moved(ActorCell<?> cell, Object key, MovedTimer<?> moved, long delayNanos) {
+    Repeat periodic = moved.isFixedRate() ? Repeat.FIXED_RATE : Repeat.FIXED_DELAY;
+    Repeat repeat = moved.periodNanos() > 0 ? periodic : Repeat.NONE;
+    Timer timer = keyed(cell, key, moved.message(), repeat, moved.periodNanos());
+    timer.origin = Origin.MOVE;
+    return timer.start(Math.max(0, delayNanos));
+  }
+
+  /// {@return this timer for the next actor; empty if it cannot move}
+  Optional<MovedTimer<?>> moving() {
+    long next = due;
+    if (repeat == Repeat.FIXED_RATE && next == takenDue) {
+      next += periodNanos; // the actor has taken the message before `fire` has set the next time
+    }
+    long left = waiting.get() ? 0 : Math.max(0, next - cell.system.time().nanoTime());
+    long period = repeat == Repeat.NONE ? 0 : periodNanos;
+    return Optional.ofNullable(key)
+        .flatMap(TimerKeys::text)
+        .map(text -> new MovedTimer<>(text, message, left, period, repeat == Repeat.FIXED_RATE));
+  }
+
+  /// Gives a moved timer the key that the actor's code uses for it. {@return this timer}
+  Timer withKey(Object used) {
+    key = used;
+    return this;
+  }
+
+  boolean isLostAtMove() {
+    return key == null && origin != Origin.START;
+  }
+
+  boolean hasDelay() {
+    return hasDelay;
+  }
+
+  Object message() {
+    return message;
+  }
+
   Timer start(long delayNanos) {
     StackReserve.require(2);
+    hasDelay = delayNanos > 0;
+    if (key == null) {
+      MoveChecks.uses(cell, Loss.TIMER);
+      MoveChecks.uses(cell, Loss.TIMEOUT);
+    }
     due = cell.system.time().nanoTime() + delayNanos;
     cell.resources().timers.add(this);
     try {
@@ -203,6 +266,7 @@ final class Timer implements Cancellable {
 
   /// The envelope of one message of the timer.
   final class Tick extends Notice {
+    private final long firedFor = due;
     private boolean taken;
 
     Tick() {
@@ -225,6 +289,7 @@ final class Timer implements Cancellable {
         return;
       }
       taken = true;
+      takenDue = firedFor;
       waiting.set(false);
       if (repeat == Repeat.NONE) {
         ActorResources has = cell.resources();
@@ -233,6 +298,16 @@ final class Timer implements Cancellable {
           boolean _ = has.keyedTimers().remove(key, Timer.this);
         }
       }
+    }
+
+    boolean isOfMovedTimer() {
+      return origin == Origin.MOVE;
+    }
+
+    /// Whether the actor has put the only message of a timer with a key on hold. The timer is over then,
+    /// so the message itself has to move.
+    boolean isLastOnHold() {
+      return taken && repeat == Repeat.NONE && key != null;
     }
 
     /// Called when the receiver has handled the message. With a fixed delay, the next delay begins

@@ -46,6 +46,8 @@ final class TypedActors {
 
   final UnsavedStates unsavedStates = new UnsavedStates(this);
 
+  final MoveChecks moveChecks = new MoveChecks(this);
+
   private volatile boolean runsNone;
 
   /// See [Store#isForRehearsal()].
@@ -203,6 +205,12 @@ final class TypedActors {
       } else {
         child.gate = lease;
         state.ifPresent(left -> child.resources().begin(left));
+      }
+      if (lease != null || type.hasTrialMoves()) {
+        ((ActorRuntime<?>) child).moveStage = MoveChecks.STARTING;
+      }
+      if (type.hasTrialMoves()) {
+        child.resources().isOnTrial = true;
       }
       type.idleTimeout()
           .filter(_ -> !type.alwaysRunning().contains(name))

@@ -164,6 +164,15 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "A second instance runs without a cluster",
             "Stop one instance, or form a cluster: set talma.cluster.engine=postgres, or use Cluster.join.");
 
+    /// A saved state would behave differently after a load or a move, such as a `TreeMap` in a field of
+    /// the type `Map`. The subject is the type of the actors. The problem lasts until the system ends.
+    public static final Kind ALTERED_STATE =
+        new Kind(
+            "altered_state",
+            Severity.DEGRADED,
+            "A load or a move would alter a state",
+            "Change the declaration of the field that the detail names, and deploy the program.");
+
     /// Refuses a name that cannot be the value of a tag.
     public Kind {
       if (!name.matches("[a-z][a-z0-9_]*")) {
@@ -193,7 +202,8 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           LOW_MEMORY,
           OVERLOAD,
           SECOND_INSTANCE,
-          REJECTED_COMMIT);
+          REJECTED_COMMIT,
+          ALTERED_STATE);
     }
   }
 }

@@ -53,6 +53,18 @@ public interface Extension {
     return false;
   }
 
+  /// {@return whether this node has registered a class, or one of its subclasses, for messages}
+  ///
+  /// @param protocol the class
+  default boolean canSend(Class<?> protocol) {
+    return true;
+  }
+
+  /// {@return whether this node is about to leave its cluster}
+  default boolean isLeaving() {
+    return false;
+  }
+
   /// {@return whether the lease of this node is valid} Without a lease, other nodes may run the
   /// named actors of this node. So the core calls this method whenever a named actor is about to
   /// send something, and sends it only if the result is true. The method must be fast.

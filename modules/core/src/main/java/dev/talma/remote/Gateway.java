@@ -6,6 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -227,6 +228,9 @@ public interface Gateway {
   /// @param successor the reference that gets the messages
   /// @param heir the reference to which the monitors of the actor are moved
   /// @param detail the detail of the actor's exit reason; this reason is a `Shutdown`
+  /// @param continues false if the actor ends because it was idle. Otherwise, the successor also gets the
+  ///   timers with a key
+  /// @param askWait how long the actor may stay for the outcomes of its asks; zero if it may not
   /// @param onState gets the saved state of the actor, before the first message is sent; not called
   ///   if the actor had ended already
   void depart(
@@ -234,6 +238,8 @@ public interface Gateway {
       ActorRef<?> successor,
       ActorRef<?> heir,
       String detail,
+      boolean continues,
+      Duration askWait,
       Consumer<? super Optional<Object>> onState);
 
   /// Warns, once for each type, that a named actor leaves without a state although it has handled

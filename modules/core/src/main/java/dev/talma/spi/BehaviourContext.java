@@ -164,6 +164,15 @@ public interface BehaviourContext<M> extends Context<M> {
     return children().size();
   }
 
+  /// {@return whether the start code of this run has called [#onRestore]}
+  default boolean hasRestoreHook() {
+    return false;
+  }
+
+  /// Says that this behaviour takes care of its moves, because its start code creates all that the actor
+  /// needs. The runtime then reports no losses, moves no timers, and does not wait for open asks.
+  default void managesMoves() {}
+
   /// {@return whether this actor has a [durable][dev.talma.ActorType#durable()] type}
   default boolean isDurable() {
     return false;

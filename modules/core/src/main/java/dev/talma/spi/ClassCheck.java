@@ -3,6 +3,7 @@ package dev.talma.spi;
 import dev.talma.internal.StartChecks;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.Optional;
 
 /// Tells a starting system whether values of a class can be stored or sent. The codec provides this
 /// service; programs do not implement it.
@@ -14,6 +15,28 @@ public interface ClassCheck {
   /// @param isStored true for a store, false for other nodes
   /// @throws IllegalArgumentException if the type cannot be stored or sent
   List<String> check(Type type, String place, boolean isStored);
+
+  /// Shows what a load or a move does to the values of one type.
+  interface Transfer {
+    /// {@return a part of a value that would behave differently afterwards, with the remedy}
+    ///
+    /// @param value the value
+    Optional<String> alteration(Object value);
+
+    /// {@return a value as another node would get it} Its references stay the same objects.
+    ///
+    /// @param value the value
+    /// @throws IllegalArgumentException if the value cannot be sent
+    Object sent(Object value);
+  }
+
+  /// {@return what a load or a move does to the values of a type; empty by default}
+  ///
+  /// @param type the type of the values
+  /// @throws IllegalArgumentException if the type can be neither stored nor sent
+  default Optional<Transfer> transfer(Type type) {
+    return Optional.empty();
+  }
 
   /// Logs what is wrong with a type that a module will store, such as the input of a workflow.
   ///

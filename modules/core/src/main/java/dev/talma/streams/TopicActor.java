@@ -41,6 +41,7 @@ final class TopicActor<E> implements Handler<E> {
   @Override
   public void init(Context<E> plain) {
     BehaviourContext<E> ctx = BehaviourContext.of(plain);
+    ctx.managesMoves();
     ctx.onSignal(down -> remove(down.ref(), ctx));
     ctx.onSystemMessage(message -> handleSystemMessage(message, ctx));
     ctx.saved(Relays.class).ifPresent(moved -> moved.all().forEach(relay -> add(relay, ctx)));

@@ -24,6 +24,7 @@ import dev.talma.observer.Reply.Alarm;
 import dev.talma.observer.Reply.Ask;
 import dev.talma.observer.Reply.Row;
 import dev.talma.observer.Reply.Work;
+import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -104,6 +105,7 @@ final class Agent implements Handler<Question> {
 
   @Override
   public void init(Context<Question> ctx) {
+    BehaviourContext.of(ctx).managesMoves();
     ActorSystem system = ctx.system(); // these subscriptions end together with this actor
     var _ = system.onEvent(SystemEvent.Crashed.class, failures::crashed);
     var _ = system.onEvent(SystemEvent.DeadLettered.class, failures::deadLettered);

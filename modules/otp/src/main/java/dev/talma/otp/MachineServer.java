@@ -64,7 +64,8 @@ final class MachineServer<M, S, D> extends GenServer<M, StateAndData<S, D>> {
         }
         if (stateEnter) {
           pending().addFirst(new Event.Enter<>(present));
-          if (BehaviourContext.of(ctx()).isDurable()) {
+          BehaviourContext<M> ctx = BehaviourContext.of(ctx());
+          if (ctx.isDurable() && !ctx.hasRestoreHook()) {
             ServerLog.entersAtEachLoad(self(), behaviour());
           }
         }

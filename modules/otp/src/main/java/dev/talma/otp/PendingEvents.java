@@ -1,7 +1,7 @@
 package dev.talma.otp;
 
 import dev.talma.Cancellable;
-import dev.talma.MailboxFullException;
+import dev.talma.TalmaException;
 import dev.talma.spi.BehaviourContext;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -75,6 +75,15 @@ final class PendingEvents<M> {
 
   void addFirst(List<?> inOrder) {
     inOrder.reversed().forEach(inserted::addFirst);
+  }
+
+  boolean hasInserted() {
+    return !inserted.isEmpty();
+  }
+
+  /// Drops the events that `init` has inserted.
+  void dropInserted() {
+    inserted.clear();
   }
 
   void addZeroTimeout(TimeoutKey key, Object event) {
@@ -161,11 +170,12 @@ final class PendingEvents<M> {
     if (isEmpty()) {
       return;
     }
-    if (ctx.self().waiting() == 0) {
+    // A durable actor would store a message to itself, and no protocol has this one.
+    if (!ctx.isDurable() && ctx.self().waiting() == 0) {
       try {
         ctx.self().send(new ServerMessage.PendingTick().asMessage());
         return;
-      } catch (MailboxFullException full) { // a message has come in between
+      } catch (TalmaException _) { // the mailbox has become full, or the name is about to move
         ensureTick();
       }
     }

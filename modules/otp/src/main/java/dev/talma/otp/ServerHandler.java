@@ -32,6 +32,9 @@ final class ServerHandler<M, S> implements Handler<M> {
   /// [ServerMessage.AwaitStart]. The server sends this reply before it does anything else.
   private boolean isStarterWaiting;
 
+  /// True while the first events of `init` have not yet run against a saved state.
+  private boolean isStartingAgain;
+
   /// True if the server is about to end, so that it calls no callback except `terminate`.
   private boolean hasStopped;
 
@@ -51,22 +54,7 @@ final class ServerHandler<M, S> implements Handler<M> {
     ctx.onSignal(signal -> SneakyThrow.run(() -> handleSignal(signal)));
     ctx.onSystemMessage(message -> SneakyThrow.call(() -> handleSystemMessage(message)));
     switch (runInit(ctx, pending)) {
-      case InitResult.Ok<S>(S first, After after) -> {
-        state = first;
-        ctx.stateFrom(() -> Objects.requireNonNull(state), former -> state = ofServer(former));
-        // the actor continues with its stored state, or with the state from its former node
-        state = ofServer(ctx.saved(Object.class).orElse(first));
-        report.started();
-        if (after instanceof After.Continue todo) {
-          pending.addFirst(todo); // handled after the reply to the caller of `start`
-        } else {
-          setTimeout(after);
-        }
-        isStarterWaiting = report.takeAwaited();
-        if (!isStarterWaiting) {
-          pending.begin();
-        }
-      }
+      case InitResult.Ok<S>(S first, After after) -> start(first, after, ctx, pending);
       case InitResult.Ignore<S>() -> {
         report.ignored();
         end(ExitReason.normal());
@@ -75,6 +63,34 @@ final class ServerHandler<M, S> implements Handler<M> {
         report.failed(reason);
         end(reason);
       }
+    }
+  }
+
+  private void start(S first, After after, BehaviourContext<M> ctx, PendingEvents<M> queue)
+      throws Exception {
+    state = first;
+    isStarterWaiting = report.takeAwaited();
+    boolean isRestored = ctx.saved(Object.class).isPresent();
+    if (after instanceof After.Continue todo) {
+      queue.addFirst(todo); // handled after the reply to the caller of `start`
+    } else {
+      setTimeout(after);
+    }
+    if (ctx.hasRestoreHook() && isRestored) {
+      queue.dropInserted(); // the hook has run in their place
+    } else if (ctx.hasRestoreHook() && !isStarterWaiting) {
+      // The hook will get the first saved state, so that state has to include the first events.
+      while (queue.hasInserted() && !hasStopped) {
+        handleEvent(Objects.requireNonNull(queue.next()));
+      }
+    }
+    ctx.stateFrom(() -> Objects.requireNonNull(state), former -> state = ofServer(former));
+    // the actor continues with its stored state, or with the state from its former node
+    state = ofServer(ctx.saved(Object.class).orElse(state()));
+    report.started();
+    isStartingAgain = isRestored && queue.hasInserted();
+    if (!isStarterWaiting) {
+      queue.begin();
     }
   }
 
@@ -173,15 +189,25 @@ final class ServerHandler<M, S> implements Handler<M> {
 
   private void handlePending() throws Exception {
     while (!isSuspended && !isStarterWaiting && !hasStopped) {
-      switch (pending().next()) {
-        case null -> {
-          return;
-        }
-        case Signal signal -> callBack(signal);
-        case After.Continue todo -> goOn(state(), todo);
-        case Event<?> event -> callBack(ofMachine(event));
-        case Object other -> throw new IllegalStateException("an unknown pending event: " + other);
+      isStartingAgain &= pending().hasInserted();
+      S before = state();
+      Object next = pending().next();
+      if (next == null) {
+        return;
       }
+      handleEvent(next);
+      if (isStartingAgain && !Objects.deepEquals(before, state)) {
+        ServerLog.replacesSavedState(ctx().self(), server.behaviour());
+      }
+    }
+  }
+
+  private void handleEvent(Object pendingEvent) throws Exception {
+    switch (pendingEvent) {
+      case Signal signal -> callBack(signal);
+      case After.Continue todo -> goOn(state(), todo);
+      case Event<?> event -> callBack(ofMachine(event));
+      case Object other -> throw new IllegalStateException("an unknown pending event: " + other);
     }
   }
 

@@ -29,6 +29,13 @@ final class ServerLog {
         "{} ({}) is durable, and gets an enter event at each load. Put an effect that must happen once, such as a payment, into the transition");
   }
 
+  static void replacesSavedState(ActorRef<?> server, Class<?> behaviour) {
+    once(
+        server,
+        behaviour,
+        "{} ({}) has started with a saved state, and the first event of its init has replaced that state. If the event is only for the first start, call ctx().onRestore in init, which then runs in its place");
+  }
+
   static void timeoutNotStored(ActorRef<?> server, Class<?> machine) {
     once(
         server,

@@ -4,12 +4,18 @@ import dev.talma.spi.ClassCheck;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Tells a starting system which classes the codec refuses.
 public final class CodecCheck implements ClassCheck {
   /// Called by the service loader.
   public CodecCheck() {}
+
+  @Override
+  public Optional<Transfer> transfer(Type type) {
+    return Optional.of(new ValueTransfer(type));
+  }
 
   @Override
   public List<String> check(Type type, String place, boolean isStored) {

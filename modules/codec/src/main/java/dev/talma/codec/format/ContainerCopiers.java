@@ -46,7 +46,7 @@ final class ContainerCopiers {
 
   private ContainerCopiers() {}
 
-  private static boolean isImmutable(Object container) {
+  static boolean isImmutable(Object container) {
     return IMMUTABLE_CLASSES.contains(container.getClass())
         || container.getClass().getName().startsWith("kotlin.collections.Empty");
   }

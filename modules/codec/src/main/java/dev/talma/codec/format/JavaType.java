@@ -1,6 +1,7 @@
 package dev.talma.codec.format;
 
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -191,8 +192,8 @@ sealed interface JavaType {
     }
   }
 
-  /// The collection types that a record can declare. The codec creates immutable collections that
-  /// keep the order of the elements.
+  /// The collection types that a record can declare. The codec creates collections that keep the
+  /// order of the elements.
   enum CollectionKind {
     LIST(List.class, Collection.class, SequencedCollection.class) {
       @Override
@@ -220,7 +221,16 @@ sealed interface JavaType {
       this.types = List.of(types);
     }
 
+    /// {@return an unmodifiable collection}
     abstract Object of(Object[] elements);
+
+    Object mutable(Object[] elements) {
+      return switch (this) {
+        case LIST -> new ArrayList<>(Arrays.asList(elements));
+        case SET -> new LinkedHashSet<>(Arrays.asList(elements));
+        case SORTED_SET -> new TreeSet<>(Arrays.asList(elements));
+      };
+    }
 
     static @Nullable CollectionKind of(Class<?> type) {
       for (CollectionKind each : values()) {

@@ -16,7 +16,6 @@ import dev.talma.codec.format.WireType.Plain;
 import dev.talma.codec.format.WireType.Reference;
 import dev.talma.codec.format.WireType.Sequence;
 import java.time.DateTimeException;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -182,7 +181,7 @@ final class Readers {
       case CollectionType(JavaType.CollectionKind kind, JavaType element)
           when type instanceof Sequence(WireType their) -> {
         ValueReader elements = of(their, element);
-        yield from -> kind.of(Elements.read(elements, from));
+        yield from -> kind.mutable(Elements.read(elements, from));
       }
       case ArrayType(Class<?> component, JavaType element)
           when type instanceof Sequence(WireType their) ->
@@ -238,14 +237,14 @@ final class Readers {
           map.put(keys.read(from), values.read(from));
         }
         from.leave();
-        return Collections.unmodifiableNavigableMap(map);
+        return map;
       }
       LinkedHashMap<Object, Object> map = new LinkedHashMap<>();
       for (int i = 0; i < count; i++) {
         map.put(keys.read(from), values.read(from));
       }
       from.leave();
-      return Collections.unmodifiableSequencedMap(map);
+      return map;
     };
   }
 

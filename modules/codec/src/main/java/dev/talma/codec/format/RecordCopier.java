@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -49,20 +48,25 @@ final class RecordCopier implements Copier {
 
   void link(Copiers copiers) {
     for (LocalRecord.Component each : record.components()) {
-      MethodHandle getter = getter(each.field()).orElse(each.accessor());
-      parts.add(new Part(getter.asType(MethodType.genericMethodType(1)), copiers.of(each.type())));
+      parts.add(new Part(getter(each), copiers.of(each.type())));
     }
   }
 
   /// An accessor may return an immutable copy of a list that another method of the record changes.
-  private Optional<MethodHandle> getter(@Nullable Field field) {
+  static MethodHandle getter(LocalRecord.Component component) {
+    Field field = component.field();
+    MethodHandle getter;
     try {
-      return field != null && KotlinClass.of(type).isEmpty() && field.trySetAccessible()
-          ? Optional.of(MethodHandles.lookup().unreflectGetter(field))
-          : Optional.empty();
+      getter =
+          field != null
+                  && KotlinClass.of(field.getDeclaringClass()).isEmpty()
+                  && field.trySetAccessible()
+              ? MethodHandles.lookup().unreflectGetter(field)
+              : component.accessor();
     } catch (ReflectiveOperationException _) {
-      return Optional.empty();
+      getter = component.accessor();
     }
+    return getter.asType(MethodType.genericMethodType(1));
   }
 
   @Override

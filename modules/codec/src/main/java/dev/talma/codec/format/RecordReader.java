@@ -1,8 +1,18 @@
 package dev.talma.codec.format;
 
 import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +125,11 @@ final class RecordReader implements ValueReader {
   /// the constructor's parameters. {@return the arguments of the constructor}
   @Nullable Object[] arguments(Reading from) {
     @Nullable Object[] arguments = template.clone();
+    for (int i = 0; i < arguments.length; i++) {
+      if (arguments[i] instanceof Collection<?> || arguments[i] instanceof Map<?, ?>) {
+        arguments[i] = mutableEmpty(arguments[i]); // a field that the peer does not have yet
+      }
+    }
     for (int i = 0; i < readers.length; i++) {
       boolean isNull = theirs.fields().get(i).nullable() && !Readers.present(from.in);
       Object value = isNull ? null : readers[i].read(from);
@@ -126,5 +141,15 @@ final class RecordReader implements ValueReader {
       from.in.u8();
     }
     return arguments;
+  }
+
+  private static Object mutableEmpty(@Nullable Object like) {
+    return switch (like) {
+      case SortedMap<?, ?> _ -> new TreeMap<>();
+      case Map<?, ?> _ -> new LinkedHashMap<>();
+      case SortedSet<?> _ -> new TreeSet<>();
+      case Set<?> _ -> new LinkedHashSet<>();
+      case null, default -> new ArrayList<>();
+    };
   }
 }

@@ -109,6 +109,13 @@ public final class Schema {
     return byClass.containsKey(type);
   }
 
+  /// {@return whether this schema [knows][#knows] a class, or one of its subclasses}
+  ///
+  /// @param type a class or an interface
+  public boolean knowsPartOf(Class<?> type) {
+    return knows(type) || byClass.keySet().stream().anyMatch(type::isAssignableFrom);
+  }
+
   /// {@return the result of [#peer(byte[], String, int)] for the newest version of the protocol}
   ///
   /// @param peerTable the table of types that the peer has sent

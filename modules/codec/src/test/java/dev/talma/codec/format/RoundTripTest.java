@@ -123,12 +123,14 @@ class RoundTripTest {
   }
 
   @Test
-  void collectionsCannotBeChanged() {
+  void collectionsAreMutable() {
     RandomValues values = new RandomValues(new Random(seed), schema.byName(), refs);
     All.Collections read = (All.Collections) roundTrip(values.of(All.Collections.class));
-    assertThrows(UnsupportedOperationException.class, () -> read.list().add("more"));
-    assertThrows(UnsupportedOperationException.class, () -> read.set().clear());
-    assertThrows(UnsupportedOperationException.class, () -> read.sortedMap().clear());
+    read.list().add("more");
+    read.set().clear();
+    read.sortedMap().clear();
+    assertEquals("more", read.list().getLast());
+    assertEquals(0, read.set().size() + read.sortedMap().size());
   }
 
   @Test

@@ -15,8 +15,12 @@ import dev.talma.internal.durable.io.StoreAdapter;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.jobs.JobScheduler;
+import dev.talma.internal.support.StateCheck;
+import java.lang.reflect.Type;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The store of one actor system, and all that its durable actors share.
@@ -33,6 +37,7 @@ public final class DurableSystem {
   final FailedWork failedWork;
   final Outboxes outboxes;
   final UnsavedTypes unsaved;
+  private final Map<String, Consumer<Object>> checks = new ConcurrentHashMap<>();
   final InitialStates initialStates = new InitialStates();
   private final Store store;
   private final Set<String> served = ConcurrentHashMap.newKeySet();
@@ -106,5 +111,24 @@ public final class DurableSystem {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /// {@return a function that gets each saved state of a type, or each value of one of its maps}
+  ///
+  /// @param map the name of the map; empty for the states
+  Consumer<Object> checkOf(ActorType<?> type, String map, Type declared) {
+    if (type.companion().isPresent()) {
+      return _ -> {}; // the states are those of a library
+    }
+    return checks.computeIfAbsent(
+        map.isEmpty() ? type.name() : type.name() + ", rows " + map,
+        subject -> {
+          var check = new StateCheck(subject, declared);
+          return value -> {
+            if (check.isDue()) {
+              check.check(value, host.problems());
+            }
+          };
+        });
   }
 }

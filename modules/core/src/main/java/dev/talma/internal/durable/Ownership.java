@@ -64,7 +64,12 @@ final class Ownership implements Committer.Owner {
     var loaded = data.stored().state().map(text -> load(data.translator(), text)).orElse(null);
     var state =
         new StoredState(
-            type, id, data.translator(), system.unsaved, loaded == null ? null : loaded.state());
+            type,
+            id,
+            data.translator(),
+            system.unsaved,
+            system.checkOf(type, "", type.stateType().orElseThrow()),
+            loaded == null ? null : loaded.state());
     if (loaded != null && loaded.writer().hasUnstoredDefaults()) {
       state.storeBeforeOutput();
     }
@@ -97,7 +102,8 @@ final class Ownership implements Committer.Owner {
                     committer.rows(),
                     system.writer.rowTranslators(type),
                     system.host.references(),
-                    system.log));
+                    system.log,
+                    rows -> system.checkOf(type, rows.name(), rows.values().type())));
     committer.begin(reminders.wake(), loaded == null ? null : loaded.writer());
     outbox.begin(committer, actor::courier);
     if (repairs.hasChange()) {

@@ -2,14 +2,27 @@ package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
 import java.util.Objects;
+import java.util.Set;
 
-/// Says that a node has got all actors that another node had to hand over to it.
+/// Says that a node has got the actors that another node had to hand over to it.
 ///
 /// @param from the other node
 /// @param since the number of the view with which these moves have begun
-public record Arrived(NodeId from, long since) {
-  /// Refuses null.
+/// @param missing the shards with an actor that is still busy on the other node. All other shards may
+///   move again
+public record Arrived(NodeId from, long since, Set<Integer> missing) {
+  /// Copies the set.
   public Arrived {
     Objects.requireNonNull(from, "from");
+    missing = Set.copyOf(missing);
+  }
+
+  /// Says that all actors have arrived.
+  public Arrived(NodeId from, long since) {
+    this(from, since, Set.of());
+  }
+
+  boolean isComplete() {
+    return missing.isEmpty();
   }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -149,6 +150,22 @@ public final class FormatReader {
         flag(),
         flag(),
         number());
+  }
+
+  /// {@return a report with what [FormatWriter#partlyArrived] has written behind it}
+  Report withPartlyArrived(Report report) {
+    if (in.remaining() == 0) {
+      return report;
+    }
+    Set<Arrived> arrived = new HashSet<>(report.arrived());
+    arrived.addAll(
+        all(() -> new Arrived(node(), number(), new HashSet<>(all(() -> (int) number())))));
+    return report.with(arrived);
+  }
+
+  /// {@return a renewal at the end of a frame}
+  Command.Renew lastRenewal() {
+    return new Command.Renew(node(), number(), number(), withPartlyArrived(report()));
   }
 
   Command.Renew renewal() {

@@ -108,7 +108,9 @@ public final class FormatWriter {
         .map(offer.types(), this::text, type -> text(type.role()).flag(type.isFenced()))
         .number(offer.lease().toNanos())
         .kind(FormatReader.PHASES.indexOf(report.phase()))
-        .all(report.arrived(), (Arrived each) -> node(each.from()).number(each.since()))
+        .all(
+            report.arrived().stream().filter(Arrived::isComplete).toList(),
+            (Arrived each) -> node(each.from()).number(each.since()))
         .map(report.leases(), this::text, this::number)
         .map(report.suspects(), this::node, why -> flag(why == Suspicion.REFUSED))
         .flag(report.isMember())
@@ -195,5 +197,20 @@ public final class FormatWriter {
       number(shard - last);
       last = shard;
     }
+  }
+
+  /// Writes the [arrivals with missing shards][Arrived#missing()] of a report, if it has any. They come
+  /// last in a frame or a row, where release 5 ignores them. A Raft group does not replicate them,
+  /// because only its leader plans, and each renewal repeats them.
+  FormatWriter partlyArrived(Report report) {
+    List<Arrived> partly = report.arrived().stream().filter(it -> !it.isComplete()).toList();
+    return partly.isEmpty()
+        ? this
+        : all(
+            partly,
+            (Arrived each) ->
+                node(each.from())
+                    .number(each.since())
+                    .all(each.missing(), (Integer shard) -> number(shard)));
   }
 }

@@ -25,7 +25,7 @@ public final class MessageFormat {
       case Message.Alive(long time, Origin origin, Optional<View> view) ->
           out.kind(2).time(time).origin(origin).optional(view, out::view);
       case Message.Renew(long time, Origin origin, Command.Renew renewal) ->
-          out.kind(3).time(time).origin(origin).renewal(renewal);
+          out.kind(3).time(time).origin(origin).renewal(renewal).partlyArrived(renewal.report());
       case Message.Renewed renewed -> renewed(renewed, out.kind(4));
       case Message.Return(NodeId to, Message.Renewed answer) ->
           renewed(answer, out.kind(5).node(to));
@@ -51,7 +51,7 @@ public final class MessageFormat {
     return switch (kind) {
       case 1 -> new Message.Hello(in.time(), standing(in));
       case 2 -> new Message.Alive(in.time(), in.origin(), in.optional(in::view));
-      case 3 -> new Message.Renew(in.time(), in.origin(), in.renewal());
+      case 3 -> new Message.Renew(in.time(), in.origin(), in.lastRenewal());
       case 4 -> renewed(in);
       case 5 -> new Message.Return(in.node(), renewed(in));
       case 6 -> new Message.Decided(in.view());

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// If the [Ring] assigns a shard to another node than before, the shard begins to move: its new
 /// owner gets the actors from the former owner. The shard can move again only when the new owner
-/// has got all these actors. If the new owner is lost during the move, the former owner hands over
+/// has got all its actors. If the new owner is lost during the move, the former owner hands over
 /// the actors to another node. If the former owner is lost, the new owner goes on without the
 /// actors that it has not got.
 ///
@@ -114,7 +114,7 @@ final class Shards {
       Optional<NodeId> owner =
           Optional.ofNullable(former == null ? formerRing[shard] : former.owner());
       Optional<NodeId> target = Optional.ofNullable(nextRing[shard]);
-      Move move = move(former, owner, target, change.present);
+      Move move = move(shard, former, owner, target, change.present);
       if (move != null && !(move.from().isEmpty() && target.equals(Optional.of(move.owner())))) {
         moves.put(shard, move);
       }
@@ -128,11 +128,15 @@ final class Shards {
   /// @param owner the present owner
   /// @param target the node to which the shard should belong
   private @Nullable Move move(
-      @Nullable Move move, Optional<NodeId> owner, Optional<NodeId> target, Set<NodeId> present) {
+      int shard,
+      @Nullable Move move,
+      Optional<NodeId> owner,
+      Optional<NodeId> target,
+      Set<NodeId> present) {
     Optional<NodeId> from =
         move == null
             ? Optional.empty()
-            : move.from().filter(id -> present.contains(id) && !hasArrived(id, move));
+            : move.from().filter(id -> present.contains(id) && !hasArrived(id, move, shard));
     long since = move == null ? 0 : move.since();
     if (owner.filter(present::contains).isEmpty()) { // the owner is lost
       if (target.isEmpty() || target.equals(from)) {
@@ -146,8 +150,14 @@ final class Shards {
     return new Move(owner.get(), from, from.isEmpty() && !target.equals(owner) ? 0 : since);
   }
 
-  private boolean hasArrived(NodeId from, Move move) {
+  private boolean hasArrived(NodeId from, Move move, int shard) {
     Report owner = reports.get(move.owner());
-    return owner != null && owner.arrived().contains(new Arrived(from, move.since()));
+    return owner != null
+        && owner.arrived().stream()
+            .anyMatch(
+                it ->
+                    it.from().equals(from)
+                        && it.since() == move.since()
+                        && !it.missing().contains(shard));
   }
 }

@@ -76,6 +76,10 @@ public final class Leases {
     /// The thread to interrupt if the lease is lost.
     @Nullable Thread worker;
 
+    /// Keeps the actor that has taken the lock from being evicted. The end of that actor's run does not
+    /// release the lock, because the actor may have passed the lease on.
+    volatile Cancellable holder = () -> {};
+
     Wish(String name, long ticket) {
       this.name = name;
       this.ticket = ticket;
@@ -113,7 +117,11 @@ public final class Leases {
 
   /// Waits for a lease. {@return the lease; empty if this node has not got it in time}
   public Optional<Lease> lock(String name, Duration timeout) throws InterruptedException {
-    return Optional.ofNullable(await(checked(name), TimeUnit.NANOSECONDS.convert(timeout), null));
+    Wish wish = await(checked(name), TimeUnit.NANOSECONDS.convert(timeout), null);
+    if (wish != null) {
+      wish.holder = Cancellable.endingWithRun(() -> {});
+    }
+    return Optional.ofNullable(wish);
   }
 
   private static String checked(String name) {
@@ -167,6 +175,7 @@ public final class Leases {
 
   private synchronized void end(Wish wish) {
     wish.over = true;
+    wish.holder.cancel();
     Deque<Wish> others = all.get(wish.name);
     if (others != null && others.remove(wish)) {
       if (others.isEmpty()) {

@@ -327,6 +327,16 @@ public final class ClusterNode implements Cluster, Extension {
   }
 
   @Override
+  public boolean canSend(Class<?> protocol) {
+    return parts.schema.knowsPartOf(protocol);
+  }
+
+  @Override
+  public boolean isLeaving() {
+    return parts.mover.leaving().isPresent();
+  }
+
+  @Override
   public boolean hasLease() {
     return parts.views.isValid();
   }

@@ -87,6 +87,7 @@ final class NodeParts {
 
   final Map<String, ActorType<?>> types = new LinkedHashMap<>();
   final Mover mover;
+  final Schema schema;
   final NamedActors actors;
   final AddressBook addresses;
   final Membership membership;
@@ -148,7 +149,7 @@ final class NodeParts {
     }
     SystemMessages systemMessages =
         new SystemMessages(types.values().stream().<Class<?>>map(ActorType::protocol).toList());
-    Schema schema = Schema.ofRoots(Roots.of(settings, systemMessages));
+    this.schema = Schema.ofRoots(Roots.of(settings, systemMessages));
     Greeting greeting = Greeting.of(settings, schema.table());
     this.greeting = greeting.bytes();
     this.outgoing =
@@ -161,7 +162,9 @@ final class NodeParts {
             links,
             outgoing,
             all -> views().say(report -> report.with(all)));
-    this.actors = new NamedActors(settings.clusterName(), Map.copyOf(types), desk, links, mover);
+    this.actors =
+        new NamedActors(
+            settings.clusterName(), Map.copyOf(types), desk, links, mover, settings.leaveTimeout());
     this.addresses = new AddressBook(id, settings.clusterName(), gateway, processes, actors);
     this.members = new Members(this::self, this::membership);
     List<String> seeds = hasSeeds() ? settings.seeds() : List.of();
@@ -467,6 +470,7 @@ final class NodeParts {
       if (await(this::isMember, views.isKnownToOthers() ? GOODBYE : Duration.ZERO)
           && !mover.awaitLeft(settings.leaveTimeout())) {
         logLeaveTimeout(actors.busy());
+        actors.returnStranded();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

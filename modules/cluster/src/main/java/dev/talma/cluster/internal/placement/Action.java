@@ -44,8 +44,8 @@ public sealed interface Action {
   /// of this node has changed, or because actors have arrived.
   record Review() implements Action {}
 
-  /// Report to the planner that all actors of some steps have arrived.
+  /// Report to the planner which actors have arrived.
   ///
-  /// @param all the steps that are complete, and still belong to the view
+  /// @param all the steps of which a part has arrived, and that still belong to the view
   record Report(Set<Arrived> all) implements Action {}
 }

@@ -47,7 +47,8 @@ import org.jspecify.annotations.Nullable;
 /// *Busy actors.* An actor may handle a message for a long time, and may even wait for the reply of
 /// another actor that moves, too. So the former owner does not wait for such an actor.
 /// [PlacementMessage.Sent] says which actors are still missing. These actors follow later, in
-/// another part.
+/// another part. The new owner reports their shards to the planner, so that all other shards can move
+/// again, as they must if the new owner leaves.
 ///
 /// *Threading*: only one thread at a time may call the methods. The caller needs a lock, which it
 /// must hold until it has carried out the returned actions. Every thread may call [#routing()].
@@ -95,10 +96,6 @@ public final class Placement {
     /// The marks of the actors that are still missing; null until the first
     /// [PlacementMessage.Released].
     @Nullable Set<Long> missing;
-
-    boolean isComplete() {
-      return missing != null && missing.isEmpty();
-    }
   }
 
   /// Creates the placement of a node that follows no view yet.
@@ -249,14 +246,17 @@ public final class Placement {
   }
 
   private Action report() {
-    Set<Arrived> complete = new HashSet<>();
+    Set<Arrived> all = new HashSet<>();
+    Owners known = Objects.requireNonNull(owners);
     arrivals.forEach(
         (step, arrival) -> {
-          if (arrival.isComplete()) {
-            complete.add(new Arrived(step.peer(), step.since()));
+          if (arrival.missing != null) {
+            Set<Integer> shards =
+                arrival.missing.stream().map(known::shard).collect(Collectors.toSet());
+            all.add(new Arrived(step.peer(), step.since(), shards));
           }
         });
-    return new Action.Report(complete);
+    return new Action.Report(all);
   }
 
   /// Called when actors of a step are ready to be sent, or if no actor has to move with this step.
@@ -323,9 +323,7 @@ public final class Placement {
           arrival.missing = arrival.received.remove(part);
           routing = snapshot();
           actions.add(new Action.Review());
-          if (arrival.isComplete()) {
-            actions.add(report());
-          }
+          actions.add(report());
         }
       }
     }

@@ -84,6 +84,16 @@ public final class Routing {
         : owners.owner(key.type(), owners.shard(key.mark()));
   }
 
+  /// {@return the node that still hands the shard of an actor over to this node; empty if there is none}
+  ///
+  /// @param key the actor
+  public Optional<NodeId> formerOwner(Key key) {
+    return Optional.ofNullable(owners)
+        .map(known -> known.move(key.type(), known.shard(key.mark())))
+        .filter(move -> move.owner().equals(self))
+        .flatMap(Move::from);
+  }
+
   /// {@return where an actor lives}
   ///
   /// @param key the actor

@@ -42,7 +42,18 @@ final class Handoffs implements Mover.Actors {
   /// The steps whose first part does not wait for busy actors any more.
   private final Set<Step> late = new HashSet<>();
 
-  Handoffs(NamedActors actors, Activations activations, Desk desk, Links links, Mover mover) {
+  /// How long an actor may stay for the outcomes of its asks. A node that leaves needs the rest of its
+  /// timeout to hand the actor over.
+  private final Duration askWait;
+
+  Handoffs(
+      NamedActors actors,
+      Activations activations,
+      Desk desk,
+      Links links,
+      Mover mover,
+      Duration leaveTimeout) {
+    this.askWait = leaveTimeout.minus(leaveTimeout.dividedBy(5));
     this.actors = actors;
     this.activations = activations;
     this.desk = desk;
@@ -89,7 +100,7 @@ final class Handoffs implements Mover.Actors {
         }
       }
     }
-    leave(activation, "moved to another node", true);
+    leave(activation, "moved to another node", true, askWait);
   }
 
   /// Called when an actor has started. Meanwhile, this node may have to hand it over.
@@ -102,6 +113,10 @@ final class Handoffs implements Mover.Actors {
   /// Tells an actor to end after its current message. After that, the state of the actor and its
   /// waiting messages are kept on this node.
   void leave(Activation activation, String why, boolean keepsState) {
+    leave(activation, why, keepsState, Duration.ZERO);
+  }
+
+  private void leave(Activation activation, String why, boolean keepsState, Duration forAsks) {
     Optional<ActorRef<?>> actor = activation.leave(keepsState);
     if (actor.isEmpty()) {
       return;
@@ -113,6 +128,8 @@ final class Handoffs implements Mover.Actors {
             desk.gateway().ref(to.target().path(), new Remains(activation, actor.get())).ref(),
             to.ref(),
             why,
+            keepsState,
+            forAsks,
             state -> {
               if (keepsState && state.isEmpty()) {
                 desk.gateway().warnIfUnsaved(actor.get());
@@ -246,7 +263,7 @@ final class Handoffs implements Mover.Actors {
                 new Note.Placement(new PlacementMessage.Sent(step.since(), part, missing)));
   }
 
-  private void send(Link link, Activation activation, Activation.Content content) {
+  void send(Link link, Activation activation, Activation.Content content) {
     content
         .state()
         .ifPresent(

@@ -25,6 +25,7 @@ import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.WeakTable;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,14 +57,19 @@ public final class NamedActors implements Activations.Relatives {
   private @Nullable View reviewed;
 
   public NamedActors(
-      String clusterName, Map<String, ActorType<?>> types, Desk desk, Links links, Mover mover) {
+      String clusterName,
+      Map<String, ActorType<?>> types,
+      Desk desk,
+      Links links,
+      Mover mover,
+      Duration leaveTimeout) {
     this.clusterName = clusterName;
     this.types = types;
     this.desk = desk;
     this.links = links;
     this.mover = mover;
     this.activations = new Activations(desk, this);
-    this.handoffs = new Handoffs(this, activations, desk, links, mover);
+    this.handoffs = new Handoffs(this, activations, desk, links, mover, leaveTimeout);
     this.watches = new NamedWatches(this, desk, mover, activations);
     this.backlog = new Backlog(this, desk, links, mover);
     mover.begin(handoffs);
@@ -536,6 +542,11 @@ public final class NamedActors implements Activations.Relatives {
   /// {@return the paths of the actors that have to leave this node, but still handle a message}
   public List<String> busy() {
     return handoffs.busy();
+  }
+
+  /// See [Stranded].
+  public void returnStranded() {
+    new Stranded(activations, handoffs, desk, links, mover.routing()).returnAll();
   }
 
   /// Called when the other nodes have removed this node. Ends all named actors of this node. Unsent

@@ -78,6 +78,11 @@ class MessageFormatTest {
                 List.of(List.of(voter), voters))),
         new Message.Alive(-7, ORIGIN, Optional.empty()),
         new Message.Renew(9, ORIGIN, new Command.Renew(OTHER, 5, 99, REPORT)),
+        new Message.Renew(
+            9,
+            ORIGIN,
+            new Command.Renew(
+                OTHER, 5, 99, REPORT.with(Set.of(new Arrived(NODE, 98, Set.of(0, 4095)))))),
         renewed,
         new Message.Return(OTHER, renewed),
         new Message.Decided(VIEW),

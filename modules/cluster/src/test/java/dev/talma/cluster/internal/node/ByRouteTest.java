@@ -122,7 +122,7 @@ class ByRouteTest {
     CountDownLatch ended = new CountDownLatch(1);
     ActorRef<String> actor = waiting(new CountDownLatch(1), new CountDownLatch(0));
     Runnable _ = gateway.watch(actor, new Ended(ended));
-    gateway.depart(actor, successor(), successor(), "moved", _ -> {});
+    gateway.depart(actor, successor(), successor(), "moved", true, Duration.ZERO, _ -> {});
     assertTrue(ended.await(20, TimeUnit.SECONDS));
     return actor;
   }
@@ -154,6 +154,8 @@ class ByRouteTest {
         successor(),
         successor(),
         "moved",
+        true,
+        Duration.ZERO,
         state -> {
           byName.kill(); // the actor has ended, but its name does not lead to the next actor yet
           heard.add(state);
@@ -182,7 +184,7 @@ class ByRouteTest {
     ActorRef<String> actor = waiting(entered, new CountDownLatch(1));
     actor.send("in hand");
     assertTrue(entered.await(20, TimeUnit.SECONDS));
-    gateway.depart(actor, successor(), successor(), "moved", heard::add);
+    gateway.depart(actor, successor(), successor(), "moved", true, Duration.ZERO, heard::add);
     routeTo(actor).kill();
     assertTrue(actor.awaitTermination(SOON));
     assertEquals(Optional.of(ExitReason.killed()), actor.exitReason());

@@ -28,6 +28,7 @@ import dev.talma.codec.format.Schema;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class OneNode implements AutoCloseable {
     typeNames = Stream.of(types).map(ActorType::name).toList();
     Map<String, ActorType<?>> byName =
         Arrays.stream(types).collect(Collectors.toMap(ActorType::name, Function.identity()));
-    this.actors = new NamedActors("one", byName, desk, links, mover);
+    this.actors = new NamedActors("one", byName, desk, links, mover, Duration.ofSeconds(10));
   }
 
   private void left(ActorRef<?> ref, List<Parcel> messages) {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ final class RowValues<V> implements StoredMap<V> {
   private final StoredRows texts;
   final Rows<V> rows;
   private final boolean hasChangeTracking;
+  private final Consumer<Object> onPut;
   private Translator translator;
   private final HeldValues held = new HeldValues();
 
@@ -45,6 +47,7 @@ final class RowValues<V> implements StoredMap<V> {
     this.rows = rows;
     this.hasChangeTracking = hasChangeTracking;
     this.translator = translator;
+    this.onPut = texts.checks.apply(rows);
   }
 
   @Override
@@ -196,6 +199,7 @@ final class RowValues<V> implements StoredMap<V> {
     hold(into, value, snapshot, writer == null ? null : written.next(), written.text());
     if (into.snapshot != null) {
       this.written.add(into);
+      onPut.accept(value);
     }
     if (into.snapshot != null && hasChangeTracking) {
       into.isBorrowed = into.needsComparing() && texts.isBorrowed(into.snapshot);

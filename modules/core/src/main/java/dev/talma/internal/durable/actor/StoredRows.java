@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,10 @@ public final class StoredRows implements StepPart {
   final ActorId id;
   final DurableLog log;
   final LateChanges late;
+
+  /// Gives the function that gets each value which is put into a map.
+  final Function<Rows<?>, Consumer<Object>> checks;
+
   private final ActorType<?> type;
   private final StoredState state;
   private final RowReader reader;
@@ -62,7 +68,9 @@ public final class StoredRows implements StepPart {
       RowReader reader,
       Map<String, Translator> translators,
       References references,
-      DurableLog log) {
+      DurableLog log,
+      Function<Rows<?>, Consumer<Object>> checks) {
+    this.checks = checks;
     this.log = log;
     this.late = new LateChanges(id, log);
     this.id = id;

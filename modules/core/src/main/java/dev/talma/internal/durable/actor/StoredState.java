@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class StoredState implements StepPart {
   private final ActorId id;
   private final Translator translator;
   private final UnsavedTypes unsaved;
+  private final Consumer<Object> onSave;
 
   /// The snapshot of `state`; null if there is no state, or if its type cannot change in place.
   private Translator.@Nullable Snapshot snapshot;
@@ -74,11 +76,13 @@ public final class StoredState implements StepPart {
       ActorId id,
       Translator translator,
       UnsavedTypes unsaved,
+      Consumer<Object> onSave,
       @Nullable Object loaded) {
     this.type = type;
     this.id = id;
     this.translator = translator;
     this.unsaved = unsaved;
+    this.onSave = onSave;
     this.snapshot = loaded == null ? null : translator.snapshot(loaded, true).orElse(null);
     this.state = snapshot == null ? loaded : snapshot.state();
     this.isUnread = loaded != null;
@@ -105,6 +109,23 @@ public final class StoredState implements StepPart {
           id + " cannot store its state. " + refused.getMessage(), refused);
     }
     state = next;
+    if (snapshot != null) {
+      onSave.accept(snapshot.state());
+    }
+  }
+
+  /// {@return the state after the last step, without counting as a read; null if there is none}
+  public @Nullable Object present() {
+    return state;
+  }
+
+  /// Replaces the state with what a load would return. Called between two runs.
+  public void reload() {
+    if (state != null) {
+      Object loaded = translator.readState(translator.writeState(state));
+      snapshot = translator.snapshot(loaded, true).orElse(null);
+      state = snapshot == null ? loaded : snapshot.state();
+    }
   }
 
   private @Nullable Object copy() {

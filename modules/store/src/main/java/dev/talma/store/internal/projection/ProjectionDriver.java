@@ -8,6 +8,7 @@ import dev.talma.Mailbox;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.durable.StoreException;
+import dev.talma.spi.BehaviourContext;
 import dev.talma.store.Projection;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +50,7 @@ final class ProjectionDriver implements ProjectionTarget.Run {
   static Actor<ProjectionCommand> actor(
       EventFeed<?> feed, ProjectionTarget target, boolean beginsNow, Projection projection) {
     return (mailbox, ctx) -> {
+      BehaviourContext.of(ctx).managesMoves();
       if (target.isActor() && ctx.saved(Long.class).isEmpty()) {
         ctx.save(0L); // the two share a durable type, and an actor that never saves is reported
       }

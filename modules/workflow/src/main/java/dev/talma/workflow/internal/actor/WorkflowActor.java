@@ -88,6 +88,7 @@ public final class WorkflowActor {
 
       @Override
       public void init(Context<Command> ctx) {
+        BehaviourContext.of(ctx).managesMoves();
         actor = new WorkflowActor(ctx, type.on(ctx.system(), name));
         actor.decide(new Event.Loaded());
         actor.endHalts();

@@ -11,6 +11,7 @@ import dev.talma.ReplyTo;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
+import dev.talma.spi.BehaviourContext;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.Limit;
 import dev.talma.workflow.internal.limit.Permits.Holder;
@@ -93,6 +94,7 @@ public final class LimitActor {
   private record Declared(String name, LimitRules rules) implements Actor<LimitCommand> {
     @Override
     public void run(Mailbox<LimitCommand> mailbox, Context<LimitCommand> ctx) {
+      BehaviourContext.of(ctx).managesMoves();
       var limit = new LimitActor(ctx, name, rules);
       limit.settle();
       mailbox.forEach(limit::handle);

@@ -1,0 +1,81 @@
+package dev.talma.internal;
+
+import java.util.function.Predicate;
+
+/// Something that a named actor has, and that does not move with it to another node.
+enum Loss {
+  TIMER(
+      "a timer without a key",
+      "Start the timer with ctx.timers(), which moves it",
+      cell -> hasTimer(cell, timer -> timer.isLostAtMove() && isOfProtocol(cell, timer))),
+  TIMEOUT(
+      "the timeout of a server or a state machine",
+      "Use ctx().timers(), or in a durable actor ctx().remind",
+      cell ->
+          hasTimer(
+              cell,
+              timer -> timer.isLostAtMove() && !isOfProtocol(cell, timer) && timer.hasDelay())),
+  KEY(
+      "a timer whose key no other node can recognise",
+      "Use a text, a number, an enum, a named actor, or a record of those as the key",
+      cell ->
+          cell.resources().keyedTimers().keySet().stream()
+              .anyMatch(key -> TimerKeys.text(key).isEmpty())),
+  ASYNC(
+      "work of ctx.async",
+      "Use ctx.ask, for which a move waits, or a workflow",
+      cell -> cell.resources().asyncWork > 0),
+  DEFERRED_REPLY(
+      "a deferred reply",
+      "Its ask fails at a move, so let the caller repeat it, or put the request on hold with a Stash",
+      cell -> cell.resources().hasDeferred() && !cell.resources().isAsking()),
+  RECEIVE(
+      "a receive without a timeout in the middle of a message",
+      "A move ends that receive, as a stop does. Give it a timeout, or save in the state what the actor waits for",
+      _ -> true),
+  MONITOR("a monitor", cell -> cell.resources().watches.size() > cell.resources().asyncWork),
+  LINK("a link", cell -> cell.relations().hasLink(_ -> true)),
+  CHILD("a child", cell -> cell.childList().size() > cell.resources().asyncWork),
+  ADAPTER("an adapter", _ -> true),
+  SUBSCRIPTION("a subscription or a lock", cell -> cell.resources().hasSubscriptions());
+
+  final String what;
+  final String remedy;
+
+  /// Whether the program can create it again in `ctx.onRestore`.
+  final boolean isRestorable;
+
+  @SuppressWarnings("ImmutableEnumChecker") // these functions have no state
+  private final Predicate<ActorRuntime<?>> isPresent;
+
+  Loss(String what, Predicate<ActorRuntime<?>> isPresent) {
+    this.what = what;
+    this.remedy = "Keep in the state what it is for, and create it again in ctx.onRestore";
+    this.isRestorable = true;
+    this.isPresent = isPresent;
+  }
+
+  Loss(String what, String remedy, Predicate<ActorRuntime<?>> isPresent) {
+    this.what = what;
+    this.remedy = remedy;
+    this.isRestorable = false;
+    this.isPresent = isPresent;
+  }
+
+  int bit() {
+    return 1 << ordinal();
+  }
+
+  /// Whether an actor still has it. A task that a message has started and awaited is gone, for example.
+  boolean isPresentIn(ActorRuntime<?> cell) {
+    return isPresent.test(cell);
+  }
+
+  private static boolean hasTimer(ActorRuntime<?> cell, Predicate<Timer> test) {
+    return cell.resources().timers.stream().anyMatch(test);
+  }
+
+  private static boolean isOfProtocol(ActorRuntime<?> cell, Timer timer) {
+    return Protocols.of(cell).isInstance(timer.message());
+  }
+}

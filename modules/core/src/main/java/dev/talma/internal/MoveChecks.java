@@ -1,0 +1,180 @@
+package dev.talma.internal;
+
+import dev.talma.ActorType;
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.support.StateCheck;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Reports what a move would lose, as soon as a named actor has it: in a cluster with one warning for
+/// each type, and under [TrialMoves] with a failure.
+///
+/// A call of the context only [notes][#uses] what it has made. The end of the message then looks
+/// whether that still exists. What the start code makes is no loss, because that code runs again after
+/// a move. The exception is a child of an actor with a state, which may refer to the child.
+///
+/// *Threading*: only the receiver of an actor passes that actor.
+final class MoveChecks {
+  /// An actor that cannot move, or whose behaviour takes care of its moves.
+  static final byte UNWATCHED = 0;
+
+  static final byte STARTING = 1;
+  static final byte RUNNING = 2;
+
+  private static final Loss[] LOSSES = Loss.values();
+
+  private final TypedActors actors;
+  private final Map<String, OfType> types = new ConcurrentHashMap<>();
+
+  private static final class OfType {
+    final ActorType<?> type;
+    final Optional<StateCheck> states;
+    final Set<Object> reported = ConcurrentHashMap.newKeySet();
+
+    /// Why the trial moves have failed; null while they have not.
+    volatile @Nullable String failure;
+
+    OfType(ActorType<?> type) {
+      this.type = type;
+      this.states = type.stateType().map(it -> new StateCheck(type.name(), it));
+    }
+  }
+
+  MoveChecks(TypedActors actors) {
+    this.actors = actors;
+  }
+
+  private static OfType of(ActorRuntime<?> cell) {
+    MoveChecks checks = cell.system.typedActors().moveChecks;
+    return checks.types.computeIfAbsent(
+        Objects.requireNonNull(cell.id()).type(),
+        name -> new OfType(Objects.requireNonNull(checks.actors.type(name))));
+  }
+
+  /// Called when the code of an actor has made something that cannot move.
+  static void uses(@Nullable ActorCell<?> actor, Loss loss) {
+    if (actor instanceof ActorRuntime<?> cell
+        && (cell.moveStage == RUNNING
+            || (cell.moveStage == STARTING
+                && (loss == Loss.CHILD && of(cell).type.state().isPresent())))) {
+      cell.resources().unchecked |= loss.bit();
+    }
+  }
+
+  /// Called before the start code. After a failed trial, no actor of the type starts, so that the test
+  /// fails even if the message that has caused the loss got its reply.
+  static void beforeRun(ActorRuntime<?> cell) {
+    cell.moveStage = STARTING;
+    String failure = TrialMoves.isFor(cell) ? of(cell).failure : null;
+    if (failure != null) {
+      throw new IllegalStateException(failure);
+    }
+  }
+
+  /// Called after the start code, and after each message.
+  ///
+  /// @param handled the message; null after the start code, or if the message is on hold
+  static void betweenMessages(ActorRuntime<?> cell, @Nullable Envelope handled) {
+    cell.moveStage = RUNNING;
+    ActorResources has = cell.resourcesIfAny();
+    if (has == null) {
+      return;
+    }
+    int unchecked = has.unchecked;
+    has.unchecked = 0;
+    for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
+      if ((unchecked & LOSSES[i].bit()) != 0) {
+        check(cell, LOSSES[i]);
+      }
+    }
+    if (has.isOnTrial) {
+      checkState(cell, true);
+      TrialMoves.afterMessage(cell, handled);
+    } else if (handled != null && Integer.bitCount(cell.progress()) == 1) {
+      checkState(
+          cell, false); // after the 1st, 2nd, 4th, 8th… message, which costs no lookup otherwise
+    }
+  }
+
+  static void check(ActorRuntime<?> cell, Loss loss) {
+    OfType known = of(cell);
+    if (!(loss.isRestorable && cell.resources().hasRestoreHook)
+        && !known.reported.contains(loss)
+        && loss.isPresentIn(cell)) {
+      report(cell, loss, loss.what + ". " + loss.remedy);
+    }
+  }
+
+  /// The store checks the states of durable actors at each save. That is repeated here only to fail
+  /// a trial.
+  private static void checkState(ActorRuntime<?> cell, boolean isTrial) {
+    OfType known = of(cell);
+    DurableActor durable = DurableGate.of(cell);
+    Object state =
+        durable == null
+            ? cell.resources().stateToLeave()
+            : isTrial ? durable.data().state.present() : null;
+    if (state == null || (known.states.isEmpty() && known.type.hasConstantInitialState())) {
+      return;
+    }
+    if (known.type.state().filter(it -> it.isInstance(state)).isEmpty()) {
+      String name = state.getClass().getSimpleName();
+      report(
+          cell,
+          "state",
+          "its state, because its type does not declare %s. Call withState(%s.class) on the type, or withConstantInitialState() if the actor needs no state"
+              .formatted(state.getClass().getName(), name));
+      return;
+    }
+    StateCheck states = known.states.orElseThrow();
+    if (isTrial) {
+      states
+          .transfer()
+          .flatMap(it -> it.alteration(state))
+          .ifPresent(why -> report(cell, "alteration", "the behaviour of its state: " + why));
+    } else if (states.isDue() && !known.reported.contains("state")) {
+      states.check(state, cell.system.problems());
+    } else {
+      return;
+    }
+    if (durable == null) {
+      Object _ = sent(cell, state);
+    }
+  }
+
+  /// {@return a state as another node would get it; the state itself after a warning}
+  static Object sent(ActorRuntime<?> cell, Object state) {
+    try {
+      return of(cell).states.flatMap(StateCheck::transfer).map(it -> it.sent(state)).orElse(state);
+    } catch (IllegalArgumentException unsendable) {
+      report(cell, "state", "its state, which cannot be sent. " + unsendable.getMessage());
+      return state;
+    }
+  }
+
+  /// Called when a named actor takes its sender as a reference for messages of a class.
+  static void repliesWith(ActorRuntime<?> cell, Class<?> protocol) {
+    if (cell.moveStage != UNWATCHED
+        && cell.system.extension().filter(node -> !node.canSend(protocol)).isPresent()
+        && of(cell).reported.add(protocol)) {
+      Log.senderNotReachable(cell, protocol);
+    }
+  }
+
+  /// @param kind each kind is reported once for a type
+  private static void report(ActorRuntime<?> cell, Object kind, String what) {
+    OfType known = of(cell);
+    if (TrialMoves.isFor(cell)) {
+      String failure = "A move of " + cell + " would lose " + what;
+      known.failure = failure;
+      throw new IllegalStateException(failure);
+    }
+    if (known.reported.add(kind)) {
+      Log.moveWouldLose(cell, known.type, what);
+    }
+  }
+}

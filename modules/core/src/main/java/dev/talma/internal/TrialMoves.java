@@ -1,0 +1,76 @@
+package dev.talma.internal;
+
+import dev.talma.ExitReason;
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.remote.AskFailure;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Moves the actors of a type [with trial moves][dev.talma.ActorType#withTrialMoves()] after their
+/// messages, without another node.
+///
+/// A trial move ends the run and begins the next one in the same cell. So the mailbox and the monitors
+/// of other actors stay, as they follow a real move. The next run gets what a real move carries: a copy
+/// of the state that has passed the codec, and the timers with a key.
+///
+/// *Threading*: only the receiver.
+final class TrialMoves {
+  private static final ExitReason REASON = ExitReason.shutdown("moved to another node");
+
+  private TrialMoves() {}
+
+  static boolean isFor(ActorRuntime<?> cell) {
+    ActorResources has = cell.resourcesIfAny();
+    return has != null && has.isOnTrial;
+  }
+
+  /// Whether a run ends for a trial move.
+  static boolean isReason(@Nullable ExitReason reason) {
+    return reason == REASON;
+  }
+
+  /// Ends the run, unless the actor waits for an ask, as it would before a real move.
+  ///
+  /// The start code runs again after a move. If the messages that it causes led to a move, the moves
+  /// would never end. So a run first needs a message from outside, or from a timer that has moved.
+  static void afterMessage(ActorRuntime<?> cell, @Nullable Envelope handled) {
+    ActorResources has = cell.resources();
+    has.hasHadMessage |= handled != null && isFromOutside(cell, handled);
+    if (has.hasHadMessage
+        && !has.isAsking()
+        && cell.life == Life.RUNNING
+        && cell.runEndReason == null) {
+      cell.runEndReason = REASON;
+    }
+  }
+
+  private static boolean isFromOutside(ActorRuntime<?> cell, Envelope handled) {
+    if (handled instanceof Timer.Tick tick) {
+      return tick.isOfMovedTimer();
+    }
+    return handled.isCounted()
+        && !(handled.message instanceof MovedTimer)
+        && handled.sender != cell
+        && !(handled.sender instanceof ActorCell<?> sender && cell.owns(sender));
+  }
+
+  /// Replaces the resources of the run that has ended.
+  static void carry(ActorRuntime<?> cell) {
+    ActorResources has = cell.resources();
+    Object state = has.stateToLeave();
+    List<MovedTimer<?>> timers = KeyedTimers.moving(has);
+    has.trialMovedAt = cell.system.time().nanoTime();
+    has.endRun(new AskFailure.Stopped(cell, REASON));
+    has.stateSource = null;
+    has.saved = null;
+    cell.steps().prepareRestart();
+    DurableActor durable = DurableGate.of(cell);
+    if (durable != null) {
+      durable.data().state.reload();
+    } else if (state != null) {
+      has.begin(MoveChecks.sent(cell, state));
+    }
+    Ending.putBackHeld(cell);
+    timers.reversed().forEach(it -> cell.putBack(new Envelope.OfSystem(it, null)));
+  }
+}

@@ -1,0 +1,33 @@
+package dev.talma.testkit;
+
+import dev.talma.ActorType;
+
+/// Tests on one machine whether actors survive what a cluster and a store do to them.
+public final class TestActors {
+  private TestActors() {}
+
+  /// {@return a copy of a type whose actors move after each message} A move runs the clean-up, stops
+  /// the children, and runs the start code again. The actor keeps what it would keep on another node:
+  /// its waiting messages, its timers with a key, and a copy of its state. A durable actor gets its
+  /// state as a load would return it. As in a cluster, a move waits for the open `ctx.ask`s.
+  ///
+  /// {@snippet :
+  /// var cart = system.actor(TestActors.moving(CART), "ada");
+  /// cart.ask(new Cart.Add("book"));
+  /// }
+  ///
+  /// *Failure*: if a move would lose something, such as a timer without a key or a monitor without
+  /// [dev.talma.Context#onRestore], the actor crashes with the remedy, and no actor of the type starts
+  /// again. So later asks fail, and so does [TestSystem#close()].
+  ///
+  /// A message that the actor has caused itself since its last move, such as that of a timer from its
+  /// start code, is followed by no move, and neither is a message that it puts on hold. A type with a state needs the artifact `talma-codec`, which
+  /// `talma-store` and `talma-cluster` include.
+  ///
+  /// @param type the type; use only the copy in the test, also in `withTypes`
+  /// @param <M> the type of the messages
+  /// @throws IllegalStateException if the type has a state, and the codec is missing
+  public static <M> ActorType<M> moving(ActorType<M> type) {
+    return type.withTrialMoves();
+  }
+}

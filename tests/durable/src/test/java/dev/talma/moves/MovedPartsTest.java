@@ -1,0 +1,306 @@
+package dev.talma.moves;
+
+import static dev.talma.moves.Deploys.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Request;
+import dev.talma.Selection;
+import dev.talma.cluster.Cluster;
+import dev.talma.support.LoggedErrors;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What a move does with an actor's timers, asks and receives, and with its neighbours.
+@Tag("long")
+class MovedPartsTest {
+  sealed interface Message {}
+
+  record Begin() implements Message, Request<Message, Integer> {}
+
+  record Note(String text) implements Message {}
+
+  record Count() implements Message, Request<Message, Integer> {}
+
+  record Welcome() {}
+
+  private interface Step {
+    void run(Context<Message> ctx) throws Exception;
+  }
+
+  private final List<String> notes = new CopyOnWriteArrayList<>();
+  private final Gate gate = Gate.closed("work", PATIENCE);
+  private final LoggedErrors log = new LoggedErrors(Level.WARN);
+  private Deploys cluster;
+
+  @AfterEach
+  void close() {
+    gate.open();
+    if (cluster != null) {
+      cluster.close();
+    }
+    log.close();
+  }
+
+  /// {@return a type whose state counts its messages, except those that ask for that count}
+  private ActorType<Message> type(String name, Consumer<Context<Message>> start, Step begin) {
+    return ActorType.of(
+            name,
+            Message.class,
+            () ->
+                Actor.<Message, Integer>stateful(
+                    Message.class,
+                    ctx -> {
+                      start.accept(ctx);
+                      return 0;
+                    },
+                    (count, message, ctx) -> {
+                      switch (message) {
+                        case Begin request -> {
+                          begin.run(ctx);
+                          ctx.reply(request, count);
+                        }
+                        case Note(String text) -> notes.add(text);
+                        case Count request -> ctx.reply(request, count);
+                      }
+                      return message instanceof Count ? count : count + 1;
+                    }))
+        .withState(Integer.class)
+        .withRole("worker");
+  }
+
+  private ActorRef<Message> begin(ActorType<Message> type) {
+    ActorRef<Message> actor = cluster.caller().actor(type, "1");
+    int _ = actor.ask(new Begin());
+    return actor;
+  }
+
+  @Test
+  @Tag("C-64")
+  void timerOfTheStartCodeWinsOverAMovedOne() {
+    var type =
+        type(
+            "timed",
+            ctx -> ctx.timers().start("key", new Note("start code"), Duration.ofHours(2)),
+            ctx -> ctx.timers().start("key", new Note("handler"), Duration.ofHours(1)));
+    cluster = new Deploys(1, List.of(type));
+    var actor = begin(type);
+    cluster.roll();
+    assertEquals(1, actor.ask(new Count()));
+    cluster.time.advance(Duration.ofHours(3));
+    assertEquals(2, actor.ask(new Count()));
+    assertEquals(List.of("start code"), notes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("C-64")
+  void actorWithATimerStartsOnItsNewNodeWithoutAMessage(boolean isDurable) {
+    var starts = new AtomicInteger();
+    var plain =
+        ActorType.of(
+                "heartbeat",
+                Message.class,
+                () ->
+                    Actor.of(
+                        Message.class,
+                        (mailbox, ctx) -> {
+                          ctx.scheduleEvery(new Note("beat"), Duration.ofSeconds(1));
+                          starts.incrementAndGet();
+                          mailbox.forEach(_ -> {});
+                        }))
+            .withConstantInitialState();
+    var type = (isDurable ? plain.withState(Integer.class).durable() : plain).withRole("worker");
+    cluster = new Deploys(1, List.of(type));
+    cluster.caller().actor(type, "1").send(new Note("start"));
+    Await.until("the first start", PATIENCE, () -> starts.get() == 1);
+    cluster.roll();
+    Await.until("the start on the new node", PATIENCE, () -> starts.get() >= 2);
+    assertEquals(List.of(), log.all("moves to another node"));
+  }
+
+  private ActorType<Message> bank() {
+    return type("bank", _ -> {}, _ -> gate.pass()).withRole("caller");
+  }
+
+  private ActorType<Message> saga(ActorType<Message> bank) {
+    return type(
+        "saga",
+        _ -> {},
+        ctx ->
+            ctx.ask(
+                ctx.system().actor(bank, "1"),
+                new Begin(),
+                Duration.ofHours(1),
+                _ -> new Note("paid"),
+                failure -> new Note(failure.getClass().getSimpleName())));
+  }
+
+  @Test
+  @Tag("C-17")
+  void moveWaitsForAnOpenAsk() {
+    var bank = bank();
+    var saga = saga(bank);
+    var other = type("other", _ -> {}, _ -> {});
+    cluster = new Deploys(1, List.of(bank, saga, other));
+    var actor = begin(saga);
+    var neighbour = begin(other);
+    gate.awaitArrival();
+    Cluster old = cluster.oldest();
+    Cluster next = cluster.join();
+    var leaving = CompletableFuture.runAsync(() -> cluster.leave(old), Thread::startVirtualThread);
+    Await.until(
+        "the new node owns the saga",
+        PATIENCE,
+        () -> next.owner(saga, "1").filter(it -> it.id().equals(next.id())).isPresent());
+    assertEquals(1, neighbour.ask(new Count()));
+    assertFalse(leaving.isDone());
+    gate.open();
+    leaving.join();
+    assertEquals(2, actor.ask(new Count()));
+    assertEquals(List.of("paid"), notes);
+  }
+
+  @Test
+  @Tag("C-17")
+  void askThatOutlastsTheLeaveTimeoutFailsAndItsActorMoves() {
+    var bank = bank();
+    var saga = saga(bank);
+    cluster = new Deploys(1, List.of(bank, saga), c -> c.withLeaveTimeout(Duration.ofSeconds(8)));
+    var actor = begin(saga);
+    cluster.roll();
+    assertEquals(2, actor.ask(new Count()));
+    assertEquals(List.of("AskTimeoutException"), notes);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("C-17")
+  void moveEndsAReceiveWithoutATimeout(boolean isDurable) {
+    Actor<Message> desk =
+        (mailbox, ctx) -> {
+          int orders = ctx.saved(Integer.class).orElse(0);
+          for (Message message : mailbox) {
+            if (message instanceof Begin order) {
+              ctx.save(++orders);
+              ctx.reply(order, orders);
+              mailbox.receive(it -> it instanceof Note ? Selection.take(it) : Selection.skip());
+            } else if (message instanceof Count count) {
+              ctx.reply(count, orders);
+            }
+          }
+        };
+    var plain =
+        ActorType.of("desk", Message.class, () -> desk).withState(Integer.class).withRole("worker");
+    var type = isDurable ? plain.durable() : plain;
+    cluster = new Deploys(1, List.of(type));
+    var actor = begin(type);
+    assertTrue(log.next("a receive without a timeout").contains("\"desk\""));
+    cluster.roll();
+    assertEquals(1, actor.ask(new Count()));
+  }
+
+  /// With 10,000 sessions, some share the shard of the job.
+  @Test
+  @Tag("C-38")
+  void busyActorCostsALeavingNodeNoOtherState() {
+    var sessions = type("session", _ -> {}, _ -> {});
+    var jobs = type("job", _ -> {}, _ -> gate.pass());
+    cluster =
+        new Deploys(1, List.of(sessions, jobs), c -> c.withLeaveTimeout(Duration.ofSeconds(6)));
+    var all =
+        IntStream.range(0, 10_000)
+            .mapToObj(i -> cluster.caller().actor(sessions, "s" + i))
+            .toList();
+    all.forEach(it -> it.send(new Begin()));
+    assertEquals(List.of(1), counts(all));
+    for (int i = 0; i < 10; i++) {
+      cluster.caller().actor(jobs, "j" + i).send(new Begin());
+    }
+    gate.awaitArrivals(10);
+    Cluster visitor = cluster.join();
+    assertEquals(List.of(1), counts(all));
+    cluster.leave(visitor);
+    assertEquals(List.of(1), counts(all));
+  }
+
+  private static List<Integer> counts(List<ActorRef<Message>> actors) {
+    return actors.stream().map(it -> it.askAsync(new Count())).toList().stream()
+        .map(CompletableFuture::join)
+        .distinct()
+        .toList();
+  }
+
+  @Test
+  void waitingCountsTheMessagesOfALocalNamedActor() {
+    var type = type("busy", _ -> {}, _ -> gate.pass());
+    cluster = new Deploys(1, List.of(type));
+    var actor = cluster.oldest().actor(type, "1");
+    actor.send(new Begin());
+    gate.awaitArrival();
+    IntStream.range(0, 7).forEach(_ -> actor.send(new Note("")));
+    assertEquals(7, actor.waiting());
+  }
+
+  @Test
+  @Tag("C-65")
+  void answerOfAnUnregisteredClassIsReportedOnTheSendersNodeToo() {
+    var host =
+        type("host", _ -> {}, ctx -> ctx.sender(Welcome.class).orElseThrow().send(new Welcome()));
+    cluster = new Deploys(1, List.of(host));
+    var greeted = new CompletableFuture<Welcome>();
+    cluster
+        .oldest()
+        .spawn(
+            Actor.of(
+                Welcome.class,
+                (mailbox, ctx) -> {
+                  ctx.system().actor(host, "1").send(new Begin());
+                  greeted.complete(mailbox.take());
+                }));
+    assertEquals(new Welcome(), greeted.join());
+    assertTrue(log.next("withMessages").contains(Welcome.class.getName()));
+  }
+
+  @Test
+  @Tag("C-65")
+  void heldLockAndUnsendableStateAreReportedAtTheirFirstUse() {
+    var locker =
+        ActorType.of(
+                "locker",
+                Message.class,
+                () ->
+                    Actor.<Message>handler(
+                        () ->
+                            (message, ctx) -> {
+                              var _ =
+                                  ((Cluster) ctx.system()).lock("invoices", PATIENCE).orElseThrow();
+                              ctx.save(List.of("no Integer"));
+                              ctx.reply((Begin) message, 0);
+                            }))
+            .withState(Integer.class)
+            .withRole("worker");
+    cluster = new Deploys(1, List.of(locker));
+    begin(locker);
+    assertTrue(log.next("a lock").contains("onRestore"));
+    assertTrue(log.next("loses its state").contains("withState"));
+  }
+}
