@@ -12,6 +12,7 @@ import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Retries;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
 import dev.talma.testkit.junit.TalmaExtension;
 import java.time.Duration;
@@ -63,6 +64,14 @@ class DurableSnippetsTest {
     system.actor(CART, "ada").ask(new Cart.Add("book"));
     system.advanceThrough(Duration.ofHours(1));
     assertTrue(system.actor(CART, "ada").ask(new Cart.IsReminded()));
+  }
+
+  @Test
+  void cartSurvivesMoves(TestSystem system) {
+    var cart = system.actor(TestActors.moving(CART), "ada");
+    cart.ask(new Cart.Add("book"));
+    system.advanceThrough(Duration.ofHours(1));
+    assertTrue(cart.ask(new Cart.IsReminded()));
   }
 
   sealed interface Account {
