@@ -1,7 +1,6 @@
 package dev.talma.internal;
 
 import dev.talma.admin.Bound;
-import dev.talma.internal.durable.admission.BoundGauges;
 import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
@@ -87,7 +86,7 @@ final class OverloadReport {
               .publish(Gauge.BEHIND, type, isOver ? 0 : (period.last - period.first) / 1e9);
           SystemStorage storage = system.storageIfAny();
           if (storage != null) {
-            BoundGauges.publish(system.problems(), storage.bounds(type));
+            storage.publishBounds(type);
           }
           if (isOver) {
             system.problems().clear(Problem.Kind.OVERLOAD, type);

@@ -19,6 +19,7 @@ import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.DurableSystem;
 import dev.talma.internal.durable.actor.ScheduledMessages;
+import dev.talma.internal.durable.admission.BoundGauges;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Texts;
@@ -260,6 +261,10 @@ public final class SystemStorage implements Storage {
 
   List<Bound> bounds(String type) {
     return durable.admission.bounds(type);
+  }
+
+  void publishBounds(String type) {
+    BoundGauges.publish(system.problems(), bounds(type));
   }
 
   boolean isOld(Work work) {
