@@ -24,6 +24,8 @@ public final class Rejections {
     return call.attempts() + "/" + call.key();
   }
 
+  /// Called when a rejected commit has ended the actor of a workflow.
+  ///
   /// @param attempts see [Uncommitted#attempts()]
   public void add(String workflow, Set<String> attempts, Throwable rejection) {
     if (!attempts.isEmpty()) {
