@@ -52,7 +52,9 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
       Promise<String> _ = child(MAIL, StepOptions.independent());
     }
     rest();
-    late.forEach(Supplier::get);
+    for (Supplier<String> each : late) {
+      String _ = each.get();
+    }
     flow.run("stock", Retry.upTo(1), _ -> checkStock());
     if (order.shipsInChild()) {
       return child(SHIPPING, StepOptions.pointOfNoReturn()).get();

@@ -41,7 +41,7 @@ final class OldOrderNode {
         .withMessages(String.class);
   }
 
-  /// @param args the file of the store, and the action
+  /// Takes the file of the store, and the action.
   public static void main(String[] args) {
     var orders = type(effect -> IO.println("effect " + effect));
     try (var system =
