@@ -29,7 +29,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           environment-name: postgres
-          create-args: -c conda-forge postgresql=${{ matrix.postgres }}
+          create-args: -c conda-forge postgresql=${{ matrix.postgres }} tzdata # old builds do not bring the time zones
           init-shell: none
       - run: echo "TALMA_POSTGRES=$MAMBA_ROOT_PREFIX/envs/postgres/bin" >>"$GITHUB_ENV"
       - run: .ci/tools

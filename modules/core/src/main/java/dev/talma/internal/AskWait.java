@@ -38,7 +38,7 @@ final class AskWait {
   boolean holds(ActorRuntime<?> cell) {
     ActorResources has = cell.resourcesIfAny();
     Extension node = cell.system.extension().orElseThrow();
-    if (has == null || !has.isAsking() || !node.hasLease()) {
+    if (has == null || !has.isAsking() || !LeaseGate.isOpenFor(cell)) {
       return false;
     }
     if (failed != null) {

@@ -106,6 +106,12 @@ final class LeaseGate implements EffectGate {
     return this;
   }
 
+  /// Whether an actor may send messages and requests now.
+  static boolean isOpenFor(ActorCell<?> actor) {
+    LeaseGate lease = actor.gate == null ? null : actor.gate.lease();
+    return lease == null || lease.node.hasLease();
+  }
+
   private void await(ActorCell<?> self) {
     if (!awaitOpen(self, null)) {
       throw new SendInterruptedException(

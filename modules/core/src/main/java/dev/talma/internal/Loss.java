@@ -62,6 +62,7 @@ enum Loss {
     this.isPresent = isPresent;
   }
 
+  @SuppressWarnings("EnumOrdinal") // the bits never leave the process
   int bit() {
     return 1 << ordinal();
   }

@@ -1,7 +1,6 @@
 package dev.talma.internal;
 
 import dev.talma.ActorType;
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.support.StateCheck;
 import java.util.Map;
 import java.util.Objects;
@@ -95,8 +94,8 @@ final class MoveChecks {
       checkState(cell, true);
       TrialMoves.afterMessage(cell, handled);
     } else if (handled != null && Integer.bitCount(cell.progress()) == 1) {
-      checkState(
-          cell, false); // after the 1st, 2nd, 4th, 8th… message, which costs no lookup otherwise
+      // after the 1st, 2nd, 4th, 8th… message, so that the other messages cost no lookup
+      checkState(cell, false);
     }
   }
 
@@ -113,11 +112,9 @@ final class MoveChecks {
   /// a trial.
   private static void checkState(ActorRuntime<?> cell, boolean isTrial) {
     OfType known = of(cell);
-    DurableActor durable = DurableGate.of(cell);
+    boolean isDurable = known.type.isDurable();
     Object state =
-        durable == null
-            ? cell.resources().stateToLeave()
-            : isTrial ? durable.data().state.present() : null;
+        !isDurable ? cell.resources().stateToLeave() : isTrial ? cell.steps().lastState() : null;
     if (state == null || (known.states.isEmpty() && known.type.hasConstantInitialState())) {
       return;
     }
@@ -141,7 +138,7 @@ final class MoveChecks {
     } else {
       return;
     }
-    if (durable == null) {
+    if (!isDurable) {
       Object _ = sent(cell, state);
     }
   }

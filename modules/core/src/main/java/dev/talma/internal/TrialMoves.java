@@ -1,7 +1,6 @@
 package dev.talma.internal;
 
 import dev.talma.ExitReason;
-import dev.talma.internal.durable.DurableActor;
 import dev.talma.remote.AskFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,10 +63,8 @@ final class TrialMoves {
     has.stateSource = null;
     has.saved = null;
     cell.steps().prepareRestart();
-    DurableActor durable = DurableGate.of(cell);
-    if (durable != null) {
-      durable.data().state.reload();
-    } else if (state != null) {
+    cell.steps().reloadState();
+    if (state != null) {
       has.begin(MoveChecks.sent(cell, state));
     }
     Ending.putBackHeld(cell);

@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: one object looks at one value.
 final class Alterations {
   /// The place at which each mutable object was first met.
-  private final Map<Object, String> places = new IdentityHashMap<>();
+  private final IdentityHashMap<Object, String> places = new IdentityHashMap<>();
 
-  private final Map<LocalRecord.Component, MethodHandle> getters = new IdentityHashMap<>();
+  private final IdentityHashMap<LocalRecord.Component, MethodHandle> getters =
+      new IdentityHashMap<>();
   private final List<String> found = new ArrayList<>();
 
   private Alterations() {}

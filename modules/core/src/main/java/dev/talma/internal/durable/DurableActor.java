@@ -205,6 +205,16 @@ public final class DurableActor implements Steps {
   /// The next run continues after the last complete step. If the store has refused a step, the next
   /// run begins with the stored data.
   @Override
+  public @Nullable Object lastState() {
+    return data().state.present();
+  }
+
+  @Override
+  public void reloadState() {
+    data().state.reload();
+  }
+
+  @Override
   public void prepareRestart() {
     stateSource = null;
     stateRestorer = null;

@@ -122,6 +122,14 @@ public interface Steps {
   /// Called before the actor restarts.
   default void prepareRestart() {}
 
+  /// {@return the state after the last step, without counting as a read; null if there is none}
+  default @Nullable Object lastState() {
+    return null;
+  }
+
+  /// Replaces the state with what a load would return. Called between two runs of a trial move.
+  default void reloadState() {}
+
   /// Called when the actor has ended.
   default void end(boolean wasIdle) {}
 

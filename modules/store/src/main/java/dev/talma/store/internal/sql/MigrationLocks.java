@@ -16,18 +16,6 @@ final class MigrationLocks {
   /// The known transactions may lock only tables that the migration does not need.
   private static final long NEXT_WAIT = Duration.ofSeconds(30).toNanos();
 
-  private static final String HOLDERS =
-      """
-      select distinct l.virtualtransaction, coalesce('pid ' || l.pid, 'a prepared transaction')
-        || coalesce(' (' || concat_ws(', ', a.usename, nullif(a.application_name, '')) || ')', '')
-      from pg_locks as l join pg_class as c on c.oid = l.relation
-        join pg_namespace as n on n.oid = c.relnamespace
-        left join %s as a on a.pid = l.pid
-      where l.granted and l.pid is distinct from pg_backend_pid()
-        and l.database = (select oid from pg_database where datname = current_database())
-        and n.nspname = current_schema and starts_with(c.relname, 'talma_')\
-      """;
-
   /// Takes the place of `pg_stat_activity` for a role that may not read it.
   private static final String NO_SESSIONS =
       "(select 0 as pid, '' as usename, '' as application_name where false)";
@@ -77,10 +65,23 @@ final class MigrationLocks {
           Map<String, String> found = new TreeMap<>();
           String names =
               session.finds("select 1 where $seesSessions") ? "pg_stat_activity" : NO_SESSIONS;
-          session.read(
-              HOLDERS.formatted(names), row -> found.put(row.getString(1), row.getString(2)));
+          session.read(holdersQuery(names), row -> found.put(row.getString(1), row.getString(2)));
           return found;
         });
+  }
+
+  private static String holdersQuery(String sessions) {
+    return """
+      select distinct l.virtualtransaction, coalesce('pid ' || l.pid, 'a prepared transaction')
+        || coalesce(' (' || concat_ws(', ', a.usename, nullif(a.application_name, '')) || ')', '')
+      from pg_locks as l join pg_class as c on c.oid = l.relation
+        join pg_namespace as n on n.oid = c.relnamespace
+        left join %s as a on a.pid = l.pid
+      where l.granted and l.pid is distinct from pg_backend_pid()
+        and l.database = (select oid from pg_database where datname = current_database())
+        and n.nspname = current_schema and starts_with(c.relname, 'talma_')\
+      """
+        .formatted(sessions);
   }
 
   private Sessions.FailedException blocked(Exception cause) {
