@@ -287,7 +287,8 @@ public interface Workflow {
   <I> void start(WorkflowType<I, ?> type, String name, I input);
 
   /// Waits for the end of another workflow. If this workflow has started it, that is the end of the
-  /// last start.
+  /// last start. For a child that a strict workflow compensates, this is [Promise#get()] of that
+  /// child, and a misuse after the promise was cancelled.
   ///
   /// @param type the type of the other workflow
   /// @param name its name
@@ -360,7 +361,8 @@ public interface Workflow {
   /// - [StepOptions#undo]: this workflow compensates the child. A failure or a cancellation cancels
   ///   the child, waits for its end, and runs the undo, which has the name `type:name`. Without a
   ///   result, the child has run its own undos. If the child has failed past its own pivot, a strict
-  ///   workflow waits for help instead. A strict workflow ends only after such a child.
+  ///   workflow waits for help instead. A strict workflow ends only after such a child, and is
+  ///   stuck if it starts that child a second time: put the number of the try into the name.
   /// - [StepOptions#independent()]: the child continues whatever happens to this workflow.
   /// - [StepOptions#pointOfNoReturn()]: as independent, after a [#pivot] of this workflow.
   ///

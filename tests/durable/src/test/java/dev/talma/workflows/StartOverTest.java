@@ -13,6 +13,7 @@ import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -148,5 +149,84 @@ class StartOverTest extends Office {
     awaitEffects("nothing");
     job().startOver("2", false);
     awaitEffects("nothing", "tea for 2");
+  }
+
+  private WorkflowType<String, String> parts(Workflow.Body<String, String> body) {
+    var parts = WorkflowType.of("part", String.class, String.class, body).strict();
+    otherTypes.add(parts.actors());
+    return parts;
+  }
+
+  /// Starts an order that awaits one child, and then fails.
+  private void failAfter(WorkflowType<String, String> parts, StepOptions<String> declaration) {
+    start(
+        (input, flow) ->
+            soldOutAtFirst(
+                flow.child(parts, flow.name() + "-part", input, declaration).get(), flow));
+    await(Phase.FAILED, "");
+  }
+
+  private String chargeAndFailAtFirst(String input, Workflow flow) {
+    flow.run(
+        "charge",
+        key -> {
+          keys.add(key);
+          if (keys.size() == 1) {
+            throw new WorkflowFailedException("declined");
+          }
+        },
+        StepOptions.undo((_, _) -> effect("refund")));
+    return input;
+  }
+
+  @Test
+  @Tag("WF-34")
+  void doneChildNeedsAConfirmationAlthoughItsUndoHasRun() {
+    failAfter(parts((_, flow) -> step(flow, "month")), StepOptions.undo((_, _) -> {}));
+    assertContains("part:1-part", rejection("2", false));
+    assertEquals("month for 2", job().startOver("2", true).result(LONG));
+  }
+
+  @Test
+  @Tag("WF-34")
+  void doneGrandchildOfAFailedChildNeedsAConfirmation() {
+    var payouts =
+        WorkflowType.of("payout", String.class, String.class, (_, flow) -> step(flow, "payout"))
+            .strict();
+    otherTypes.add(payouts.actors());
+    StepOptions<String> keep = StepOptions.undo((_, _) -> {});
+    failAfter(
+        parts(
+            (input, flow) -> {
+              throw new WorkflowFailedException(flow.child(payouts, "first", input, keep).get());
+            }),
+        keep);
+    assertContains("payout:first", rejection("2", false));
+  }
+
+  @Test
+  @Tag("WF-34")
+  void childThatHasFailedCleanlyNeedsNoConfirmation() {
+    failAfter(parts(this::chargeAndFailAtFirst), StepOptions.undo((_, _) -> {}));
+    assertEquals("in for 2", job().startOver("2", false).result(LONG));
+  }
+
+  @Test
+  @Tag("WF-34")
+  void childThatHasStartedOverNeedsAConfirmation() {
+    var parts = parts(this::chargeAndFailAtFirst);
+    failAfter(parts, StepOptions.independent());
+    assertEquals("in", parts.on(system(), "1-part").startOver("again", true).result(LONG));
+    assertContains("the workflow part:1-part", rejection("2", false));
+  }
+
+  @Test
+  @Tag("WF-34")
+  void childThatWasForkedNeedsAConfirmation() {
+    var parts = parts(this::chargeAndFailAtFirst);
+    failAfter(parts, StepOptions.independent());
+    assertEquals(
+        "in", parts.on(system(), "1-part").withOverride().fork("again", "charge").result(LONG));
+    assertContains("the workflow part:1-part", rejection("2", false));
   }
 }

@@ -206,6 +206,91 @@ class StrictChildrenTest extends Office {
     assertEquals(List.of("card"), effects);
   }
 
+  private void awaitMisuse(String what) {
+    await(Phase.STUCK, what);
+    assertContains("put the number of the try into the name", job().status().detail());
+  }
+
+  @Test
+  void secondStartOfAnOpenChildIsAMisuseAndItsUndoRunsOnce() {
+    child = (_, flow) -> flow.receive(Note.class).text();
+    StepOptions<String> refund = StepOptions.undo((_, _) -> effect("refund"));
+    start(
+        (_, flow) -> {
+          flow.child(payments, "1-payment", "card", refund);
+          return flow.child(payments, "1-payment", "card", refund).get();
+        });
+    awaitMisuse("is started a second time");
+    assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
+    assertEquals(List.of("refund"), effects);
+  }
+
+  @Test
+  void secondStartOfACancelledChildIsAMisuse() {
+    start(
+        (_, flow) -> {
+          pay(flow).cancel();
+          return pay(flow).get();
+        });
+    awaitMisuse("is started a second time");
+  }
+
+  @Test
+  void awaitOfACancelledChildIsAMisuse() {
+    start(
+        (_, flow) -> {
+          pay(flow).cancel();
+          return flow.await(payments, "1-payment");
+        });
+    awaitMisuse("is awaited after its promise was cancelled");
+  }
+
+  @Test
+  void awaitResolvesThePromiseSoALaterCancellationRefundsNothing() {
+    child = (_, flow) -> step(flow, "card");
+    start(
+        (_, flow) -> {
+          var card = pay(flow);
+          String paid = flow.await(payments, "1-payment");
+          card.cancel();
+          return paid;
+        });
+    assertEquals("card", job().result(LONG));
+    assertEquals(List.of("card"), effects);
+  }
+
+  @Test
+  void failedParentWaitsForAChildThatWasOpenAtItsPivot() {
+    start(
+        (_, flow) -> {
+          pay(flow);
+          flow.pivot("ordered");
+          throw new WorkflowFailedException("no courier");
+        });
+    await(payment(), Phase.WAITING, "Note");
+    crashAndRestart();
+    payment().deliver("1", new Note("fail"));
+    await(Phase.STUCK, "nobody has undone its work");
+    job().skipUndo("payment:1-payment");
+    await(Phase.FAILED, "no courier");
+    assertEquals(List.of("card"), effects);
+  }
+
+  @Test
+  void childThatWasOpenAtThePivotAndSucceedsStandsAfterAFailure() {
+    start(
+        (_, flow) -> {
+          pay(flow);
+          flow.pivot("ordered");
+          throw new WorkflowFailedException("no courier");
+        });
+    await(payment(), Phase.WAITING, "Note");
+    payment().deliver("1", new Note("17"));
+    await(Phase.FAILED, "no courier");
+    assertEquals("17", payment().result(LONG));
+    assertEquals(List.of("card"), effects);
+  }
+
   @Test
   void newStartCannotTakeTheRefundedChildOfItsOrigin() {
     child = (_, flow) -> step(flow, "card");
@@ -216,7 +301,7 @@ class StrictChildrenTest extends Office {
                 + flow.receive(Note.class));
     await(Phase.WAITING, "Note");
     assertEquals(Cancellation.CANCELLED, job().cancel(LONG));
-    await(job().startOver("2", false), Phase.STUCK, "belongs to another parent");
+    await(job().startOver("2", true), Phase.STUCK, "belongs to another parent");
   }
 
   @Test

@@ -13,6 +13,7 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
@@ -285,5 +286,42 @@ class StrictTest extends Office {
             flow.step("ship", String.class, _ -> effect("ship"), StepOptions.pointOfNoReturn()));
     await(Phase.STUCK, "only for flow.child");
     assertEquals(List.of(), effects);
+  }
+
+  @Test
+  void stepThatIsOpenAtThePivotIsCompensatedIfAFailureCutsItOff() {
+    start(
+        (_, flow) -> {
+          flow.async(
+              "card",
+              String.class,
+              _ -> loseAnswer(),
+              StepOptions.<String>retry(Retry.upTo(1)).withUndo((_, _) -> effect("refund")));
+          flow.pivot("ordered");
+          throw new WorkflowFailedException(flow.receive(Note.class).text());
+        });
+    await(Phase.STUCK, "keeps failing");
+    job().deliver("1", new Note("no courier"));
+    await(Phase.FAILED, "no courier");
+    assertEquals(List.of("card", "refund"), effects);
+  }
+
+  @Test
+  void promiseThatIsCancelledAfterAPivotIsCompensatedUnlessItWasAwaited() {
+    start(
+        (_, flow) -> {
+          Promise<String> card = flow.async("card", String.class, _ -> effect("card"), refund());
+          card.get();
+          Promise<String> gift = flow.async("gift", String.class, _ -> effect("gift"), refund());
+          flow.receive(Approved.class);
+          flow.pivot("ordered");
+          card.cancel();
+          gift.cancel();
+          return "ordered";
+        });
+    awaitEffects("card", "gift");
+    job().deliver("1", new Approved("Ada"));
+    assertEquals("ordered", job().result(LONG));
+    assertEquals(List.of("card", "gift", "refund gift"), effects);
   }
 }

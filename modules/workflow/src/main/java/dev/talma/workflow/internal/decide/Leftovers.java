@@ -20,14 +20,25 @@ import java.util.function.Function;
 /// For example, an order has charged, sent a mail, and was cancelled. The undo of the charge has run,
 /// so only the mail is left. Talma cannot tell a step that only reads from a mail, so each step
 /// without an undo counts.
+///
+/// Talma cannot know what the undo of a child covers: the undo of a subscription's paid month is
+/// empty. So each started workflow counts, unless it has failed, has left nothing, and was not
+/// replaced by a new start or a fork.
 record Leftovers(WorkflowState state) {
   /// Whether the workflow has run its undos.
   boolean hasUndone() {
     return state.phase() == Phase.FAILED || state.phase() == Phase.CANCELLED;
   }
 
+  /// {@return see [Command.Standing#leftovers()]}
+  Optional<List<String>> forStarter() {
+    Lineage lineage = state.extras().lineage();
+    boolean isReplaced = lineage.successor().or(lineage::fork).isPresent();
+    return hasUndone() && !isReplaced ? Optional.of(own()) : Optional.empty();
+  }
+
   /// {@return the steps in words} A started workflow that has failed answers for its own steps.
-  List<String> own() {
+  private List<String> own() {
     var fork = new Fork(List.copyOf(state.history.entries()));
     Lineage lineage = state.extras().lineage();
     Map<String, Undone> byName = new HashMap<>();
@@ -50,14 +61,16 @@ record Leftovers(WorkflowState state) {
             it -> state.rules.values().failure(it).isFinal())
         .stream()
         .filter(it -> it.mayStand() && !isFailedStart(it))
-        .filter(it -> !undone.apply(it).equals(Optional.of(Undone.YES)))
+        .filter(it -> it.isStart() || !undone.apply(it).equals(Optional.of(Undone.YES)))
         .map(Effect::words)
         .distinct()
         .toList();
   }
 
+  /// Whether the started workflow has failed. A start that has itself failed may still have worked.
   private static boolean isFailedStart(Effect effect) {
-    return effect.isStart() && effect.end().filter(it -> it.value().isFailure()).isPresent();
+    return effect.isStart()
+        && effect.end().filter(it -> it.isEnd() && it.value().isFailure()).isPresent();
   }
 
   /// {@return the started workflows that have ended without a result}

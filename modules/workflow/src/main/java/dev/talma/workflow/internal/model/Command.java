@@ -153,7 +153,8 @@ public sealed interface Command extends Pinned {
   /// @param parents the workflows whose child it is
   /// @param failed the started workflows whose failures it has got, if it has ended
   /// @param leftovers its own steps that may have left an uncompensated side effect, in words. Empty
-  ///   unless it has failed or was cancelled, and from an older node
+  ///   unless it has failed or was cancelled. Also empty if a new start or a fork has taken its place,
+  ///   and from an older node
   record Standing(
       boolean isOpen,
       boolean isPastPivot,

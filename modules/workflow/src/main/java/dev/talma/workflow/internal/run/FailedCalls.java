@@ -63,8 +63,9 @@ final class FailedCalls {
       }
     }
 
+    /// A parallel step that the failure of its workflow has cut off has no result either.
     private boolean hasFailed() {
-      return !isSettled && end.get().filter(it -> isCancelled || it.isFailure()).isPresent();
+      return !isSettled && end.get().filter(it -> isCancelled || it.isMark()).isPresent();
     }
 
     private boolean needsHelp() {

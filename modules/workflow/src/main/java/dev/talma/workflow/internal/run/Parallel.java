@@ -15,7 +15,9 @@ import dev.talma.workflow.internal.model.RunNews;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,6 +41,7 @@ final class Parallel {
   private final Waits waits;
   private final List<Task<?>> steps = new ArrayList<>();
   private final List<Task<?>> children = new ArrayList<>();
+  private final Map<String, Task<?>> lastChildren = new HashMap<>();
 
   /// The children of the wait that has begun last, until it has an outcome.
   private List<Children.Child> awaited = List.of();
@@ -216,7 +219,19 @@ final class Parallel {
     var task = new Task<>(call, call.name(), child.key, decode);
     task.child = Optional.of(child);
     children.add(task);
+    lastChildren.put(call.name(), task);
     return task;
+  }
+
+  /// @param isResolved whether a wait has shown the end of the child to the function
+  /// @param isGivenUp whether the undo of the child runs because its promise was cancelled
+  record StartedChild(
+      Promise<?> promise, boolean isCompensated, boolean isResolved, boolean isGivenUp) {}
+
+  /// {@return the last child with this type and name that the function has started}
+  Optional<StartedChild> lastChild(String workflow) {
+    return Optional.ofNullable(lastChildren.get(workflow))
+        .map(it -> new StartedChild(it, it.tied.isPresent(), it.isResolved, it.isGivenUp()));
   }
 
   <M> Promise<M> message(Class<M> type) {
@@ -417,7 +432,7 @@ final class Parallel {
   /// steps that the function has waited for, and has left behind.
   void finish() {
     calls.hasReturned = true;
-    boolean waits = !openSteps().isEmpty() || !compensatedChildren(0).isEmpty();
+    boolean waits = !openSteps().isEmpty() || !compensatedChildren().isEmpty();
     if (waits && !context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
       context.add(Entry.note(Encoded.RETURNED, "function"));
     }
@@ -426,7 +441,7 @@ final class Parallel {
       openSteps().forEach(this::cancelLoser);
       int _ = awaitSteps(false);
     }
-    List<Task<?>> open = compensatedChildren(0);
+    List<Task<?>> open = compensatedChildren();
     List<Task<?>> losers = open.stream().filter(it -> it.isHeeded).toList();
     if (awaitEnds(losers, true) == OVERDUE) {
       losers.forEach(this::cancelLoser);
@@ -442,11 +457,10 @@ final class Parallel {
     }
   }
 
-  /// {@return the children after a place that a strict workflow compensates, and has not seen end}
-  private List<Task<?>> compensatedChildren(int place) {
+  /// {@return the children that a strict workflow compensates, and has not seen end}
+  private List<Task<?>> compensatedChildren() {
     return children.stream()
         .filter(it -> calls.isStrict && it.tied.isPresent() && !it.isResolved)
-        .filter(it -> it.child.orElseThrow().place > place)
         .toList();
   }
 
@@ -463,7 +477,8 @@ final class Parallel {
     }
   }
 
-  /// Called before the undos.
+  /// Called before the undos. A strict workflow also waits for the compensated children before its
+  /// pivot, because they can still fail.
   ///
   /// @param pivot the place of the last pivot, which protects the children before it
   void cancelAll(int pivot) {
@@ -475,7 +490,7 @@ final class Parallel {
       }
     }
     cancelSteps();
-    int _ = awaitEnds(compensatedChildren(pivot), false);
+    int _ = awaitEnds(compensatedChildren(), false);
     boolean asksChildren = !calls.isStrict || context.lineage.past().isPresent();
     if (asksChildren && calls.replay.isAtEnd() && !context.isDry()) {
       calls.children.awaitEnds(pivot);
