@@ -190,6 +190,9 @@ public final class ActorData {
   /// Called when the actor ends or loads again.
   public void end() {
     reminders.end();
+    if (rows != null) {
+      rows.late.end();
+    }
     requests.endRun();
   }
 }

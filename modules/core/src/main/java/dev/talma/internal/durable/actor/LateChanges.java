@@ -5,9 +5,11 @@ import dev.talma.internal.durable.io.DurableLog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Warns when an actor changes the value of a row in place after the message that has read or put
 /// it, and does not put the value. Such a change is not stored. This class writes no data.
@@ -29,9 +31,12 @@ final class LateChanges {
   /// A smaller value counts with this size, so a message compares at most four values.
   private static final int MIN_CHARACTERS = 250;
 
-  private record Value(RowValues<?> map, HeldValue held) {
-    int size() {
-      return Math.max(held.characters, MIN_CHARACTERS);
+  /// The limit for the samples of all actors of a system together, for each class of values.
+  private static final int MAX_CHARACTERS_OF_ALL = 500_000;
+
+  private record Value(RowValues<?> map, HeldValue held, int size) {
+    Value(RowValues<?> map, HeldValue held) {
+      this(map, held, Math.max(held.characters, MIN_CHARACTERS));
     }
   }
 
@@ -63,11 +68,32 @@ final class LateChanges {
     if (log.hasReportedLateChange(map.rows)) {
       return;
     }
-    sample.removeIf(it -> it.held == held || !it.map.hasRow(it.held));
-    sample.add(new Value(map, held));
+    drop(it -> it.held == held || !it.map.hasRow(it.held));
+    Value added = new Value(map, held);
+    sample.add(added);
+    log.sampledCharacters(map.rows).add(added.size);
     while (sample.size() > MAX_SAMPLED_VALUES || (sample.size() > 1 && isSampleTooLarge())) {
-      sample.remove((sample.size() - 1) / 2);
+      HeldValue middle = sample.get((sample.size() - 1) / 2).held;
+      drop(it -> it.held == middle);
     }
+    if (log.sampledCharacters(map.rows).sum() > MAX_CHARACTERS_OF_ALL) {
+      drop(it -> it.held == held);
+    }
+  }
+
+  private void drop(Predicate<Value> isDropped) {
+    for (Iterator<Value> values = sample.iterator(); values.hasNext(); ) {
+      Value each = values.next();
+      if (isDropped.test(each)) {
+        values.remove();
+        log.sampledCharacters(each.map.rows).add(-each.size);
+      }
+    }
+  }
+
+  /// Leaves the room of this sample to other actors.
+  void end() {
+    drop(_ -> true);
   }
 
   private boolean isSampleTooLarge() {
@@ -78,7 +104,7 @@ final class LateChanges {
   void check() {
     reported.forEach(this::warnIfChanged);
     reported.clear();
-    sample.removeIf(it -> it.held.snapshot == null || log.hasReportedLateChange(it.map.rows));
+    drop(it -> it.held.snapshot == null || log.hasReportedLateChange(it.map.rows));
     credit = Math.min(credit + CHARACTERS_PER_MESSAGE, CHARACTERS_PER_MESSAGE);
     for (int left = sample.size(); left > 0 && credit > 0; left--) {
       nextToCompare = (nextToCompare + 1) % sample.size();

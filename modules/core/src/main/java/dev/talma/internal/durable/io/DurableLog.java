@@ -12,8 +12,10 @@ import dev.talma.durable.ValueType;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +31,7 @@ public final class DurableLog {
 
   private final Set<List<String>> unwatched = ConcurrentHashMap.newKeySet();
   private final Set<ValueType<?>> changedLate = ConcurrentHashMap.newKeySet();
+  private final Map<ValueType<?>, LongAdder> sampled = new ConcurrentHashMap<>();
 
   public DurableLog(SystemHost host) {
     this.host = host;
@@ -116,6 +119,11 @@ public final class DurableLog {
   /// Whether [#lateChange] was called for the class of these values.
   public boolean hasReportedLateChange(Rows<?> rows) {
     return changedLate.contains(rows.values());
+  }
+
+  /// {@return how many characters of these values all actors keep for the warning [#lateChange]}
+  public LongAdder sampledCharacters(Rows<?> rows) {
+    return sampled.computeIfAbsent(rows.values(), _ -> new LongAdder());
   }
 
   /// Warns once for each map of a type.
