@@ -302,6 +302,14 @@ final class ActorContext<M> implements BehaviourContext<M> {
   }
 
   @Override
+  public void startsOnlyOnce() {
+    cell.requireSelf("Context.startsOnlyOnce");
+    if (cell.moveStage == MoveChecks.STARTING) {
+      cell.moveStage = MoveChecks.RUNNING;
+    }
+  }
+
+  @Override
   public void managesMoves() {
     cell.requireSelf("Context.managesMoves");
     cell.moveStage = MoveChecks.UNWATCHED;

@@ -172,7 +172,26 @@ public final class ActorResources {
     return !watches.isEmpty() || hasSubscriptions() || adapters != null || ofLibraries != null;
   }
 
-  boolean hasSubscriptions() {
+  /// Whether the actor has a subscription that is no lock.
+  boolean hasEventSubscriptions() {
+    return subscriptions != null && !subscriptions.stream().allMatch(HeldLock.class::isInstance);
+  }
+
+  boolean hasLocks() {
+    return subscriptions != null && subscriptions.stream().anyMatch(HeldLock.class::isInstance);
+  }
+
+  /// Whether the actor has an open ask that its start code would not make again.
+  boolean hasAskOfMessage() {
+    return asks != null && asks.stream().anyMatch(ask -> ask.isOfMessage);
+  }
+
+  /// Whether the actor has begun something that will certainly send it one message.
+  boolean awaitsOwnWork() {
+    return isAsking() || asyncWork > 0 || timers.stream().anyMatch(Timer::isPause);
+  }
+
+  private boolean hasSubscriptions() {
     return subscriptions != null && !subscriptions.isEmpty();
   }
 
@@ -238,11 +257,22 @@ public final class ActorResources {
     }
     Set<Runnable> all = cell.resources().subscriptions();
     all.add(atEndOfRun);
-    MoveChecks.uses(cell, Loss.SUBSCRIPTION);
+    MoveChecks.uses(cell, atEndOfRun instanceof HeldLock ? Loss.LOCK : Loss.SUBSCRIPTION);
     return () -> {
       all.remove(atEndOfRun);
       subscription.cancel();
     };
+  }
+
+  /// Notes that the calling actor has taken a lock of the cluster, until the result is cancelled.
+  public static Cancellable holdsLock() {
+    return ofRun(() -> {}, new HeldLock());
+  }
+
+  /// The end of a run does not release its lock, because the actor may have passed the lease on.
+  private static final class HeldLock implements Runnable {
+    @Override
+    public void run() {}
   }
 
   private Set<Runnable> subscriptions() {

@@ -144,15 +144,16 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     }
   }
 
-  /// Called before a selective receive without a timeout waits. The awaited message goes to the new node
-  /// of an actor that has to move, so the move ends this receive, as a stop does.
+  /// Called before a selective receive without a timeout waits. Messages from other actors go to the new
+  /// node of an actor that has to move. So the move ends this receive, as a stop does, unless something
+  /// on this node can still answer it.
   final void waitsWithoutTimeout() {
     if (current == null || moveStage == MoveChecks.UNWATCHED) {
       return;
     }
     MoveChecks.check(this, Loss.RECEIVE);
     Handoff move = move();
-    if (move != null && runEndReason == null && !move.waitsFor(this)) {
+    if (move != null && runEndReason == null && !move.letsReceive(this)) {
       runEndReason = move.reason();
     }
   }

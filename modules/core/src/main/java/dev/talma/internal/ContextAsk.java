@@ -28,6 +28,12 @@ final class ContextAsk<R> extends PendingAsk {
 
   private final Cancellable timer;
 
+  /// False if the start code has asked. That code runs again after a move, so no move waits for it.
+  final boolean isOfMessage;
+
+  /// Whether a move has ended this ask before its timeout. Only the asker uses this field.
+  boolean isCutOff;
+
   ContextAsk(
       ActorRuntime<?> asker,
       Object request,
@@ -38,6 +44,7 @@ final class ContextAsk<R> extends PendingAsk {
     super(asker.system, asker, request, target, timeoutNanos);
     this.asker = asker;
     this.origin = Instruments.current(asker.system);
+    this.isOfMessage = asker.moveStage != MoveChecks.STARTING;
     this.onReply = onReply;
     this.onFailure = onFailure;
     this.watch = new QueueWatch(target);
@@ -52,6 +59,11 @@ final class ContextAsk<R> extends PendingAsk {
   /// ask.
   void cancel() {
     boolean _ = complete(new AskFailure.Cancelled());
+  }
+
+  /// Called when a move cannot wait any longer.
+  void cutOff() {
+    isCutOff = complete(new AskFailure.TimedOut());
   }
 
   @Override

@@ -64,6 +64,11 @@ final class Handoff {
     return askWait != null && cell.moveStage != MoveChecks.UNWATCHED && askWait.holds(cell);
   }
 
+  /// Called by the receiver. {@return whether a receive without a timeout may go on}
+  boolean letsReceive(ActorRuntime<?> cell) {
+    return askWait == null ? cell.resources().awaitsOwnWork() : askWait.holdsReceive(cell);
+  }
+
   /// Called by the receiver before the timers and monitors of the run end.
   ///
   /// Without a state or a message, the next actor would not start before its next message. If this one

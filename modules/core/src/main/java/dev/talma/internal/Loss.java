@@ -32,12 +32,16 @@ enum Loss {
   RECEIVE(
       "a receive without a timeout in the middle of a message",
       "A move ends that receive, as a stop does. Give it a timeout, or save in the state what the actor waits for",
-      _ -> true),
+      cell -> !cell.resources().awaitsOwnWork()),
+  LOCK(
+      "a lock, which then stays taken until its old node ends",
+      "Close the lease within the message, or use the actor itself as the lock",
+      cell -> cell.resources().hasLocks()),
   MONITOR("a monitor", cell -> cell.resources().watches.size() > cell.resources().asyncWork),
   LINK("a link", cell -> cell.relations().hasLink(_ -> true)),
   CHILD("a child", cell -> cell.childList().size() > cell.resources().asyncWork),
   ADAPTER("an adapter", _ -> true),
-  SUBSCRIPTION("a subscription or a lock", cell -> cell.resources().hasSubscriptions());
+  SUBSCRIPTION("a subscription", cell -> cell.resources().hasEventSubscriptions());
 
   final String what;
   final String remedy;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A call of the context only [notes][#uses] what it has made. The end of the message then looks
 /// whether that still exists. What the start code makes is no loss, because that code runs again after
-/// a move. The exception is a child of an actor with a state, which may refer to the child.
+/// a move. The exceptions are a lock, which stays taken, and a child of an actor with a state, which may
+/// refer to the child.
 ///
 /// *Threading*: only the receiver of an actor passes that actor.
 final class MoveChecks {
@@ -59,7 +60,8 @@ final class MoveChecks {
     if (actor instanceof ActorRuntime<?> cell
         && (cell.moveStage == RUNNING
             || (cell.moveStage == STARTING
-                && (loss == Loss.CHILD && of(cell).type.state().isPresent())))) {
+                && (loss == Loss.LOCK
+                    || (loss == Loss.CHILD && of(cell).type.state().isPresent()))))) {
       cell.resources().unchecked |= loss.bit();
     }
   }

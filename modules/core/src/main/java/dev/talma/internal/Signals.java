@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.AskException;
 import dev.talma.Down;
 import dev.talma.Exit;
 import dev.talma.ExitReason;
@@ -98,8 +99,18 @@ final class Signals {
     return null;
   }
 
-  private static Notice askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
-    return new Notice.OfRun(cell, made(ask.message()), (AbstractActorRef<?>) ask.asked, ask.origin);
+  private static @Nullable Notice askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
+    try {
+      return new Notice.OfRun(
+          cell, made(ask.message()), (AbstractActorRef<?>) ask.asked, ask.origin);
+    } catch (AskException unhandled) {
+      if (!ask.isCutOff) {
+        throw unhandled;
+      }
+      // A crash would cost the actor its state, although the ask had time left.
+      Log.abandoned(cell, 1, Objects.requireNonNull(cell.move()).reason());
+      return null;
+    }
   }
 
   private static Object made(@Nullable Object message) {

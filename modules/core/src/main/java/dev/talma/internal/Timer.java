@@ -148,6 +148,11 @@ final class Timer implements Cancellable {
     return key == null && origin != Origin.START;
   }
 
+  /// Whether this is a timer of `ctx.schedule` that a message has set.
+  boolean isPause() {
+    return isLostAtMove() && repeat == Repeat.NONE;
+  }
+
   boolean hasDelay() {
     return hasDelay;
   }

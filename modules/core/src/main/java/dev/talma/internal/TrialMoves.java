@@ -36,7 +36,7 @@ final class TrialMoves {
     ActorResources has = cell.resources();
     has.hasHadMessage |= handled != null && isFromOutside(cell, handled);
     if (has.hasHadMessage
-        && !has.isAsking()
+        && !has.hasAskOfMessage()
         && cell.life == Life.RUNNING
         && cell.runEndReason == null) {
       cell.runEndReason = REASON;

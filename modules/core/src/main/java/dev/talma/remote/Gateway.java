@@ -3,6 +3,7 @@ package dev.talma.remote;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
@@ -36,6 +37,12 @@ public interface Gateway {
   /// thread then runs the other actors.
   static void aboutToBlock() {
     dev.talma.internal.SystemGateway.aboutToBlock();
+  }
+
+  /// Notes that the calling actor holds a lock of the cluster, so that it is not evicted, and a move is
+  /// reported. {@return what ends this note}
+  static Cancellable holdsLock() {
+    return dev.talma.internal.ActorResources.holdsLock();
   }
 
   /// Bound to `true` while the current thread must not block, because other code needs this thread.

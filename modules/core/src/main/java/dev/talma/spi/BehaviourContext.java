@@ -169,6 +169,10 @@ public interface BehaviourContext<M> extends Context<M> {
     return false;
   }
 
+  /// Says that what follows in the start code does not run again after a move. The runtime then reports
+  /// its losses as those of a message.
+  default void startsOnlyOnce() {}
+
   /// Says that this behaviour takes care of its moves, because its start code creates all that the actor
   /// needs. The runtime then reports no losses, moves no timers, and does not wait for open asks.
   default void managesMoves() {}

@@ -80,6 +80,7 @@ final class ServerHandler<M, S> implements Handler<M> {
       queue.dropInserted(); // the hook has run in their place
     } else if (ctx.hasRestoreHook() && !isStarterWaiting) {
       // The hook will get the first saved state, so that state has to include the first events.
+      ctx.startsOnlyOnce();
       while (queue.hasInserted() && !hasStopped) {
         handleEvent(Objects.requireNonNull(queue.next()));
       }

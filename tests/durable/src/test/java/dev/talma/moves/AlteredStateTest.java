@@ -25,6 +25,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,17 @@ class AlteredStateTest {
   record Ids(Collection<String> all) {}
 
   record Days(Set<DayOfWeek> open, Map<DayOfWeek, Integer> hours) {}
+
+  record Twins(int[] first, int[] second) {}
+
+  private static final class Bounded extends LinkedHashMap<Integer, String> {
+    private static final long serialVersionUID = 1;
+
+    @Override
+    protected boolean removeEldestEntry(Map.Entry<Integer, String> eldest) {
+      return size() > 1;
+    }
+  }
 
   record Bank(Map<String, Ids> byId, Optional<Ids> last) {}
 
@@ -89,7 +101,10 @@ class AlteredStateTest {
 
   static Stream<Arguments> altered() {
     var shared = new Ids(new ArrayList<>());
+    int[] numbers = {1};
     return Stream.of(
+        Arguments.of(new Twins(numbers, numbers), "Twins.second", "one place"),
+        Arguments.of(new Book(new Bounded()), "Book.prices", "a plain one"),
         Arguments.of(new Book(new TreeMap<>()), "Book.prices", "a SortedMap"),
         Arguments.of(new Ids(new HashSet<>()), "Ids.all", "a Set"),
         Arguments.of(new Ids(Set.of("a")), "Ids.all", "a Set"),

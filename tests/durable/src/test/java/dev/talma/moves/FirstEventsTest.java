@@ -1,6 +1,7 @@
 package dev.talma.moves;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
@@ -20,6 +21,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.TestActors;
 import dev.talma.testkit.TestSystem;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -116,6 +118,26 @@ class FirstEventsTest {
       assertEquals(List.of(99, 99, 99), threeSalesWithMoves(type));
       assertEquals(1, log.messages().size());
       assertTrue(log.next("has replaced that state").contains("onRestore"));
+    }
+  }
+
+  @Test
+  @Tag("C-65")
+  void timerOfAContinuationThatTheHookReplacesIsALoss() {
+    class Timed extends RestoredStock {
+      @Override
+      protected CastResult<Integer> handleContinue(Shop load, Integer stock) {
+        ctx().schedule(load, Duration.ofHours(1));
+        return noReply(100);
+      }
+    }
+    var type =
+        ActorType.of("timed", Shop.class, () -> GenServer.actor(Timed::new))
+            .withState(Integer.class);
+    try (var system = TestSystem.create("shop", s -> s.toleratingCrashes())) {
+      var actor = system.actor(TestActors.moving(type), "1");
+      var failure = assertThrows(AskException.class, () -> actor.ask(new Sell()));
+      assertTrue(failure.getMessage().contains("a timer without a key"), failure::getMessage);
     }
   }
 

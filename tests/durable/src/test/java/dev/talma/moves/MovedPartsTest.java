@@ -218,6 +218,69 @@ class MovedPartsTest {
     assertEquals(1, actor.ask(new Count()));
   }
 
+  /// Release 5 finished such a message before the move.
+  @Test
+  @Tag("C-17")
+  void moveLetsAReceiveWaitForTheActorsOwnWork() {
+    Actor<Message> shop =
+        (mailbox, ctx) -> {
+          for (Message message : mailbox) {
+            if (message instanceof Begin order) {
+              ctx.async(
+                  () -> {
+                    gate.pass();
+                    return true;
+                  },
+                  _ -> new Note("paid"));
+              mailbox.receive(it -> it instanceof Note ? Selection.take(it) : Selection.skip());
+              ctx.reply(order, 1);
+            }
+          }
+        };
+    var type =
+        ActorType.of("shop", Message.class, () -> shop)
+            .withConstantInitialState()
+            .withRole("worker");
+    var other = type("other", _ -> {}, _ -> {});
+    cluster = new Deploys(1, List.of(type, other));
+    var names = IntStream.range(0, 20).mapToObj(i -> "n" + i).toList();
+    var orders =
+        names.stream().map(it -> cluster.caller().actor(type, it).askAsync(new Begin())).toList();
+    var neighbours = names.stream().map(it -> cluster.caller().actor(other, it)).toList();
+    assertEquals(List.of(0), counts(neighbours));
+    gate.awaitArrivals(names.size());
+    Cluster _ = cluster.join();
+    assertEquals(List.of(0), counts(neighbours));
+    gate.open();
+    assertEquals(List.of(1), orders.stream().map(CompletableFuture::join).distinct().toList());
+    assertEquals(List.of(), log.all("moves to another node"));
+  }
+
+  /// The asks would last an hour. One of a message has no function for its failure.
+  @Test
+  @Tag("C-17")
+  void longAsksDelayAJoinOnlyUpToTheLimitAndCostNoState() {
+    var bank = bank();
+    var poller =
+        type(
+            "poller",
+            ctx -> ctx.ask(ctx.system().actor(bank, "1"), new Begin(), _ -> new Note("news")),
+            ctx -> ctx.ask(ctx.system().actor(bank, "1"), new Begin(), _ -> new Note("news")));
+    cluster =
+        new Deploys(
+            1,
+            List.of(bank, poller),
+            c ->
+                c.withLeaveTimeout(Duration.ofSeconds(3))
+                    .withSystem(s -> s.withAskTimeout(Duration.ofHours(1))));
+    var all =
+        IntStream.range(0, 20).mapToObj(i -> cluster.caller().actor(poller, "p" + i)).toList();
+    all.forEach(it -> it.ask(new Begin()));
+    Cluster _ = cluster.join();
+    assertEquals(List.of(1), counts(all));
+    assertTrue(log.next("does not get the results").contains("poller"));
+  }
+
   /// With 10,000 sessions, some share the shard of the job.
   @Test
   @Tag("C-38")
@@ -300,7 +363,7 @@ class MovedPartsTest {
             .withRole("worker");
     cluster = new Deploys(1, List.of(locker));
     begin(locker);
-    assertTrue(log.next("a lock").contains("onRestore"));
+    assertTrue(log.next("a lock").contains("Close the lease"));
     assertTrue(log.next("loses its state").contains("withState"));
   }
 }

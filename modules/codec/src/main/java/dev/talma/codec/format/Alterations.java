@@ -1,11 +1,14 @@
 package dev.talma.codec.format;
 
 import java.lang.invoke.MethodHandle;
+import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +48,9 @@ final class Alterations {
   private void visit(JavaType type, @Nullable Object value, String place) {
     if (value == null || !found.isEmpty()) {
       return;
+    }
+    if (value.getClass().isArray() && Array.getLength(value) > 0) {
+      meet(value, place);
     }
     switch (type) {
       case JavaType.CollectionType(JavaType.CollectionKind kind, JavaType element)
@@ -93,7 +99,12 @@ final class Alterations {
   }
 
   private void checkClass(JavaType.CollectionKind declared, Collection<?> all, String place) {
-    if (all instanceof EnumSet && declared != JavaType.CollectionKind.SORTED_SET) {
+    if (all instanceof SortedSet<?> set && set.comparator() != null) {
+      return; // cannot be written at all, which has an error of its own
+    }
+    if (hasOwnMethods(all)) {
+      reportOwnCode(place, all);
+    } else if (all instanceof EnumSet && declared != JavaType.CollectionKind.SORTED_SET) {
       report(
           place, all, "is no EnumSet and does not stay sorted", "a SortedSet, and use a TreeSet");
     } else if (all instanceof SortedSet && declared != JavaType.CollectionKind.SORTED_SET) {
@@ -106,7 +117,12 @@ final class Alterations {
   }
 
   private void checkClass(boolean isSorted, Map<?, ?> all, String place) {
-    if (all instanceof EnumMap) {
+    if (all instanceof SortedMap<?, ?> map && map.comparator() != null) {
+      return; // cannot be written at all, which has an error of its own
+    }
+    if (hasOwnMethods(all)) {
+      reportOwnCode(place, all);
+    } else if (all instanceof EnumMap) {
       report(
           place, all, "is no EnumMap and does not stay sorted", "a SortedMap, and use a TreeMap");
     } else if (all instanceof SortedMap && !isSorted) {
@@ -114,6 +130,20 @@ final class Alterations {
     } else if (all instanceof IdentityHashMap) {
       report(place, all, "compares its keys with equals", "a Map with an id as its key");
     }
+  }
+
+  /// Whether a program has extended a mutable collection of the JDK, as for a cache of bounded size.
+  private static boolean hasOwnMethods(Object all) {
+    Class<?> type = all.getClass();
+    return type.getClassLoader() != null
+        && (all instanceof HashMap || all instanceof HashSet || all instanceof ArrayList)
+        && Arrays.stream(type.getDeclaredMethods()).anyMatch(it -> !it.isSynthetic());
+  }
+
+  private void reportOwnCode(String place, Object actual) {
+    found.add(
+        "%s has a %s with methods of its own. After a load or a move, it is a plain collection. Use a plain one, and put that code into the actor"
+            .formatted(place, actual.getClass().getName()));
   }
 
   private void report(String place, Object actual, String afterLoad, String declaration) {

@@ -7,6 +7,7 @@ import dev.talma.cluster.LeaderTask;
 import dev.talma.cluster.Lease;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Grant;
+import dev.talma.remote.Gateway;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -76,8 +77,7 @@ public final class Leases {
     /// The thread to interrupt if the lease is lost.
     @Nullable Thread worker;
 
-    /// Keeps the actor that has taken the lock from being evicted. The end of that actor's run does not
-    /// release the lock, because the actor may have passed the lease on.
+    /// Keeps the actor that has taken the lock from being evicted.
     volatile Cancellable holder = () -> {};
 
     Wish(String name, long ticket) {
@@ -119,7 +119,7 @@ public final class Leases {
   public Optional<Lease> lock(String name, Duration timeout) throws InterruptedException {
     Wish wish = await(checked(name), TimeUnit.NANOSECONDS.convert(timeout), null);
     if (wish != null) {
-      wish.holder = Cancellable.endingWithRun(() -> {});
+      wish.holder = Gateway.holdsLock();
     }
     return Optional.ofNullable(wish);
   }
