@@ -100,6 +100,19 @@ public interface WorkGate {
     default boolean isNested() {
       return false;
     }
+
+    /// {@return whether a request waits behind the item, and can go first} Any thread calls this.
+    default boolean blocksRequest() {
+      return false;
+    }
+
+    /// {@return the position of the item among the waiting ones} An item that has made way for a
+    /// request keeps the position of its first arrival.
+    ///
+    /// @param last the position for a new item; positive
+    default long position(long last) {
+      return last;
+    }
   }
 
   /// Whether an item may have ended a process.

@@ -12,7 +12,7 @@ import java.time.Duration;
 ///
 /// @param width the number of running retries that makes a last attempt wait; at least 1
 /// @param maxWait how long a retry waits for its lane before it starts anyway; positive. This time
-///   starts again whenever a retry of the type that has waited succeeds
+///   starts again whenever a retry of the type succeeds that has waited and got a place in its lane
 /// @see dev.talma.ActorType#withRetryLanes(RetryLanes)
 public record RetryLanes(int width, Duration maxWait) {
   private static final RetryLanes STANDARD = new RetryLanes(4, Duration.ofMinutes(1));

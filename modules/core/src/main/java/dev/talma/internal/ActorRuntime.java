@@ -111,7 +111,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
       if (admitted != null) {
         if (admitted.getClass() != Envelope.class) { // false for most messages
           admitted.taken();
-          if (!StoredWork.awaitTurn(this, admitted)) {
+          if (!StoredWork.awaitTurn(this, null, admitted)) {
             continue;
           }
         }

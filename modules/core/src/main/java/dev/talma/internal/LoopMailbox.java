@@ -466,7 +466,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
     unlink(before, envelope);
     cell.inbox.leave(envelope);
     envelope.taken();
-    if (!StoredWork.awaitTurn(cell, envelope)) {
+    if (!StoredWork.awaitTurn(cell, before, envelope)) {
       return false;
     }
     cell.received = envelope;

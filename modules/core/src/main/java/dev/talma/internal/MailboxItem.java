@@ -7,8 +7,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A stored message or a reminder at the front of a mailbox, as the admission control sees it.
+///
+/// @param before the last entry that a selective receive has skipped; null if there is none
 record MailboxItem(
-    ActorRuntime<?> cell, String name, Envelope envelope, Work work, WorkGate.Past past)
+    ActorRuntime<?> cell,
+    String name,
+    @Nullable Envelope before,
+    Envelope envelope,
+    Work work,
+    WorkGate.Past past)
     implements WorkGate.Item {
   @Override
   public String id() {
@@ -29,10 +36,12 @@ record MailboxItem(
     if (isNested()) {
       return Demand.ACTOR;
     }
-    if (!has(MailboxItem::isAwaited)) {
+    if (!has(cell.front, MailboxItem::isAwaited)) {
       return Demand.NONE;
     }
-    return has(each -> isAwaited(each) && each.sender != null) ? Demand.ACTOR : Demand.REQUEST;
+    return has(cell.front, each -> isAwaited(each) && each.sender != null)
+        ? Demand.ACTOR
+        : Demand.REQUEST;
   }
 
   @Override
@@ -40,12 +49,65 @@ record MailboxItem(
     return cell.current != null;
   }
 
+  @Override
+  public boolean blocksRequest() {
+    return has(following(), MailboxItem::isAwaited);
+  }
+
+  @Override
+  public long position(long last) {
+    if (work.position == 0) {
+      work.position = last;
+    }
+    return work.position;
+  }
+
+  /// Puts the item back into the mailbox, behind the next request. Stored work keeps its order, and
+  /// so do the other messages: `reminder 1, send, reminder 2, ask` becomes `send, ask, reminder 1,
+  /// reminder 2`. Only the receiver calls this.
+  void makeWay() {
+    boolean seeksRequest = blocksRequest();
+    cell.inbox.comeBack(envelope);
+    envelope.next = following();
+    link(before, envelope);
+    Envelope lastAhead = before;
+    Envelope lastStored = envelope;
+    while (seeksRequest) {
+      Envelope each = lastStored.next == null ? cell.inbox.take() : lastStored.next;
+      if (each == null) {
+        return;
+      }
+      if (each instanceof Delivered || each instanceof ReminderTick) {
+        lastStored.next = each;
+        lastStored = each;
+      } else {
+        lastStored.next = each.next;
+        each.next = envelope;
+        link(lastAhead, each);
+        lastAhead = each;
+        seeksRequest = !(each instanceof AskEnvelope);
+      }
+    }
+  }
+
+  private @Nullable Envelope following() {
+    return before == null ? cell.front : before.next;
+  }
+
+  private void link(@Nullable Envelope earlier, Envelope later) {
+    if (earlier == null) {
+      cell.front = later;
+    } else {
+      earlier.next = later;
+    }
+  }
+
   private static boolean isAwaited(Envelope waiting) {
     return waiting instanceof AskEnvelope ask && ask.pending.isOpen();
   }
 
-  private boolean has(Predicate<Envelope> condition) {
-    for (Envelope each = cell.front; each != null; each = each.next) {
+  private boolean has(@Nullable Envelope first, Predicate<Envelope> condition) {
+    for (Envelope each = first; each != null; each = each.next) {
       if (condition.test(each)) {
         return true;
       }

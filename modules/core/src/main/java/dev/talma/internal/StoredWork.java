@@ -48,8 +48,10 @@ final class StoredWork {
 
   /// Waits until the system has room for an admitted message or reminder.
   ///
-  /// @return false if the actor must not handle it. It then stays in the store, or is parked
-  static boolean awaitTurn(ActorRuntime<?> cell, Envelope envelope) {
+  /// @param before the entry of the mailbox after which the envelope stood; null if it was the first
+  /// @return false if the actor must not handle it now. It then is back in the mailbox, stays in the
+  ///   store, or is parked
+  static boolean awaitTurn(ActorRuntime<?> cell, @Nullable Envelope before, Envelope envelope) {
     Work work = envelope.work();
     SystemStorage storage = cell.system.storageIfAny();
     if (work == null || work instanceof Work.Request || storage == null) {
@@ -62,7 +64,7 @@ final class StoredWork {
     }
     WorkGate gate = storage.gate(id.type());
     WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
-    var item = new MailboxItem(cell, id.name(), envelope, work, past);
+    var item = new MailboxItem(cell, id.name(), before, envelope, work, past);
     RetryGate.Running lane = RetryGate.Running.NONE;
     if (durable != null && work instanceof Work.Reminder reminder) {
       lane = durable.enterLane(reminder, item.isNested()).orElse(null);
@@ -86,10 +88,10 @@ final class StoredWork {
         lane.end(false);
       }
     }
-    if (work.turn == null && work instanceof Work.Message message) {
+    if (work.turn == null && item.demand() != WorkGate.Demand.GONE) {
+      item.makeWay();
+    } else if (work.turn == null && work instanceof Work.Message message) {
       message.giveBack(cell, "the message has not had its turn");
-    } else if (work.turn == null && item.demand() != WorkGate.Demand.GONE) {
-      Objects.requireNonNull(durable).deliverAgain((Work.Reminder) work);
     }
     return work.turn != null;
   }

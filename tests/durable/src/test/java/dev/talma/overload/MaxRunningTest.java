@@ -2,7 +2,13 @@ package dev.talma.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.talma.Actor;
 import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Done;
+import dev.talma.Handler;
+import dev.talma.Request;
+import dev.talma.admin.Bound;
 import dev.talma.observation.Gauge;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.spi.Metrics;
@@ -13,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -20,7 +27,9 @@ import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Ten jobs of a type with `withMaxRunning(3)` block until the test lets them go.
 class MaxRunningTest {
@@ -131,5 +140,92 @@ class MaxRunningTest {
     service.countDown();
     advanceUntil("all are done", () -> jobs.done.size() == 10);
     assertEquals(3, peak.get());
+  }
+
+  private void startWithOneSlot(ActorType<?> type) {
+    system =
+        ActorSystem.create(
+            "bounded",
+            s ->
+                s.withStore(new MemoryStore())
+                    .withTimeSource(clock)
+                    .withTypes(type.withMaxRunning(1)));
+  }
+
+  private boolean areWaiting(int count) {
+    return Bound.in(system).stream().anyMatch(it -> it.running() == 1 && it.waiting() == count);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"REMINDER, false", "REMINDER, true", "MESSAGE, false", "MESSAGE, true"})
+  @Tag("OV-8")
+  void workKeepsItsPositionWhileItsActorAnswersAsks(Source source, boolean areLoops) {
+    List<String> order = new CopyOnWriteArrayList<>();
+    jobs =
+        new Jobs(
+            source,
+            areLoops,
+            (name, _) -> {
+              service.await();
+              order.add(name);
+            });
+    startWithOneSlot(jobs.actors);
+    List<String> names = Jobs.names(4);
+    for (String name : names) {
+      jobs.submit(system, List.of(name));
+      advanceUntil(name + " has arrived", () -> areWaiting(names.indexOf(name)));
+    }
+    for (String name : List.of("n2", "n1", "n1")) {
+      system.actor(jobs.actors, name).ask(new Jobs.SendTo(List.of()));
+      Await.until("its work waits again", () -> areWaiting(3));
+    }
+    service.countDown();
+    Await.untilPasses(() -> assertEquals(names, order));
+  }
+
+  sealed interface Entry {}
+
+  record Due(int number) implements Entry {}
+
+  record Plan(List<Integer> numbers) implements Entry, Request<Entry, Done> {}
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("OV-8")
+  void asksDoNotChangeTheOrderOfAnActorsReminders(boolean isLoop) {
+    List<Integer> order = new CopyOnWriteArrayList<>();
+    Handler<Entry> calendar =
+        (entry, ctx) -> {
+          switch (entry) {
+            case Due(int number) -> {
+              service.await();
+              order.add(number);
+            }
+            case Plan plan -> {
+              plan.numbers.forEach(n -> ctx.remind("day " + n, Duration.ofSeconds(n), new Due(n)));
+              ctx.reply(plan);
+            }
+          }
+        };
+    Actor<Entry> loop =
+        (mailbox, ctx) -> {
+          for (Entry entry : mailbox) {
+            calendar.handle(entry, ctx);
+          }
+        };
+    var type =
+        ActorType.of("calendar", Entry.class, () -> isLoop ? loop : Actor.handler(() -> calendar))
+            .withState(Integer.class)
+            .durable();
+    startWithOneSlot(type);
+    system.actor(type, "busy").ask(new Plan(List.of(1)));
+    advanceUntil("the slot is taken", () -> areWaiting(0));
+    system.actor(type, "polled").ask(new Plan(List.of(2, 3, 4, 5, 6)));
+    for (int second = 0; second < 9; second++) {
+      clock.step(Duration.ofSeconds(1));
+      system.actor(type, "polled").ask(new Plan(List.of()));
+    }
+    service.countDown();
+    Await.untilPasses(() -> assertEquals(List.of(1, 2, 3, 4, 5, 6), order));
   }
 }

@@ -126,6 +126,23 @@ class RetryLanesTest {
   }
 
   @ParameterizedTest
+  @EnumSource(names = {"REMINDER", "MESSAGE", "STEP", "PARALLEL_STEP"})
+  @Tag("OV-7")
+  void successBesideAFullLaneDoesNotProlongTheWaitOfOthers(Source source) {
+    start(source, 4);
+    awaitRunning(4);
+    length = Duration.ofSeconds(1);
+    for (String name : List.of("early", "middle", "late")) {
+      jobs.submit(system, List.of(name));
+      processes.advanceUntil("it has failed once", () -> failed.contains(name));
+      pass(10);
+    }
+    assertEquals(Set.of(), jobs.done);
+    pass(60);
+    Await.untilPasses(() -> assertEquals(Set.of("early", "middle", "late"), jobs.done));
+  }
+
+  @ParameterizedTest
   @EnumSource(names = {"REMINDER", "MESSAGE", "STEP"})
   @Tag("OV-7")
   void attemptBeforeTheLastHasFourTimesTheWidthThatTheTypeSets(Source source) {

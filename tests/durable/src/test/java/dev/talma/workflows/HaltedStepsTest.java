@@ -1,17 +1,25 @@
 package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.talma.ActorSystem;
 import dev.talma.TargetStoppedException;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Spy;
+import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.observation.Problem;
+import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A step has had its effect, and Talma cannot store an outcome.
 @ParameterizedClass
@@ -142,6 +152,73 @@ class HaltedStepsTest extends Office {
     crashAndRestart();
     await(Phase.STUCK, "Another attempt could have a second effect");
     assertEquals(List.of("send"), effects);
+  }
+
+  /// By its clock, the second instance has started before the halt, as in a rolling deploy.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("OV-9")
+  void instanceThatRanBeforeTheHaltTriesTheStepToo(boolean isParallel) {
+    Store shared = new MemoryStore();
+    stores = () -> shared;
+    var fixed =
+        WorkflowType.of(
+            "job",
+            String.class,
+            String.class,
+            (String _, Workflow flow) -> {
+              flow.undo("refund", _ -> effect("refund"));
+              Workflow.Step<String> send = _ -> effect("fixed");
+              return isParallel
+                  ? flow.async("send", String.class, send).get()
+                  : flow.step("send", String.class, send);
+            });
+    time.advance(Duration.ofMinutes(1));
+    start(Cause.NULL, isParallel, StepOptions.retry(Retry.upTo(1)));
+    close();
+    var earlier = new VirtualTime();
+    try (var other =
+        ActorSystem.create(
+            "office",
+            s ->
+                s.withStore(shared)
+                    .withTimeSource(earlier)
+                    .withAskTimeout(LONG)
+                    .withTypes(fixed.actors()))) {
+      earlier.advance(Duration.between(earlier.now(), time.now()));
+      Await.until("it is repaired", () -> fixed.on(other, "1").status().phase() == Phase.DONE);
+    }
+    assertEquals(List.of("send", "fixed"), effects);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("OV-9")
+  void nodeMakesNoSecondAttemptWhenAWorkflowComesBack(boolean isParallel) {
+    assumeTrue(setup.name().endsWith("CLUSTER"));
+    Workflow.Step<String> send =
+        _ -> {
+          effect("send");
+          return null;
+        };
+    code =
+        (_, flow) ->
+            isParallel
+                ? flow.async("send", String.class, send).get()
+                : flow.step("send", String.class, send);
+    List<String> names = IntStream.range(0, 20).mapToObj(i -> "job " + i).toList();
+    names.forEach(name -> job(name).start("in"));
+    Runnable awaitHalts = () -> names.forEach(name -> await(job(name), Phase.STUCK, "null"));
+    awaitHalts.run();
+    var second = cluster.add();
+    long moved =
+        names.stream().filter(name -> Storage.of(second).isLocal(new ActorId("job", name))).count();
+    assertTrue(moved > 0);
+    awaitHalts.run();
+    assertEquals(20 + moved, effects.size());
+    cluster.leave(second);
+    awaitHalts.run();
+    assertEquals(20 + moved, effects.size());
   }
 
   @Test

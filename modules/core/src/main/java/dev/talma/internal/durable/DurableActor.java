@@ -1,7 +1,6 @@
 package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
-import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.admission.RetryGate;
 import dev.talma.durable.ActorId;
@@ -22,7 +21,6 @@ import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Steps;
 import dev.talma.internal.work.Work;
-import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -337,11 +335,6 @@ public final class DurableActor implements Steps {
   /// See [ReminderLanes#enter].
   public Optional<RetryGate.Running> enterLane(Work.Reminder work, boolean isNested) {
     return lanes().enter(work, isNested, committer());
-  }
-
-  /// Puts a reminder that has made way for a request back into the mailbox, after a moment of real time.
-  public void deliverAgain(Work.Reminder work) {
-    Cancellable _ = TimeSource.system().schedule(Duration.ofMillis(20), () -> actor.deliver(work));
   }
 
   /// Runs a task when the present step is stored, or is lost.

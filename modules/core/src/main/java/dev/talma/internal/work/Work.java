@@ -32,6 +32,9 @@ public abstract sealed class Work {
   /// The place of a retried reminder in its lane. It ends with the turn.
   public RetryGate.Running lane = RetryGate.Running.NONE;
 
+  /// The position of the work among those that wait for a turn; 0 until it has had to wait.
+  public long position;
+
   private Work() {}
 
   /// Ends the turn of work that has not succeeded.

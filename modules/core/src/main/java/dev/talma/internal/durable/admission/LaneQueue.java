@@ -37,7 +37,8 @@ final class LaneQueue {
 
   /// What becomes of a retry that asks.
   sealed interface Decision {
-    record Start(boolean hasWaited) implements Decision {}
+    /// @param isServed whether the retry has waited, and has then got a place in its lane
+    record Start(boolean isServed) implements Decision {}
 
     record Wait(long nanos) implements Decision {}
   }
@@ -48,6 +49,8 @@ final class LaneQueue {
     final long arrival;
     Runnable invite;
     long invitedAt;
+
+    /// Whether the retry starts without a place: its time has run out, or an operator has said so.
     boolean isExcused;
 
     Ticket(Key key, int lane, long arrival, Runnable invite) {
@@ -68,7 +71,8 @@ final class LaneQueue {
 
   private int running;
 
-  /// When a retry that has waited has last succeeded.
+  /// When a served retry has last succeeded: see [Decision.Start]. A retry that starts beside a full
+  /// lane does not show that the lane moves, so its success must not prolong the wait of the others.
   private Optional<Long> progress = Optional.empty();
 
   private static long width(RetryLanes rule, int lane) {
@@ -84,11 +88,11 @@ final class LaneQueue {
     int lane = Math.clamp(attemptsLeft, 0, WIDEST_LANE);
     Ticket known = tickets.get(key);
     boolean wasInvited = known != null && (invited.contains(known) || overdue.contains(known));
-    if (running + (wasInvited ? 0 : invited.size()) < width(rule, lane)
-        || (known != null && timeLeft(rule, known, now) <= 0)) {
+    boolean hasPlace = running + (wasInvited ? 0 : invited.size()) < width(rule, lane);
+    if (hasPlace || (known != null && timeLeft(rule, known, now) <= 0)) {
       withdraw(key);
       running++;
-      return new Decision.Start(known != null);
+      return new Decision.Start(known != null && hasPlace);
     }
     if (known != null && known.lane == lane) {
       known.invite = invite;
@@ -109,7 +113,7 @@ final class LaneQueue {
     return lanes.computeIfAbsent(number, _ -> new LinkedHashSet<>());
   }
 
-  /// @param isProgress whether the retry has waited, and has succeeded
+  /// @param isProgress whether the retry was served, and has succeeded
   void ended(boolean isProgress, long now) {
     running--;
     progress = isProgress ? Optional.of(now) : progress;
@@ -130,6 +134,7 @@ final class LaneQueue {
               && (running + invited.size() < width(rule, number)
                   || timeLeft(rule, lane.getFirst(), now) <= 0)) {
             Ticket next = lane.removeFirst();
+            next.isExcused = timeLeft(rule, next, now) <= 0;
             next.invitedAt = now;
             invited.add(next);
             due.add(next.invite);

@@ -48,12 +48,12 @@ final class Lanes implements RetryGate {
         admission.ticker.start();
         yield new Wait(Duration.ofNanos(nanos));
       }
-      case Decision.Start(boolean hasWaited) -> {
+      case Decision.Start(boolean isServed) -> {
         var isOver = new AtomicBoolean();
         yield (Running)
             hasSucceeded -> {
               if (!isOver.getAndSet(true)) {
-                ended(hasWaited && hasSucceeded);
+                ended(isServed && hasSucceeded);
               }
             };
       }

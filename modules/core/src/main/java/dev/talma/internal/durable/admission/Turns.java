@@ -4,12 +4,15 @@ import dev.talma.admission.WorkGate.Demand;
 import dev.talma.admission.WorkGate.Item;
 import dev.talma.admission.WorkGate.Turn;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +33,12 @@ final class Turns {
 
   // The lock of this object guards the fields below.
   private final Map<String, Line> lines = new HashMap<>();
-  private final SequencedSet<Place> queue = new LinkedHashSet<>();
+  private final NavigableSet<Place> queue =
+      new TreeSet<>(Comparator.comparingLong(place -> place.position));
+
+  // The positions that were last given out, at the two ends of the queue.
+  private long head;
+  private long tail;
 
   private int ticks;
 
@@ -145,7 +153,7 @@ final class Turns {
           .limit(PLACES_FOR_TICK)
           .filter(Place::isAlone)
           .findAny()
-          .ifPresent(queue::addFirst);
+          .ifPresent(this::putFirst);
       admitWaiting();
       lines.values().removeIf(Line::isUnused);
       if (++ticks > waiting / PLACES_FOR_TICK) {
@@ -159,8 +167,14 @@ final class Turns {
 
   private void recall(Line line) {
     if (!line.aside.isEmpty() && hasRoom(line)) {
-      queue.addFirst(line.aside.removeFirst());
+      putFirst(line.aside.removeFirst());
     }
+  }
+
+  private void putFirst(Place place) {
+    queue.remove(place);
+    place.position = --head;
+    queue.add(place);
   }
 
   /// An item from its arrival to the end of its turn.
@@ -172,6 +186,7 @@ final class Turns {
     private volatile boolean isDecided;
 
     // The lock of the turns guards these fields.
+    private long position;
     private boolean hasTurn;
     private boolean isInCode;
 
@@ -196,8 +211,9 @@ final class Turns {
           return enterCode();
         }
         if (isAlone()) {
-          queue.addFirst(this);
+          putFirst(this);
         } else {
+          position = item.position(++tail);
           queue.add(this);
         }
         recall(line);
@@ -244,23 +260,29 @@ final class Turns {
     }
 
     /// Lets the item continue, or go ahead, if its demand says so. The setting is never exceeded
-    /// for a request: the item makes way for it instead, and comes again.
+    /// for a request: the item makes way for it instead, and comes back to its position.
     void follow() {
       Demand demand = isDecided ? Demand.NONE : item.demand();
       if (demand == Demand.NONE) {
         return;
       }
       boolean isNested = item.isNested();
+      boolean blocksRequest = item.blocksRequest();
       synchronized (Turns.this) {
         if (isDecided) {
           return;
         }
-        SequencedSet<Place> list = queue.contains(this) ? queue : lineOf(this).aside;
+        boolean isQueued = queue.contains(this);
+        boolean mayRun = demand != Demand.GONE && (isNested || isBelowSetting());
         if (demand == Demand.RESULT && !hasRoomForCaller(lineOf(this))) {
-          list.addFirst(this);
-        } else {
-          list.remove(this);
-          decide(demand != Demand.GONE && (isNested || isBelowSetting()));
+          if (isQueued) {
+            putFirst(this);
+          } else {
+            lineOf(this).aside.addFirst(this);
+          }
+        } else if (mayRun || demand == Demand.GONE || blocksRequest) {
+          (isQueued ? queue : lineOf(this).aside).remove(this);
+          decide(mayRun);
         }
       }
     }

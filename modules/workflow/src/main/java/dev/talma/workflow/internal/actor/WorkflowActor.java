@@ -135,7 +135,7 @@ public final class WorkflowActor {
     }
   }
 
-  /// Gives each step one more attempt that was halted before this start of the application.
+  /// Gives one more attempt to each halted step that this start of the application has not tried.
   private void endHalts() {
     machine.failingCalls().stream()
         .filter(companion.runs::endsHaltOf)

@@ -2,7 +2,9 @@ package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,12 +34,24 @@ public record Pending(
   /// attempt of the same program would only repeat the effect.
   ///
   /// @param key repeats that of the call, because an older node copies unknown fields to the next call
-  /// @param start names the start of the application that has made the attempt
-  public record Halt(String key, String start, Instant time) {
-    /// Whether a system is a new start of the application, and so may have other code. A node that
-    /// already ran at the halt is none, so a move brings no attempt.
-    public boolean isOverIn(String otherStart, Instant startedAt, Instant now) {
-      return !otherStart.equals(start) && (!startedAt.isBefore(time) || now.isBefore(time));
+  /// @param starts the ids of the latest starts of the application that have made an attempt, the
+  ///   oldest first
+  public record Halt(String key, List<String> starts) {
+    /// More than the instances that usually share a store, and small enough for each state.
+    private static final int MAX_STARTS = 100;
+
+    /// Whether a start of the application has not tried the step, and so may have other code. If the
+    /// workflow moves from node A to B and back, only B makes an attempt.
+    public boolean isOverIn(String start) {
+      return !starts.contains(start);
+    }
+
+    Halt triedBy(String start) {
+      List<String> all = new ArrayList<>(starts);
+      all.remove(start);
+      all.add(start);
+      return new Halt(
+          key, List.copyOf(all.subList(Math.max(0, all.size() - MAX_STARTS), all.size())));
     }
   }
 
@@ -95,8 +109,9 @@ public record Pending(
   }
 
   /// {@return the call after an attempt that does not count, and must not be repeated}
-  public Pending halt(Failure why, String start, Instant now) {
-    var cause = new Halt(key, start, now);
+  public Pending halt(Failure why, String start) {
+    Halt cause =
+        halt.filter(it -> it.key.equals(key)).orElse(new Halt(key, List.of())).triedBy(start);
     return new Pending(
         call,
         key,

@@ -53,7 +53,7 @@ public final class LocalRuns {
   final Runnable stepBegan;
 
   /// Names this start of the application: see [Pending.Halt].
-  private final String start = UUID.randomUUID().toString();
+  private final String start = Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
 
   private final ActorSystem system;
   private final Storage storage;
@@ -121,14 +121,12 @@ public final class LocalRuns {
   // --- halts and lanes
 
   Pending halt(Pending step, Failure why) {
-    return step.halt(why, start, time.now());
+    return step.halt(why, start);
   }
 
-  /// Whether a step was halted before this start of the application, and so gets one more attempt.
+  /// Whether this start of the application has not tried a halted step, which so gets one more attempt.
   public boolean endsHaltOf(Pending step) {
-    return step.halted()
-        .filter(it -> it.isOverIn(start, storage.openedAt(), time.now()))
-        .isPresent();
+    return step.halted().filter(it -> it.isOverIn(start)).isPresent();
   }
 
   /// {@return a task that tells a workflow that a retry lane has room for one of its calls} If the

@@ -114,13 +114,11 @@ class DecisionsTest {
       while (!asking.isEmpty()) {
         Retry retry = asking.remove();
         var decision = queue.enter(rule, retry.key(), retry.left(), () -> asking.add(retry), now);
-        if (decision instanceof LaneQueue.Decision.Start(boolean hasWaited)) {
-          assertEquals(waiting.remove(retry), hasWaited);
-          assertTrue(
-              running.size() < 2 << (2 * retry.left())
-                  || now - Math.max(retry.arrival(), progress) >= 60,
-              "seed " + SEED);
-          running.add(hasWaited);
+        if (decision instanceof LaneQueue.Decision.Start(boolean isServed)) {
+          boolean hasPlace = running.size() < 2 << (2 * retry.left());
+          assertEquals(waiting.remove(retry) && hasPlace, isServed, "seed " + SEED);
+          assertTrue(hasPlace || now - Math.max(retry.arrival(), progress) >= 60, "seed " + SEED);
+          running.add(isServed);
         } else {
           waiting.add(retry);
         }
