@@ -476,7 +476,7 @@ public interface Context<M> extends ActorOwner {
   /// @throws IllegalArgumentException if the period is not positive
   Cancellable scheduleEvery(M message, Duration period);
 
-  /// {@return the timers of this actor that have a key} They move with a named actor, and keep their
+  /// {@return the timers of this actor that have a key} Those that a message has set move with a named actor, and keep their
   /// remaining time. If the start code sets a timer with the same key after the move, that timer wins.
   Timers<M> timers();
 

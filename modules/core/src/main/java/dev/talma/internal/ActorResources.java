@@ -186,9 +186,12 @@ public final class ActorResources {
     return asks != null && asks.stream().anyMatch(ask -> ask.isOfMessage);
   }
 
-  /// Whether the actor has begun something that will certainly send it one message.
+  /// Whether the actor has begun something that will certainly send it one message. A timer counts only
+  /// in a message that has set one.
   boolean awaitsOwnWork() {
-    return isAsking() || asyncWork > 0 || timers.stream().anyMatch(Timer::isPause);
+    return hasAskOfMessage()
+        || asyncWork > 0
+        || ((unchecked & Loss.TIMER.bit()) != 0 && timers.stream().anyMatch(Timer::isPause));
   }
 
   private boolean hasSubscriptions() {

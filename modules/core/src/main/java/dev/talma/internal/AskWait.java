@@ -29,7 +29,7 @@ final class AskWait {
   }
 
   /// Called between two messages. While the actor stays, it handles the messages in its mailbox, which
-  /// may ask again. At the limit, the open asks fail with a timeout, and the actor moves when it has
+  /// may ask again, but none of its periodic or keyed timers. At the limit, the open asks fail with a timeout, and the actor moves when it has
   /// handled these failures.
   ///
   /// @return whether the actor has to stay for now
@@ -60,7 +60,9 @@ final class AskWait {
         has.awaitsOwnWork()
             ? !isOverdue() || !cell.system.extension().orElseThrow().isLeaving()
             : !isOverdue()
-                && (!has.timers.isEmpty() || has.hasTies() || !cell.childList().isEmpty());
+                && (has.timers.stream().anyMatch(Timer::canAnswer)
+                    || has.hasTies()
+                    || !cell.childList().isEmpty());
     if (holds) {
       setAlarm(cell);
     }

@@ -86,7 +86,8 @@ final class MoveChecks {
       return;
     }
     int unchecked = has.unchecked;
-    has.unchecked = 0;
+    // A move waits for an ask, whose outcome may give the deferred reply. So look again later.
+    has.unchecked = has.isAsking() ? unchecked & Loss.DEFERRED_REPLY.bit() : 0;
     for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
       if ((unchecked & LOSSES[i].bit()) != 0) {
         check(cell, LOSSES[i]);

@@ -46,6 +46,9 @@ final class Timer implements Cancellable {
   private Origin origin;
   private boolean hasDelay;
 
+  /// Whether a selective receive has seen the waiting message, and has not taken it.
+  private boolean isSkipped;
+
   /// The due time of the last message that the actor has taken. Only the actor uses it.
   private long takenDue = Long.MIN_VALUE;
 
@@ -134,6 +137,7 @@ final class Timer implements Cancellable {
     long left = waiting.get() ? 0 : Math.max(0, next - cell.system.time().nanoTime());
     long period = repeat == Repeat.NONE ? 0 : periodNanos;
     return Optional.ofNullable(key)
+        .filter(_ -> origin != Origin.START)
         .flatMap(TimerKeys::text)
         .map(text -> new MovedTimer<>(text, message, left, period, repeat == Repeat.FIXED_RATE));
   }
@@ -148,9 +152,14 @@ final class Timer implements Cancellable {
     return key == null && origin != Origin.START;
   }
 
-  /// Whether this is a timer of `ctx.schedule` that a message has set.
+  /// Whether this timer can still give a message to the receive that is waiting.
+  boolean canAnswer() {
+    return !isSkipped;
+  }
+
+  /// Whether this is a timer of `ctx.schedule` that a message has set, and may be waiting for.
   boolean isPause() {
-    return isLostAtMove() && repeat == Repeat.NONE;
+    return isLostAtMove() && repeat == Repeat.NONE && canAnswer();
   }
 
   boolean hasDelay() {
@@ -285,7 +294,18 @@ final class Timer implements Cancellable {
 
     @Override
     boolean isWanted() {
-      return !cancelled && isOfPresentRun();
+      isSkipped |= !taken; // until `taken()`
+      return !cancelled && isOfPresentRun() && !isForNextActor();
+    }
+
+    /// While a move waits for asks, timers must not cause further ones. The message stays due, so a
+    /// timer that moves sends it on the new node.
+    private boolean isForNextActor() {
+      return !taken
+          && (key != null || repeat != Repeat.NONE)
+          && cell instanceof ActorRuntime<?> actor
+          && actor.current == null
+          && actor.move() != null;
     }
 
     @Override
@@ -295,6 +315,7 @@ final class Timer implements Cancellable {
       }
       taken = true;
       takenDue = firedFor;
+      isSkipped = false;
       waiting.set(false);
       if (repeat == Repeat.NONE) {
         ActorResources has = cell.resources();

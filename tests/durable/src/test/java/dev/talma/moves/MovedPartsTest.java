@@ -18,6 +18,7 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -254,6 +255,60 @@ class MovedPartsTest {
     gate.open();
     assertEquals(List.of(1), orders.stream().map(CompletableFuture::join).distinct().toList());
     assertEquals(List.of(), log.all("moves to another node"));
+  }
+
+  @Test
+  @Tag("C-17")
+  void timerThatAReceiveHasSkippedDoesNotHoldTheMove() {
+    var skips = new AtomicInteger();
+    Actor<Message> desk =
+        (mailbox, ctx) -> {
+          for (Message message : mailbox) {
+            if (message instanceof Begin order) {
+              ctx.schedule(new Note("late"), Duration.ofSeconds(1));
+              ctx.reply(order, 0);
+              mailbox.receive(
+                  _ -> {
+                    skips.incrementAndGet();
+                    return Selection.skip();
+                  });
+            } else if (message instanceof Count count) {
+              ctx.reply(count, 1);
+            }
+          }
+        };
+    var type =
+        ActorType.of("desk", Message.class, () -> desk)
+            .withConstantInitialState()
+            .withRole("worker");
+    cluster = new Deploys(1, List.of(type));
+    var all = IntStream.range(0, 20).mapToObj(i -> cluster.caller().actor(type, "d" + i)).toList();
+    all.forEach(it -> it.ask(new Begin()));
+    cluster.time.advance(Duration.ofSeconds(1));
+    Await.until("each receive has skipped", PATIENCE, () -> skips.get() >= all.size());
+    Cluster next = cluster.join();
+    var moved =
+        all.stream()
+            .filter(it -> next.owner(type, it.name()).orElseThrow().id().equals(next.id()))
+            .toList();
+    assertEquals(List.of(1), counts(moved));
+  }
+
+  @Test
+  @Tag("C-64")
+  void timerOfTheStartCodeDoesNotMultiply() {
+    var type =
+        type(
+            "fresh",
+            ctx -> ctx.timers().start(UUID.randomUUID(), new Note("due"), Duration.ofHours(1)),
+            _ -> {});
+    cluster = new Deploys(1, List.of(type));
+    var actor = begin(type);
+    cluster.roll();
+    assertEquals(1, actor.ask(new Count()));
+    cluster.time.advance(Duration.ofHours(2));
+    assertEquals(2, actor.ask(new Count()));
+    assertEquals(List.of("due"), notes);
   }
 
   /// The asks would last an hour. One of a message has no function for its failure.
