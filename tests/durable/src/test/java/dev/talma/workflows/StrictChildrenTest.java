@@ -226,6 +226,19 @@ class StrictChildrenTest extends Office {
   }
 
   @Test
+  void secondStartOfAFinishedChildIsAMisuse() {
+    child = (_, _) -> effect("card");
+    StepOptions<String> refund = StepOptions.undo((_, _) -> effect("refund"));
+    start(
+        (_, flow) -> {
+          String _ = flow.child(payments, "1-payment", "card", refund).get();
+          return flow.child(payments, "1-payment", "card", refund).get();
+        });
+    awaitMisuse("is started a second time");
+    assertEquals(List.of("card"), effects);
+  }
+
+  @Test
   void secondStartOfACancelledChildIsAMisuse() {
     start(
         (_, flow) -> {

@@ -104,7 +104,11 @@ final class LateChanges {
   void check() {
     reported.forEach(this::warnIfChanged);
     reported.clear();
-    drop(it -> it.held.snapshot == null || log.hasReportedLateChange(it.map.rows));
+    drop(
+        it ->
+            it.held.snapshot == null
+                || !it.map.hasRow(it.held)
+                || log.hasReportedLateChange(it.map.rows));
     credit = Math.min(credit + CHARACTERS_PER_MESSAGE, CHARACTERS_PER_MESSAGE);
     for (int left = sample.size(); left > 0 && credit > 0; left--) {
       nextToCompare = (nextToCompare + 1) % sample.size();

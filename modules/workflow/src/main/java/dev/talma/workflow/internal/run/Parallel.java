@@ -223,15 +223,13 @@ final class Parallel {
     return task;
   }
 
-  /// @param isResolved whether a wait has shown the end of the child to the function
   /// @param isGivenUp whether the undo of the child runs because its promise was cancelled
-  record StartedChild(
-      Promise<?> promise, boolean isCompensated, boolean isResolved, boolean isGivenUp) {}
+  record StartedChild(Promise<?> promise, boolean isCompensated, boolean isGivenUp) {}
 
   /// {@return the last child with this type and name that the function has started}
   Optional<StartedChild> lastChild(String workflow) {
     return Optional.ofNullable(lastChildren.get(workflow))
-        .map(it -> new StartedChild(it, it.tied.isPresent(), it.isResolved, it.isGivenUp()));
+        .map(it -> new StartedChild(it, it.tied.isPresent(), it.isGivenUp()));
   }
 
   <M> Promise<M> message(Class<M> type) {
