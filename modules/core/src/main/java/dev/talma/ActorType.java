@@ -434,7 +434,8 @@ public final class ActorType<M> {
 
   /// {@return a copy of this type whose actors together handle at most so many reminders and stored
   /// messages at a time on each node} The others wait, and lose no attempt. Asks and messages that
-  /// are not stored do not count, and go ahead of the work that waits.
+  /// are not stored do not count, and go ahead of the work that waits. But the ask of an actor overtakes no
+  /// stored message: the work in front of it runs at once, beyond this bound.
   ///
   /// @param value at least 1
   /// @throws IllegalArgumentException if the value is not positive

@@ -101,6 +101,12 @@ public interface WorkGate {
       return false;
     }
 
+    /// {@return whether an actor's request waits behind a stored message} That actor may have sent both,
+    /// so the request must not go first. Any thread calls this.
+    default boolean mustPrecedeRequest() {
+      return false;
+    }
+
     /// {@return whether a request waits behind the item, and can go first} Any thread calls this.
     default boolean blocksRequest() {
       return false;

@@ -50,6 +50,12 @@ record MailboxItem(
   }
 
   @Override
+  public boolean mustPrecedeRequest() {
+    return (envelope instanceof Delivered || has(following(), Delivered.class::isInstance))
+        && has(following(), each -> isAwaited(each) && each.sender != null);
+  }
+
+  @Override
   public boolean blocksRequest() {
     return has(following(), MailboxItem::isAwaited);
   }

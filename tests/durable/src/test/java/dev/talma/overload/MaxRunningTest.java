@@ -1,5 +1,6 @@
 package dev.talma.overload;
 
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.Actor;
@@ -181,6 +182,52 @@ class MaxRunningTest {
     }
     service.countDown();
     Await.untilPasses(() -> assertEquals(names, order));
+  }
+
+  sealed interface Account {}
+
+  record Deposit(int cents) implements Account {}
+
+  record Audit() implements Account {}
+
+  record Balance() implements Account, Request<Account, Integer> {}
+
+  record Tell(String account, Account message) implements Request<Tell, Integer> {}
+
+  @Test
+  @Tag("OV-8")
+  void askOfAnActorDoesNotOvertakeItsStoredMessage() {
+    Handler<Account> account =
+        (message, ctx) -> {
+          int balance = ctx.saved(Integer.class).orElse(0);
+          switch (message) {
+            case Deposit(int cents) -> ctx.save(balance + cents);
+            case Audit() -> work();
+            case Balance request -> ctx.reply(request, balance);
+          }
+        };
+    var accounts =
+        ActorType.of("account", Account.class, () -> Actor.handler(() -> account))
+            .withState(Integer.class)
+            .durable()
+            .withMaxRunning(1);
+    Handler<Tell> teller =
+        (tell, ctx) -> {
+          var target = ctx.system().actor(accounts, tell.account);
+          target.send(tell.message);
+          ctx.reply(tell, tell.message instanceof Deposit ? target.ask(new Balance()) : 0);
+        };
+    var tellers =
+        ActorType.of("teller", Tell.class, () -> Actor.handler(() -> teller))
+            .withState(Integer.class)
+            .durable();
+    system =
+        ActorSystem.create(
+            "bounded",
+            s -> s.withStore(new MemoryStore()).withTimeSource(clock).withTypes(accounts, tellers));
+    assertEquals(0, system.actor(tellers, "1").ask(new Tell("other", new Audit())));
+    Await.until("the audit has the only slot", () -> running.get() == 1);
+    assertEquals(100, system.actor(tellers, "2").ask(new Tell("ada", new Deposit(100))));
   }
 
   sealed interface Entry {}

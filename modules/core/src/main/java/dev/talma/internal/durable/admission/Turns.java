@@ -259,21 +259,22 @@ final class Turns {
       }
     }
 
-    /// Lets the item continue, or go ahead, if its demand says so. The setting is never exceeded
-    /// for a request: the item makes way for it instead, and comes back to its position.
+    /// Lets the item continue, or go ahead, if its demand says so. The setting is exceeded for a
+    /// request only to keep the order of its sender. Otherwise the item makes way for the request, and
+    /// comes back to its position.
     void follow() {
       Demand demand = isDecided ? Demand.NONE : item.demand();
       if (demand == Demand.NONE) {
         return;
       }
-      boolean isNested = item.isNested();
       boolean blocksRequest = item.blocksRequest();
+      boolean isExempt = item.isNested() || item.mustPrecedeRequest();
       synchronized (Turns.this) {
         if (isDecided) {
           return;
         }
         boolean isQueued = queue.contains(this);
-        boolean mayRun = demand != Demand.GONE && (isNested || isBelowSetting());
+        boolean mayRun = demand != Demand.GONE && (isExempt || isBelowSetting());
         if (demand == Demand.RESULT && !hasRoomForCaller(lineOf(this))) {
           if (isQueued) {
             putFirst(this);
