@@ -22,7 +22,9 @@ final class ClassInitializer implements Runnable {
       Selection$Skip
       Supervision$Plain
       SystemSettings
+      admin.Bound$Reason
       admin.Operation$Verb
+      admission.RetryGate$Running
       admission.WorkGate$Demand
       admission.WorkGate$Past
       durable.ActionLog
@@ -30,6 +32,7 @@ final class ClassInitializer implements Runnable {
       durable.Attachments
       durable.Intervention$Action
       durable.OwnTransaction$Manager
+      durable.RetryLanes
       durable.RowStore
       durable.SqlCall$Kind
       durable.Store
@@ -40,6 +43,7 @@ final class ClassInitializer implements Runnable {
       internal.AlwaysRunning
       internal.AskEnvelope
       internal.AskEnvelope$Duty
+      internal.AskWait
       internal.BlockingAsk
       internal.Blueprint
       internal.Children
@@ -63,12 +67,15 @@ final class ClassInitializer implements Runnable {
       internal.LinksAndMonitors
       internal.Log
       internal.LogContext
+      internal.Loss
+      internal.MoveChecks
       internal.OpenSystems
       internal.Pace
       internal.Passivation
       internal.PendingAsk
       internal.ProblemBoard
       internal.Queries
+      internal.RejectedCommits
       internal.RelayedText$Kind
       internal.RepeatingAsk
       internal.RequestShape
@@ -77,15 +84,21 @@ final class ClassInitializer implements Runnable {
       internal.StopChildren
       internal.SystemShutdown
       internal.SystemSignal$1
+      internal.Timer$Origin
       internal.Timer$Repeat
       internal.TopicDelivery
       internal.TreeNode
+      internal.TrialMoves
       internal.Undeliverable$1
       internal.dispatch.Dispatcher
       internal.dispatch.LaneMonitor
       internal.dispatch.RetryQueue
       internal.dispatch.Worker
       internal.durable.actor.Reminders
+      internal.durable.admission.BoundGauges
+      internal.durable.admission.Isolation
+      internal.durable.admission.Isolation$Place
+      internal.durable.admission.LaneQueue
       internal.durable.commit.CommitState$1
       internal.durable.commit.CommitState$Phase
       internal.durable.commit.Step
@@ -116,6 +129,7 @@ final class ClassInitializer implements Runnable {
       internal.support.SafeLog
       internal.support.Spinner
       internal.support.StackReserve
+      internal.support.StateCheck
       internal.support.SystemTime
       internal.support.Texts
       internal.work.Need
