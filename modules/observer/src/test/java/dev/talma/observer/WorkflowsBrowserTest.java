@@ -151,7 +151,8 @@ class WorkflowsBrowserTest extends OperatorDesk {
   private boolean pauses(StoreAdmin.Row row) {
     var status = row.state().flatMap(StoredWorkflow.Status::of).orElseThrow();
     return status.phase().equals("STUCK")
-        || status.until().filter(time.now()::isBefore).isPresent();
+        || (status.until().filter(time.now()::isBefore).isPresent()
+            && !status.detail().contains("retry lane")); // a lane becomes free without the clock
   }
 
   @Test

@@ -36,6 +36,9 @@ final class StrictBooks {
   /// The name of an order and the number of each item for which it began to pay after its pivot.
   final Set<String> paidAfterPivot = ConcurrentHashMap.newKeySet();
 
+  /// The payments whose last attempt has not returned.
+  final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+
   synchronized String charge(String key, int item, String id) {
     if (keys.add(key) && !refunded.contains(id)) {
       payments.put(id, item);

@@ -146,8 +146,14 @@ final class StrictClerk {
         phase != Phase.DONE || !status.detail().contains("undos"), "An undo is unused: " + status);
   }
 
+  /// A step that nobody awaits may still be without an answer when its order fails. It is then cut off
+  /// and compensated, because a pivot protects only what has succeeded.
   private boolean standsBehindPivot(String name, int item) {
+    boolean isCutOff =
+        order.items().get(item).use() == StrictOrder.Use.NEVER_AWAITED
+            && books.unanswered.contains(name + " card " + item);
     return order.pivotAt() <= order.items().size()
+        && !isCutOff
         && !books.paidAfterPivot.contains(name + " " + item);
   }
 

@@ -190,11 +190,14 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
       if (card == Card.DECLINED) {
         throw new WorkflowFailedException("declined");
       }
-      String id = market.network.send(() -> books.charge(key, item, flow.name() + " " + step));
+      String payment = flow.name() + " " + step;
+      books.unanswered.add(payment);
+      String id = market.network.send(() -> books.charge(key, item, payment));
       market.trial.sleep(Duration.ofSeconds(2));
       if (card == Card.LOST) {
         throw new IOException("no answer");
       }
+      books.unanswered.remove(payment);
       return id;
     };
   }

@@ -37,6 +37,8 @@ final class LaneQueue {
 
   /// What becomes of a retry that asks.
   sealed interface Decision {
+    /// The retry starts now.
+    ///
     /// @param isServed whether the retry has waited, and has then got a place in its lane
     record Start(boolean isServed) implements Decision {}
 
