@@ -40,7 +40,9 @@ public interface Gateway {
   }
 
   /// Notes that the calling actor holds a lock of the cluster, so that it is not evicted, and a move is
-  /// reported. {@return what ends this note}
+  /// reported.
+  ///
+  /// @return what ends this note
   static Cancellable holdsLock() {
     return dev.talma.internal.ActorResources.holdsLock();
   }
