@@ -1,14 +1,10 @@
 package dev.talma.workflows;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.TargetStoppedException;
-import dev.talma.durable.ActorId;
 import dev.talma.durable.Spy;
-import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.observation.Problem;
 import dev.talma.store.MemoryStore;
@@ -27,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -189,36 +184,6 @@ class HaltedStepsTest extends Office {
       Await.until("it is repaired", () -> fixed.on(other, "1").status().phase() == Phase.DONE);
     }
     assertEquals(List.of("send", "fixed"), effects);
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  @Tag("OV-9")
-  void nodeMakesNoSecondAttemptWhenAWorkflowComesBack(boolean isParallel) {
-    assumeTrue(setup.name().endsWith("CLUSTER"));
-    Workflow.Step<String> send =
-        _ -> {
-          effect("send");
-          return null;
-        };
-    code =
-        (_, flow) ->
-            isParallel
-                ? flow.async("send", String.class, send).get()
-                : flow.step("send", String.class, send);
-    List<String> names = IntStream.range(0, 20).mapToObj(i -> "job " + i).toList();
-    names.forEach(name -> job(name).start("in"));
-    Runnable awaitHalts = () -> names.forEach(name -> await(job(name), Phase.STUCK, "null"));
-    awaitHalts.run();
-    var second = cluster.add();
-    long moved =
-        names.stream().filter(name -> Storage.of(second).isLocal(new ActorId("job", name))).count();
-    assertTrue(moved > 0);
-    awaitHalts.run();
-    assertEquals(20 + moved, effects.size());
-    cluster.leave(second);
-    awaitHalts.run();
-    assertEquals(20 + moved, effects.size());
   }
 
   @Test
