@@ -151,13 +151,17 @@ public final class TypeGate implements WorkGate {
     turns.tick();
     lanes.invite();
     FunctionQueue queue = functions;
+    // Not `turns.waiting()`: that also counts an item for the moment in which it takes a free turn.
     boolean isBehind =
-        turns.waiting() > 0 || lanes.bound().isPresent() || (queue != null && queue.waiting() > 0);
+        turns.queued() > 0
+            || crashes.isolation.waiting() > 0
+            || lanes.bound().isPresent()
+            || (queue != null && queue.waiting() > 0);
     if (isBehind) {
       admission.host.behind(type, () -> "messages, reminders or steps wait for their turn");
     }
     boolean hasDeliveries = deliveries.admitWaiting();
-    return crashes.tick() || hasDeliveries || isBehind;
+    return crashes.tick() || hasDeliveries || isBehind || turns.waiting() > 0;
   }
 
   // --- operators
