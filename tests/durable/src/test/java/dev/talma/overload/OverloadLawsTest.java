@@ -123,6 +123,7 @@ class OverloadLawsTest {
 
   /// Lets a second pass. In a cluster, echoes show that no message is on its way.
   private void second() {
+    long begin = System.nanoTime();
     for (int i = 0; i < 10; i++) {
       for (int hop = 0; nodes.size() > 1 && hop < 2; hop++) {
         for (ActorSystem node : nodes) {
@@ -137,6 +138,10 @@ class OverloadLawsTest {
       }
       clock.step();
     }
+    // The admission control ticks each 20 ms of real time, and the inbox is polled in real time,
+    // too.
+    // On a fast machine, the clock would leave both behind.
+    Await.until("three ticks have passed", () -> System.nanoTime() - begin > 60_000_000);
     wasReported |= nodes.stream().anyMatch(Jobs::isOverloaded);
   }
 
