@@ -192,7 +192,8 @@ class OverloadLawsTest {
             random.nextBoolean(),
             (name, system) -> system.actor(stock, "tea").askOnce(name, new Take()));
     start(count, tariff, echo, stock, jobs.actors, jobs.workflows.actors());
-    List<String> names = Jobs.names(random.nextInt(200, 300));
+    // Each node has lanes of its own, so each needs this many jobs to fall behind.
+    List<String> names = Jobs.names(count * random.nextInt(200, 300));
     int hang = random.nextInt(5, 20);
     int outage = random.nextInt(45, 60);
 
