@@ -108,6 +108,10 @@ const PARTS = {
   },
   Contributors: {
     Architecture: 'docs/contributors/architecture.md',
+    'A map of the runtime': 'docs/contributors/runtime-map.md',
+    'Restarts and forks': 'docs/contributors/restarts.md',
+    'Admission control': 'docs/contributors/admission.md',
+    'Instances without a cluster': 'docs/contributors/instances.md',
     'Inside the cluster': 'docs/contributors/cluster.md',
     Decisions: 'docs/adr/README.md',
     Contributing: 'CONTRIBUTING.md',
