@@ -34,11 +34,25 @@ public final class Standby {
   /// The advisory lock limits these processes to one for each of the [#SLOTS].
   public static final String WRITE = writeTo("talma_version");
 
+  private static final String BEGIN =
+      "begin isolation level read committed; set local idle_in_transaction_session_timeout = '60s'";
+
   private static final int SLOTS = 4;
   private static final int LONGEST_WAIT_MS = 15_000;
 
   private final long firstSlot = ThreadLocalRandom.current().nextLong();
   private final AtomicInteger waits = new AtomicInteger();
+
+  /// Reads rows in a transaction that is open.
+  ///
+  /// @param <T> the type of the result
+  public interface Read<T> {
+    /// {@return what was read}
+    ///
+    /// @param connection has the transaction
+    /// @throws SQLException if a statement fails
+    T from(Connection connection) throws SQLException;
+  }
 
   /// Creates the waits of one user, such as a store.
   public Standby() {}
@@ -62,33 +76,45 @@ public final class Standby {
     }
   }
 
-  /// Waits for the standbys of a database of the program, for up to 15 s.
+  /// Reads from a database of the program, and waits for up to 15 s until the standbys have what
+  /// was read. Both happen in one transaction, because the next connection can lead to another
+  /// server. For example, a replaced primary still shows a row that the promoted standby has never
+  /// received, and a wait on the new primary says nothing about that row.
   ///
   /// @param source leads to a PostgreSQL whose standbys [are awaited][#isAwaited]
-  /// @param table has at least one row
+  /// @param table the table that the code reads
+  /// @param read the code
+  /// @param <T> the type of the result
+  /// @return the result of the code. It replaces what the caller has read before
   /// @throws SQLException if no standby has confirmed the data
-  public void await(DataSource source, RecordTable table) throws SQLException {
-    String sql =
-        "begin isolation level read committed; select %s; %s; commit"
-            .formatted(CommitWarnings.SHOW, writeTo(table.table));
+  public <T> T confirmed(DataSource source, RecordTable table, Read<T> read) throws SQLException {
+    String wait = "select %s; %s; commit".formatted(CommitWarnings.SHOW, writeTo(table.table));
     try (Connection connection = source.getConnection()) {
       boolean hadAutoCommit = connection.getAutoCommit();
       int timeout = connection.getNetworkTimeout();
       connection.setAutoCommit(true);
       connection.setNetworkTimeout(Runnable::run, timeout == 0 ? LONGEST_WAIT_MS : timeout);
-      try (PreparedStatement statement = connection.prepareStatement(sql)) {
-        statement.setLong(1, nextSlot());
-        statement.execute();
-        Optional<SQLWarning> cancelled = CommitWarnings.of(statement);
+      T result;
+      try (Statement begin = connection.createStatement();
+          PreparedStatement commit = connection.prepareStatement(wait)) {
+        begin.execute(BEGIN);
+        result = read.from(connection);
+        commit.setLong(1, nextSlot());
+        commit.execute();
+        Optional<SQLWarning> cancelled = CommitWarnings.of(commit);
         if (cancelled.isPresent()) {
           throw cancelled.get();
         }
       } catch (SQLException failure) {
         connection.abort(Runnable::run); // a pool does not know of the open transaction
         throw unconfirmed(failure);
+      } catch (RuntimeException | Error failure) {
+        connection.abort(Runnable::run);
+        throw failure;
       }
       connection.setNetworkTimeout(Runnable::run, timeout);
       connection.setAutoCommit(hadAutoCommit);
+      return result;
     }
   }
 

@@ -119,6 +119,28 @@ class PostgresLimitsTest extends StoreFixture {
     assertEquals(List.of(STORED), commitAll(ann));
   }
 
+  /// Only PostgreSQL 17 and later have `transaction_timeout`, so a trigger raises its error.
+  @Test
+  @Tag("DU-35")
+  void transactionTimeoutBlocksItsGroupAndIsNoOutage() throws SQLException {
+    Draft ann = Draft.after(ANN, load(ANN), 1).state("1");
+    Draft bob = Draft.after(BOB, load(BOB), 1).state("1");
+    Sql.run(
+        source,
+        """
+        create function slow() returns trigger language plpgsql as $$ begin
+          if (select count(*) from changed) > 1 then raise sqlstate '25P04'; end if; return null;
+        end $$;
+        create trigger slow after update on talma_state referencing new table as changed
+        for each statement execute function slow()\
+        """);
+    var blocked = assertThrows(BlockedActorsException.class, () -> commitAll(ann, bob));
+    assertEquals(Set.of(), blocked.actors(), "without names, the runtime halves the group");
+    assertTrue(blocked.getMessage().contains("Check the load"), blocked.getMessage());
+    assertEquals(List.of(STORED), commitAll(ann));
+    assertEquals(List.of(STORED), commitAll(bob));
+  }
+
   @Test
   @Tag("DU-35")
   void sweepThatIsTooSlowGoesOnInSmallerGroups() throws SQLException {

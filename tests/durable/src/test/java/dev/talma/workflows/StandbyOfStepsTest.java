@@ -1,5 +1,9 @@
 package dev.talma.workflows;
 
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.ActorSystem;
@@ -24,6 +28,10 @@ class StandbyOfStepsTest {
   private final PGSimpleDataSource source = new PGSimpleDataSource();
 
   private String sql(String text) {
+    return sql(source, text);
+  }
+
+  private static String sql(PGSimpleDataSource source, String text) {
     try (Connection connection = source.getConnection();
         Statement statement = connection.createStatement()) {
       statement.execute(text);
@@ -68,6 +76,83 @@ class StandbyOfStepsTest {
       var _ = sql("select pg_reload_conf()");
       assertEquals("second", second.result(Office.PATIENCE));
       probe.join();
+    }
+  }
+
+  /// After a cancelled wait, the attempt itself looks for its result. After a terminated one, the
+  /// next attempt does, and its first connection still reaches the replaced primary.
+  @ParameterizedTest
+  @CsvSource({"cancel, 0", "terminate, 1"})
+  void resultOnAReplacedPrimaryIsNotConfirmedByTheNewOne(String end, int staleConnections)
+      throws Exception {
+    PGSimpleDataSource promoted = TestPostgres.newSchema();
+    var failover = new Failover(source, promoted);
+    var type =
+        WorkflowType.of(
+            "pay",
+            String.class,
+            String.class,
+            (input, flow) ->
+                flow.transaction("book", String.class, failover, it -> book(it, input)));
+    try (PostgresServer primary = TestPostgres.start();
+        var system =
+            ActorSystem.create(
+                "shop", s -> s.withStore(new MemoryStore()).withTypes(type.actors()))) {
+      source.setUrl(primary.url());
+      for (var each : List.of(promoted, source)) {
+        var _ = sql(each, "create table booked (id text)");
+      }
+      failover.leaveAfter(0);
+      assertEquals("first", type.on(system, "1").start("first").result(Office.PATIENCE));
+      failover.leaveAfter(Integer.MAX_VALUE);
+      assertEquals("first", type.on(system, "2").start("first").result(Office.PATIENCE));
+      var _ = sql("alter system set synchronous_standby_names = '*'");
+      primary.restartAfterKill();
+      Thread probe = Thread.startVirtualThread(this::commitUntilOneWaits);
+      awaitWaiting("create");
+
+      var second = type.on(system, "3").start("second");
+      awaitWaiting("COMMIT");
+      failover.leaveAfter(staleConnections);
+      var _ = sql("select pg_" + end + "_backend(pid)" + WAITING + " and query like '%COMMIT%'");
+      assertEquals("second", second.result(Office.PATIENCE));
+      assertEquals("1", sql(promoted, "select count(*) from booked where id = 'second'"));
+
+      var _ = sql("alter system reset synchronous_standby_names");
+      var _ = sql("select pg_reload_conf()");
+      probe.join();
+    }
+  }
+
+  private static String book(Connection connection, String id) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("insert into booked values ('" + id + "')");
+      return id;
+    }
+  }
+
+  /// Leads to one server, and later to another one.
+  private static final class Failover extends PGSimpleDataSource {
+    private static final long serialVersionUID = 1L;
+
+    private final PGSimpleDataSource former;
+    private final PGSimpleDataSource promoted;
+    private final AtomicInteger toFormer = new AtomicInteger();
+
+    Failover(PGSimpleDataSource former, PGSimpleDataSource promoted) {
+      this.former = former;
+      this.promoted = promoted;
+    }
+
+    /// The sweep of old results must not use up these connections.
+    void leaveAfter(int connections) {
+      toFormer.set(connections);
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+      boolean isSweep = Thread.currentThread().getName().equals("talma-steps");
+      return (!isSweep && toFormer.getAndDecrement() > 0 ? former : promoted).getConnection();
     }
   }
 

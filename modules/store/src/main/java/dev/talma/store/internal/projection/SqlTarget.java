@@ -99,7 +99,7 @@ public final class SqlTarget<E> implements ProjectionTarget {
               return read(connection, key);
             });
     if (hasStandby.get() && !rows.isEmpty()) {
-      standby.await(source, RecordTable.PROJECTION);
+      rows = standby.confirmed(source, RecordTable.PROJECTION, connection -> read(connection, key));
     }
     long position = rows.getOrDefault(key, 0L);
     return new Bookmark(

@@ -19,9 +19,10 @@ public final class SqlSteps {
 
   private SqlSteps() {}
 
-  /// @param result the JSON of a committed attempt
-  /// @param hasStandby whether commits wait for a standby
-  private record Found(Optional<String> result, boolean hasStandby, StepTable.Look table) {}
+  /// @param hasStandby whether commits wait for a standby, on the server that gave the value
+  private record OnServer<T>(T value, boolean hasStandby) {}
+
+  private record Written<T>(T result, String json) {}
 
   /// {@return the result of the code, or that of an earlier attempt}
   ///
@@ -34,11 +35,11 @@ public final class SqlSteps {
       StepSweep.Writer writer,
       OwnTransaction.Work<T> code)
       throws Exception {
-    Found earlier = read(manager, source, key);
+    StepTable.Look earlier = read(manager, source, key);
     try {
       return once(manager, source, key, codec, earlier, writer.owner(), code);
     } finally {
-      writer.sweep().wrote(writer, source, earlier.table, key);
+      writer.sweep().wrote(writer, source, earlier, key);
     }
   }
 
@@ -47,20 +48,20 @@ public final class SqlSteps {
       DataSource source,
       String key,
       ValueCodec<T> codec,
-      Found earlier,
+      StepTable.Look earlier,
       String owner,
       OwnTransaction.Work<T> code)
       throws Exception {
-    if (earlier.result.isPresent()) {
-      return codec.read(earlier.result.get());
+    if (earlier.result().isPresent()) {
+      return codec.read(earlier.result().get());
     }
-    T committed =
+    OnServer<Written<T>> committed =
         OwnTransaction.run(
             manager,
             source,
             connection -> {
               // First, so that an attempt that runs at the same time waits here, and then fails.
-              if (earlier.table.hasOwners()) {
+              if (earlier.hasOwners()) {
                 write(
                     connection,
                     "insert into talma_step (id, done, workflow) values (?, current_timestamp, ?)",
@@ -69,18 +70,28 @@ public final class SqlSteps {
               } else {
                 claim(connection, key);
               }
+              boolean hasStandby = Standby.isAwaited(connection);
               T result = code.run(connection);
               if (result == null) {
                 throw new Misuse("The code has returned null. Return a value, such as Done.DONE");
               }
               String json = jsonOf(result, codec);
               write(connection, "update talma_step set result = ? where id = ?", json, key);
-              return result;
+              return new OnServer<>(new Written<>(result, json), hasStandby);
             });
-    if (earlier.hasStandby && !OuterTransaction.isActive()) {
-      STANDBY.await(source, RecordTable.STEP); // a cancelled wait for the standby reports success
+    Written<T> own = committed.value;
+    if (!committed.hasStandby || OuterTransaction.isActive()) {
+      return own.result;
     }
-    return committed;
+    // A commit whose wait for the standby was cancelled reports success.
+    String safe = confirmed(source, key).result().orElseThrow(SqlSteps::lostInFailover);
+    return safe.equals(own.json) ? own.result : codec.read(safe);
+  }
+
+  private static SQLException lostInFailover() {
+    return Standby.unconfirmed(
+        new SQLException(
+            "the server that answers now lacks the transaction of the step, as after a failover"));
   }
 
   private static <T> String jsonOf(T result, ValueCodec<T> codec) {
@@ -102,7 +113,7 @@ public final class SqlSteps {
   public static <T> Optional<T> find(
       OwnTransaction.Manager manager, DataSource source, String key, ValueCodec<T> codec)
       throws Exception {
-    Optional<String> result = read(manager, source, key).result;
+    Optional<String> result = read(manager, source, key).result();
     if (result.isPresent()) {
       return result.map(codec::read);
     }
@@ -117,7 +128,7 @@ public final class SqlSteps {
     } catch (KeyIsFreeException _) {
       return Optional.empty();
     } catch (SQLException taken) {
-      return Optional.of(codec.read(read(manager, source, key).result.orElseThrow(() -> taken)));
+      return Optional.of(codec.read(read(manager, source, key).result().orElseThrow(() -> taken)));
     }
   }
 
@@ -126,24 +137,33 @@ public final class SqlSteps {
     private static final long serialVersionUID = 1L;
   }
 
-  /// The commit of a visible result may have missed the standby, so this waits for it.
-  private static Found read(OwnTransaction.Manager manager, DataSource source, String key)
+  /// The commit of a visible result may have missed the standby. So a result counts only if the
+  /// transaction that waits for the standby has read it, too.
+  private static StepTable.Look read(OwnTransaction.Manager manager, DataSource source, String key)
       throws Exception {
-    Found found = RecordTable.STEP.read(manager, source, connection -> look(connection, key));
-    if (found.result.isPresent() && found.hasStandby) {
-      STANDBY.await(source, RecordTable.STEP);
-    }
-    return found;
+    OnServer<StepTable.Look> found =
+        RecordTable.STEP.read(
+            manager,
+            source,
+            connection -> {
+              StepTable.Look look = look(connection, key);
+              return new OnServer<>(look, look.hasRow() && Standby.isAwaited(connection));
+            });
+    return found.hasStandby ? confirmed(source, key) : found.value;
   }
 
-  private static Found look(Connection connection, String key) throws SQLException {
+  private static StepTable.Look confirmed(DataSource source, String key) throws SQLException {
+    return STANDBY.confirmed(source, RecordTable.STEP, connection -> look(connection, key));
+  }
+
+  private static StepTable.Look look(Connection connection, String key) throws SQLException {
     StepTable.Look table = StepTable.look(connection, key);
     if (table.hasRow() && table.result().isEmpty()) {
       throw new IllegalStateException(
           "An earlier attempt has committed a part of its SQL, as MariaDB does before it changes a table. Undo that part, and delete the row %s of talma_step"
               .formatted(key));
     }
-    return new Found(table.result(), Standby.isAwaited(connection), table);
+    return table;
   }
 
   private static void write(Connection connection, String sql, String... parameters)
