@@ -39,6 +39,7 @@
     <module>examples/gallery</module>
     <module>examples/kafka</module>
     <module>examples/kotlin</module>
+    <module>examples/manual</module>
     <module>examples/spring-service</module>
     <module>examples/template</module>
     <module>benchmarks</module>

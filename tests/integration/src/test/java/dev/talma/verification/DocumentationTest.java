@@ -19,14 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Checks the documentation. Empty lines divide Java code into pieces, and each piece must be part
-/// of a compiled source. The target of each link must exist. No document names a test method.
+/// of a compiled source. No document names a test method. [LinksTest] checks the links.
 class DocumentationTest {
   private static final Path ROOT = Modules.ROOT;
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```(?:java|kotlin)\\n(.*?)```");
   private static final String SNIPPET = "{@snippet :\n";
-
-  /// The target of a link in the text, or of a named link such as `[name]: target`.
-  private static final Pattern LINK = Pattern.compile("(?m)(?:\\]\\(|^\\[[^\\]]+\\]: )([^)#\\s]+)");
 
   private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*Test)#(\\w+)`");
 
@@ -52,28 +49,6 @@ class DocumentationTest {
                     () -> {
                       assertShown(compiled, snippets(read(source).replaceAll("(?m)^ */// ?", "")));
                     }));
-  }
-
-  @TestFactory
-  Stream<DynamicTest> linksPointToExistingFiles() throws IOException {
-    return documents()
-        .map(
-            document ->
-                DynamicTest.dynamicTest(
-                    name(document),
-                    () -> {
-                      List<Path> missing = links(document).filter(Files::notExists).toList();
-                      assertEquals(List.of(), missing, "links without a target");
-                    }));
-  }
-
-  /// {@return the files and folders of the project that a document links to}
-  private static Stream<Path> links(Path document) {
-    return LINK.matcher(read(document))
-        .results()
-        .map(link -> link.group(1))
-        .filter(link -> !link.contains("://"))
-        .map(link -> document.resolveSibling(link).normalize());
   }
 
   /// The ids of promises connect the pages with the tests: see [PromisesTest].

@@ -100,13 +100,14 @@ final class Modules {
   }
 
   /// {@return the classes of `src/main/java` of all Maven modules, except those in `tests`, which
-  /// may use internal packages, and the template, which is the beginning of a user's program}
+  /// may use internal packages, the template, which is the beginning of a user's program, and the
+  /// programs of the manual, which have no package}
   static JavaClasses mainClasses() {
     return classesIn(
         folders()
             .filter(
                 module -> !module.startsWith(ROOT.resolve("tests")) && !module.endsWith("template"))
-            .filter(module -> !module.endsWith("kotlin"))
+            .filter(module -> !module.endsWith("kotlin") && !module.endsWith("manual"))
             .map(module -> module.resolve("target/classes")));
   }
 

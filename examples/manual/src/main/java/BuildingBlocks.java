@@ -1,0 +1,44 @@
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.store.Stores;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowType;
+import java.nio.file.Path;
+import java.time.Duration;
+
+record Add(int amount) implements Request<Add, Integer> {} // the reply is the new count
+
+Actor<Add> counter(int initial) {
+  return Actor.stateful(
+      () -> initial,
+      (count, add, ctx) -> {
+        ctx.reply(add, count + add.amount());
+        return count + add.amount();
+      });
+}
+
+// An actor: its count is lost when the JVM ends.
+final ActorType<Add> views = ActorType.of("views", Add.class, () -> counter(0));
+
+// A durable actor: its count is in the store.
+final ActorType<Add> stock =
+    ActorType.of("stock", Add.class, () -> counter(3)).withState(Integer.class).durable();
+
+// A workflow: it takes one piece from the stock, and calls an external service.
+String order(String item, Workflow flow) {
+  int left = flow.ask("reserve", stock, item, new Add(-1));
+  flow.run("ship", key -> IO.println("Shipping " + item));
+  return left + " left";
+}
+
+void main() {
+  var orders = WorkflowType.of("order", String.class, String.class, this::order).strict();
+  var store = Stores.sqlite(Path.of("shop.db"));
+  try (var system =
+      ActorSystem.create("shop", s -> s.withStore(store).withTypes(stock, orders.actors()))) {
+    IO.println("Order: " + orders.on(system, "4711").start("tea").result(Duration.ofMinutes(1)));
+    IO.println("Views: " + system.actor(views, "tea").ask(new Add(1)));
+  }
+}
