@@ -1,12 +1,32 @@
-/// Durable actors and the [Store] that keeps their data. A program gives its store to
-/// [dev.talma.SystemSettings#withStore], and needs few of the other types:
+/// Durable actors, and the [Store] that keeps their data. **Most types of this package are plumbing
+/// for authors of stores.** A program makes a type durable with [dev.talma.ActorType#durable()], gets
+/// a store from `dev.talma.store.Stores`, and passes it to [dev.talma.SystemSettings#withStore].
+///
+/// ## For programs
+///
+/// | to | use |
+/// |---|---|
+/// | set how often a failed message or reminder is retried | [Retries], [RetryLanes] |
+/// | list, retry or discard messages that have failed too often | [ParkedWork] |
+/// | find actors by their state | [Index] |
+/// | read the events that an actor has emitted | [Event] |
+/// | keep a large collection in rows, outside of the state | [Rows], [StoredMap] |
+/// | send a message in a JDBC transaction | [Transactions] |
+/// | name a generic type, such as `List<Room>` | [ValueType] |
+/// | identify a durable actor | [ActorId] |
+///
+/// A program may also meet the exceptions [StateNotStoredException], [UnreadableStateException],
+/// [StoreException], [ReusedIdException] and [RepeatedFailure].
+///
+/// ## Plumbing
+///
+/// A program needs none of these types:
 ///
 /// | for | types |
 /// |---|---|
-/// | programs | [Retries], [ParkedWork], [Index], [Event], [Transactions], [ValueType], [ActorId], and the exceptions |
-/// | libraries such as workflows | [Journal], [JournalEntry], [Storage], [Companion], [ValueCodec], [OwnTransaction] |
-/// | tools of operators | [StoreAdmin], [Intervention] |
-/// | authors of stores only | the methods of [Store], and all other types |
+/// | libraries on top of durable actors, such as workflows | [Journal], [JournalEntry], [Storage], [Companion], [ValueCodec], [OwnTransaction], [SqlCall] |
+/// | tools for operators | [StoreAdmin], [Intervention], [ActionLog] |
+/// | authors of stores | the methods of [Store], and all other types |
 @NullMarked
 package dev.talma.durable;
 

@@ -1,4 +1,5 @@
-/// What the store and the cluster share about their database; no other module uses it.
+/// Plumbing: the JDBC code and the facts about a database that core, the stores, the cluster and
+/// workflows share. This is no API for programs.
 @NullMarked
 package dev.talma.jdbc;
 

@@ -1,10 +1,21 @@
 /// Interfaces for frameworks that are built on Talma, such as the behaviours of OTP or a testkit.
-/// Programs do not need this package.
 ///
-/// - [dev.talma.spi.BehaviourContext]: the context of an actor, with more methods for behaviours.
-/// - [dev.talma.spi.SystemMessage] and [dev.talma.spi.SystemMessages]: messages to a behaviour,
-///   which do not belong to the actor's own protocol.
-/// - [dev.talma.spi.TimeSource]: the clock of a system, which a test can replace.
+/// ## For programs
+///
+/// Most programs only pass implementations from other modules to Talma:
+///
+/// - [TimeSource] is the clock of a system. The testkit has a clock that a test can move.
+/// - [Schedule] gives the due times of a calendar reminder. `talma-cron` implements it.
+/// - [Metrics] and [Tracing] connect a system to monitoring. `talma-micrometer` and
+///   `talma-opentelemetry` implement them.
+///
+/// ## Plumbing
+///
+/// All other types are for authors of frameworks. Begin with these:
+///
+/// - [BehaviourContext] is the context of an actor, with more methods for behaviours.
+/// - [SystemMessage] and [SystemMessages] are for messages to a behaviour, which do not belong to
+///   the actor's own protocol.
 @NullMarked
 package dev.talma.spi;
 

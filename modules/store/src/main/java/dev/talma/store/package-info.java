@@ -1,5 +1,10 @@
-/// Stores for durable actors. [dev.talma.store.Stores] creates stores in databases, and
-/// [dev.talma.store.MemoryStore] is for tests.
+/// Stores for durable actors and workflows. All types of this package are API for programs.
+///
+/// - [Stores] creates a store in PostgreSQL or SQLite.
+/// - [MemoryStore] is a store for tests.
+/// - [Projection] applies the events of actors to the program's own tables.
+/// - [Rehearsal] checks, before a deploy, that new code fits the stored data, and returns a
+///   [RehearsalReport].
 @NullMarked
 package dev.talma.store;
 

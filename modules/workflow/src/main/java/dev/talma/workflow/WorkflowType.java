@@ -212,8 +212,8 @@ public final class WorkflowType<I, R> {
   }
 
   /// {@return a copy of this type with a limit for the functions that run on each node} Waiting
-  /// workflows do not count. The others queue in the store, and need no memory. By default, there
-  /// is no limit.
+  /// workflows do not count. The others queue in the store, and need no memory. By default, only
+  /// the heap is a limit: running work may take 60 % of the memory that was free.
   ///
   /// @param value at least 1
   public WorkflowType<I, R> withMaxRunning(int value) {
