@@ -13,7 +13,7 @@ const ICON =
 
 export default {
   title: 'Talma',
-  description: 'An actor framework for Java 25',
+  description: 'Actors and durable workflows for Java 25',
   lang: 'en',
   head: [['link', { rel: 'icon', href: `data:image/svg+xml,${encodeURIComponent(ICON)}` }]],
   srcDir: ROOT,

@@ -1,32 +1,47 @@
 import { PAGES } from './repository.js'
 
 const PARTS = {
-  Manual: {
+  Start: {
     Tutorial: 'docs/manual/tutorial.md',
-    Actors: 'docs/manual/actors.md',
-    'Start, stop and supervise': 'docs/manual/supervision.md',
-    'Durable actors': 'docs/manual/durable.md',
-    Workflows: 'docs/manual/workflows.md',
-    Testing: 'docs/manual/testing.md',
-    'The cluster': 'docs/manual/cluster.md',
+    Concepts: 'docs/manual/concepts.md',
     'Spring Boot': 'docs/manual/spring-boot.md',
     Quarkus: 'docs/manual/quarkus.md',
     'A sample service': 'docs/manual/sample.md',
-    'Queries, transactions, events': 'docs/manual/data.md',
-    'Large actors: rows': 'docs/manual/rows.md',
-    'Call Talma from SQL': 'docs/manual/sql.md',
-    Kafka: 'docs/manual/kafka.md',
-    'Streams and topics': 'docs/manual/streams.md',
+  },
+  Actors: {
+    'Write an actor': 'docs/manual/actors.md',
+    Supervision: 'docs/manual/supervision.md',
     'OTP behaviours': 'docs/manual/otp.md',
-    'Take a payment': 'docs/manual/payments.md',
-    'Personal data': 'docs/manual/personal-data.md',
+    'Streams and topics': 'docs/manual/streams.md',
     Recipes: 'docs/manual/recipes.md',
-    'Go to production': 'docs/manual/production.md',
+  },
+  'Durable actors': {
+    Basics: 'docs/manual/durable.md',
+    'Queries and transactions': 'docs/manual/data.md',
+    Rows: 'docs/manual/rows.md',
+  },
+  Workflows: {
+    'First workflow': 'docs/manual/workflows.md',
+  },
+  Test: {
+    'Test actors': 'docs/manual/testing.md',
+    'Test workflows': 'docs/manual/testing-workflows.md',
+    Simulation: 'docs/manual/simulation.md',
+  },
+  Run: {
+    Checklist: 'docs/manual/production.md',
+    Cluster: 'docs/manual/cluster.md',
     Overload: 'docs/manual/overload.md',
     'Rehearse a deploy': 'docs/manual/rehearsal.md',
-    'Watch and mend': 'docs/manual/operations.md',
-    Upgrading: 'docs/manual/upgrading.md',
+    Monitoring: 'docs/manual/operations.md',
+    'Upgrade Talma': 'docs/manual/upgrading.md',
     Performance: 'docs/manual/performance.md',
+  },
+  Guides: {
+    Payments: 'docs/manual/payments.md',
+    Kafka: 'docs/manual/kafka.md',
+    'Call Talma from SQL': 'docs/manual/sql.md',
+    'Personal data': 'docs/manual/personal-data.md',
   },
   Reference: {
     Overview: 'docs/reference/README.md',
@@ -126,13 +141,13 @@ const PARTS = {
 /** @typedef {{ [title: string]: string | Group }} Group */
 
 /**
- * Returns the entries of a group: pages, and groups of pages. Only the manual is unfolded.
+ * Returns the entries of a group: pages, and groups of pages. Only the first part, and the group of the current page, are unfolded.
  * @param {Group} group
  * @returns {import('vitepress').DefaultTheme.SidebarItem[]}
  */
 function entries(group) {
   return Object.entries(group).map(([text, entry]) => {
-    if (typeof entry !== 'string') return { text, collapsed: text !== 'Manual', items: entries(entry) }
+    if (typeof entry !== 'string') return { text, collapsed: text !== 'Start', items: entries(entry) }
     if (!PAGES[entry]) throw new Error(`The navigation names ${entry}, which does not exist`)
     return { text, link: `/${PAGES[entry]}` }
   })
@@ -152,11 +167,11 @@ export const home = {
   layout: 'home',
   hero: {
     name: 'Talma',
-    text: 'Actors for Java 25',
-    tagline: 'Typed messages, supervision as in Erlang, and state that survives a crash, on one machine or on a cluster.',
+    text: 'Actors and durable workflows for Java',
+    tagline: 'State without locks, and methods that resume after a crash, on the PostgreSQL that you already have.',
     actions: [
       { text: 'Get started', link: '/manual/tutorial' },
-      { text: 'Recipes', link: '/manual/recipes', theme: 'alt' },
+      { text: 'Concepts', link: '/manual/concepts', theme: 'alt' },
       { text: 'Coming from Akka', link: '/reference/coming-from/akka', theme: 'alt' },
     ],
   },
