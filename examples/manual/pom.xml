@@ -17,11 +17,12 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
-    <!-- A program is one compact source file. It has no package, and no class for its comment. It is
-         short, so its exceptions have no serialVersionUID, and it may open a system only to let it run. -->
+    <!-- A program is one compact source file, so it has no class for its comment. It is short, so its
+         exceptions have no serialVersionUID, and it may open a system only to let it run. -->
     <talma.lint>all,-dangling-doc-comments,-serial,-try</talma.lint>
-    <!-- A program also shows calls whose results it does not need, and declares more than it uses. -->
-    <errorprone.checks>-Xep:DefaultPackage:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF</errorprone.checks>
+    <!-- Such a file has no package, and its classes are inner classes. A program also shows calls whose
+         results it does not need, and declares more than it uses. The last three are off in all modules. -->
+    <errorprone.checks>-Xep:ClassCanBeStatic:OFF -Xep:DefaultPackage:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF</errorprone.checks>
   </properties>
 
   <dependencies>
