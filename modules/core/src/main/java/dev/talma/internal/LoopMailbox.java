@@ -75,11 +75,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   ///
   /// @return false if the run is over
   private boolean findNext() {
-    LoopSpans.end(cell, null);
-    Envelope handled = cell.current != null ? cell.current : cell.received;
-    cell.settleAll();
-    endStep();
-    cell.betweenMessages(handled);
+    finishMessage();
     while (true) {
       Envelope envelope = cell.advance();
       if (envelope instanceof MarkNode node) {
@@ -88,11 +84,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         cell.current = envelope;
         LoopSpans.begin(cell, envelope, false);
         handleSystemMessage(envelope);
-        LoopSpans.end(cell, null);
-        handled = cell.current;
-        cell.settleAll();
-        endStep();
-        cell.betweenMessages(handled);
+        finishMessage();
       } else if (envelope != null) {
         cell.current = envelope;
         LoopSpans.begin(cell, envelope, false);
@@ -106,6 +98,15 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         cell.awaitMessage(Deadline.forever());
       }
     }
+  }
+
+  /// A method of its own, because an idle loop keeps the frame of [#findNext()] on the heap.
+  private void finishMessage() {
+    LoopSpans.end(cell, null);
+    Envelope handled = cell.current != null ? cell.current : cell.received;
+    cell.settleAll();
+    endStep();
+    cell.betweenMessages(handled);
   }
 
   private void endStep() {
