@@ -28,7 +28,8 @@ final class ContextAsk<R> extends PendingAsk {
 
   private final Cancellable timer;
 
-  /// False if the start code has asked. That code runs again after a move, so no move waits for it.
+  /// False if the start code has asked, or the handler of such an ask's outcome, as in a long poll. The
+  /// start code runs again after a move, so no move waits for these asks.
   final boolean isOfMessage;
 
   /// Whether a move has ended this ask before its timeout. Only the asker uses this field.
@@ -44,7 +45,8 @@ final class ContextAsk<R> extends PendingAsk {
     super(asker.system, asker, request, target, timeoutNanos);
     this.asker = asker;
     this.origin = Instruments.current(asker.system);
-    this.isOfMessage = asker.moveStage != MoveChecks.STARTING;
+    this.isOfMessage =
+        asker.moveStage != MoveChecks.STARTING && !(asker.current instanceof Notice.OfStartCode);
     this.onReply = onReply;
     this.onFailure = onFailure;
     this.watch = new QueueWatch(target);

@@ -32,7 +32,7 @@ class Notice extends Envelope {
   /// A notice that only one run of the receiver may get: the outcome of an ask, the end of a
   /// monitored actor, or the exit of a child. After a restart, such a notice can still be in the
   /// mailbox if the former run has put it on hold, or has skipped it in a selective receive.
-  static final class OfRun extends Notice {
+  static class OfRun extends Notice {
     private final ActorCell<?> receiver;
     private final int run;
 
@@ -43,8 +43,15 @@ class Notice extends Envelope {
     }
 
     @Override
-    boolean isWanted() {
+    final boolean isWanted() {
       return run == receiver.restarts();
+    }
+  }
+
+  /// The outcome of an ask that the start code has caused: see [ContextAsk#isOfMessage].
+  static final class OfStartCode extends OfRun {
+    OfStartCode(ActorCell<?> receiver, Object message, ActorRef<?> sender, Trace trace) {
+      super(receiver, message, sender, trace);
     }
   }
 

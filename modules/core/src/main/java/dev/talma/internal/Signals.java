@@ -101,8 +101,11 @@ final class Signals {
 
   private static @Nullable Notice askEnded(ActorRuntime<?> cell, ContextAsk<?> ask) {
     try {
-      return new Notice.OfRun(
-          cell, made(ask.message()), (AbstractActorRef<?>) ask.asked, ask.origin);
+      Object message = made(ask.message());
+      var sender = (AbstractActorRef<?>) ask.asked;
+      return ask.isOfMessage
+          ? new Notice.OfRun(cell, message, sender, ask.origin)
+          : new Notice.OfStartCode(cell, message, sender, ask.origin);
     } catch (AskException unhandled) {
       if (!ask.isCutOff) {
         throw unhandled;
