@@ -4,6 +4,7 @@ import static dev.talma.benchmarks.Side.EVENTS;
 import static dev.talma.benchmarks.Side.PEKKO;
 
 import dev.talma.benchmarks.cluster.ChangesProbe;
+import dev.talma.benchmarks.cluster.DeployProbe;
 import dev.talma.benchmarks.cluster.FailoverProbe;
 import dev.talma.benchmarks.cluster.IdleProbe;
 import dev.talma.benchmarks.cluster.LossProbe;
@@ -25,6 +26,7 @@ final class ClusterRows {
         changes(),
         failover(),
         idle(),
+        deploy(),
         loss("lan", "LAN"),
         loss("wan", "WAN"));
   }
@@ -96,6 +98,31 @@ final class ClusterRows {
         Row.Group.CLUSTER,
         Row.Processes.ONE,
         lines);
+  }
+
+  private static Row deploy() {
+    var job =
+        new Job.Probe(DeployProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(10));
+    var none = new Target.AtMost(0);
+    return new Row(
+        "deploy",
+        "both replicas are replaced under short orders, durable asks and steps of 60 s",
+        Row.Group.CLASSIC,
+        Row.Processes.ONE,
+        List.of(
+            Line.of("deploy-requests", "short requests during a deploy", "")
+                .with(EVENTS, job, "requests"),
+            Line.of("deploy-median", "  their time, median", "ms").with(EVENTS, job, "median"),
+            Line.of("deploy-p99", "  99th percentile", "ms").with(EVENTS, job, "p99"),
+            Line.of("deploy-slowest", "  the slowest", "ms")
+                .with(EVENTS, job, "slowest")
+                .target(EVENTS, new Target.AtMost(1_000)),
+            Line.of("deploy-failed", "  failed requests", "")
+                .with(EVENTS, job, "failed")
+                .target(EVENTS, none),
+            Line.of("deploy-repeated", "  steps that ran twice", "")
+                .with(EVENTS, job, "repeated")
+                .target(EVENTS, none)));
   }
 
   private static Row idle() {
