@@ -17,5 +17,8 @@ module dev.talma.cluster {
 
   exports dev.talma.cluster;
 
+  opens dev.talma.cluster.internal.link to
+      dev.talma.codec;
+
   uses dev.talma.spi.SystemProtocol;
 }

@@ -1,6 +1,7 @@
 package dev.talma;
 
 import dev.talma.internal.Blueprint;
+import dev.talma.internal.Protocols;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -145,7 +146,8 @@ public interface Actor<M> {
   /// @param <M> the type of the messages
   static <M> Actor<M> of(Class<M> protocol, Actor<M> actor) {
     Objects.requireNonNull(protocol, "protocol");
-    return Objects.requireNonNull(actor, "actor");
+    Protocols.declare(Objects.requireNonNull(actor, "actor"), protocol);
+    return actor;
   }
 
   /// {@return an actor that starts other actors and takes no messages} The actor runs until it is

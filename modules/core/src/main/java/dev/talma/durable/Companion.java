@@ -24,7 +24,7 @@ public interface Companion {
   Duration stopTimeout();
 
   /// Lets the running work finish, and begins no other work. `close()` waits for that before it
-  /// stops or moves any actor. The call must not block.
+  /// stops any actor. In a cluster, the actors move to other nodes meanwhile. The call must not block.
   ///
   /// @param timeout the [#stopTimeout()], or a shorter [shutdown
   ///   timeout][dev.talma.SystemSettings#withShutdownTimeout] that the program has set

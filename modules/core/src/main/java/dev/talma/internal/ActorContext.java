@@ -84,7 +84,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public <T> Optional<ActorRef<T>> sender(Class<T> protocol) {
     Optional<ActorRef<T>> sender = BehaviourContext.super.sender(protocol);
     if (sender.isPresent() && !cell.owns(AbstractActorRef.of(sender.get()))) {
-      MoveChecks.repliesWith(cell, protocol);
+      MoveChecks.repliesWith(cell, AbstractActorRef.of(sender.get()), protocol);
     }
     return sender;
   }

@@ -103,7 +103,7 @@ public record Blueprint<M>(
     return lambda < 0 ? name : name.substring(0, lambda);
   }
 
-  private Class<?> codeClass() {
+  Class<?> codeClass() {
     return switch (body) {
       case Loop<M>(Ended<M> ended) -> ended.code();
       case Loop<M>(Actor<M> function) -> function.getClass();

@@ -74,6 +74,7 @@ final class ClassInitializer implements Runnable {
       internal.Passivation
       internal.PendingAsk
       internal.ProblemBoard
+      internal.Protocols
       internal.Queries
       internal.RejectedCommits
       internal.RelayedText$Kind

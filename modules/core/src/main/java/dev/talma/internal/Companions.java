@@ -90,15 +90,20 @@ public final class Companions {
   /// Waits until the companions have finished their work, or the thread is interrupted. A second
   /// call waits for the first one.
   ///
+  /// @param beforeWait runs if the work has not finished at once
   /// @return how long the system may then wait for its actors. A shutdown timeout that the program
   ///   has set covers both waits
-  Duration drain() {
+  Duration drain(Runnable beforeWait) {
     Duration timeout = system.settings().shutdownTimeout();
     if (byType.isEmpty() || Thread.currentThread().isInterrupted()) {
       return timeout;
     }
     try {
-      Duration rest = timeout.minus(begin().get());
+      CompletableFuture<Duration> begun = begin();
+      if (!begun.isDone()) {
+        beforeWait.run();
+      }
+      Duration rest = timeout.minus(begun.get());
       if (isTimeoutSet()) {
         return rest.compareTo(LAST_COMMITS) > 0 ? rest : shorter(timeout, LAST_COMMITS);
       }

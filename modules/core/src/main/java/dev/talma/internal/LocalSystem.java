@@ -354,9 +354,9 @@ public final class LocalSystem implements ActorSystem {
   }
 
   /// The first part of a shutdown. {@return the time that is left for the actors}
-  Duration drain() {
+  Duration drain(Runnable beforeWait) {
     exitCallers.watch(root);
-    return companions.drain();
+    return companions.drain(beforeWait);
   }
 
   void escalated(ActorCell<?> child, Throwable cause) {
@@ -555,7 +555,7 @@ public final class LocalSystem implements ActorSystem {
               + " closes the system that it lives in, and would wait for itself; call"
               + " terminate() instead");
     }
-    long left = Nanos.of(drain());
+    long left = Nanos.of(drain(() -> {}));
     var order = new CloseOrder(top, left);
     order.conveyors.flush(); // while named receivers can still start
     closeOrder = order;

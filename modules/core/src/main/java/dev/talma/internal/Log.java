@@ -142,7 +142,7 @@ final class Log {
     SafeLog.say(
         () ->
             LOG.warn(
-                "{} answers its sender with {}, which the cluster does not know. That fails whenever the sender is on another node. Register the class with withMessages, on all nodes",
+                "{} answers its sender with {}, which the cluster does not know. The sender has declared no class of messages, so that fails whenever it is on another node. Register the class with withMessages, on all nodes",
                 cell,
                 protocol.getName()));
   }

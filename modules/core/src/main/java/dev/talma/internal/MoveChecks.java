@@ -156,10 +156,13 @@ final class MoveChecks {
     }
   }
 
-  /// Called when a named actor takes its sender as a reference for messages of a class.
-  static void repliesWith(ActorRuntime<?> cell, Class<?> protocol) {
-    if (cell.moveStage != UNWATCHED
-        && cell.system.extension().filter(node -> !node.canSend(protocol)).isPresent()
+  /// Called when an actor takes its sender as a reference for messages of a class. The node of a remote
+  /// sender reports a message that it cannot read.
+  static void repliesWith(ActorRuntime<?> cell, AbstractActorRef<?> sender, Class<?> protocol) {
+    if (cell.system.extension().filter(node -> !node.repliesWith(protocol)).isPresent()
+        && cell.moveStage != UNWATCHED
+        && sender instanceof ActorCell<?>
+        && Protocols.declaredFor(sender).isEmpty()
         && of(cell).reported.add(protocol)) {
       Log.senderNotReachable(cell, protocol);
     }

@@ -17,6 +17,7 @@ import dev.talma.remote.Route;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -64,8 +65,8 @@ public final class SystemGateway implements Gateway {
   }
 
   @Override
-  public void aboutToClose() {
-    Duration _ = system.drain();
+  public void aboutToClose(Runnable beforeWait) {
+    Duration _ = system.drain(beforeWait);
   }
 
   @Override
@@ -125,6 +126,11 @@ public final class SystemGateway implements Gateway {
   @Override
   public Class<?> protocol(ActorRef<?> ref) {
     return Protocols.of(AbstractActorRef.of(ref));
+  }
+
+  @Override
+  public Set<Class<?>> declaredProtocols(ActorRef<?> ref) {
+    return Protocols.declaredFor(AbstractActorRef.of(ref));
   }
 
   @Override

@@ -53,10 +53,12 @@ public interface Extension {
     return false;
   }
 
-  /// {@return whether this node has registered a class, or one of its subclasses, for messages}
+  /// Called when an actor takes its sender as a reference for messages of a class. {@return whether
+  /// this node has registered that class, or one of its subclasses} If not, only a sender that has
+  /// declared its protocol gets these messages on another node.
   ///
   /// @param protocol the class
-  default boolean canSend(Class<?> protocol) {
+  default boolean repliesWith(Class<?> protocol) {
     return true;
   }
 

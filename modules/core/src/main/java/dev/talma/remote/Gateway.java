@@ -10,6 +10,7 @@ import dev.talma.durable.ActorId;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -62,7 +63,9 @@ public interface Gateway {
   /// Call this when the node leaves, before it waits for the end of its actors. If the JVM shuts
   /// down, the node does not wait for actors that have called `System.exit`. The call waits for the
   /// [drain][dev.talma.durable.Companion#drain] of running work.
-  void aboutToClose();
+  ///
+  /// @param beforeWait runs once no further work begins, if there is running work to wait for
+  void aboutToClose(Runnable beforeWait);
 
   /// Says that this system only sends to named actors. So it needs no store for durable types, and
   /// does not look for actors that have to run. Call this method before [#learn].
@@ -125,6 +128,12 @@ public interface Gateway {
   ///
   /// @param ref the reference
   Class<?> protocol(ActorRef<?> ref);
+
+  /// {@return the [#protocol] of an actor if it is known; otherwise, the classes that `Actor.of` has
+  /// got with its code}
+  ///
+  /// @param ref the reference
+  Set<Class<?>> declaredProtocols(ActorRef<?> ref);
 
   // --- in
 

@@ -302,11 +302,14 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.retention = Durations.bounded(value));
   }
 
-  /// {@return a copy of this type in which a move or a shutdown waits this long for a running step}
-  /// Then the step is interrupted, whatever it returns or throws is ignored, and it runs again
-  /// later. The default is 10 s. If the program has set a shorter [shutdown
+  /// {@return a copy of this type in which a shutdown waits this long for a running step} Then the
+  /// step is interrupted, whatever it returns or throws is ignored, and it runs again later. The
+  /// default is 10 s. If the program has set a shorter [shutdown
   /// timeout][dev.talma.SystemSettings#withShutdownTimeout], that timeout limits a shutdown, and
   /// the log says so at the start.
+  ///
+  /// A long stop timeout delays no other work in a cluster, because the other nodes take over all
+  /// workflows as soon as the shutdown begins. A move alone interrupts no step.
   ///
   /// @param value a positive duration
   public WorkflowType<I, R> withStopTimeout(Duration value) {

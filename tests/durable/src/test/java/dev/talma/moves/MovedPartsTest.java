@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a move does with an actor's timers, asks and receives, and with its neighbours.
@@ -178,6 +180,49 @@ class MovedPartsTest {
     leaving.join();
     assertEquals(2, actor.ask(new Count()));
     assertEquals(List.of("paid"), notes);
+  }
+
+  /// Release 5 moved such an actor at once, and its start code polled again.
+  @Test
+  @Tag("C-17")
+  void moveDoesNotWaitForALongPollThatTheStartCodeHasBegun() {
+    var bank = bank();
+    Consumer<Context<Message>> poll =
+        ctx ->
+            ctx.ask(
+                ctx.system().actor(bank, "1"),
+                new Begin(),
+                Duration.ofHours(1),
+                _ -> new Note("news"),
+                failure -> new Note(failure.getClass().getSimpleName()));
+    var poller =
+        ActorType.of(
+                "poller",
+                Message.class,
+                () ->
+                    Actor.of(
+                        Message.class,
+                        (mailbox, ctx) -> {
+                          poll.accept(ctx);
+                          for (Message message : mailbox) {
+                            if (message instanceof Note(String text)) {
+                              notes.add(text);
+                              poll.accept(ctx);
+                            } else if (message instanceof Count count) {
+                              ctx.reply(count, notes.size());
+                            }
+                          }
+                        }))
+            .withConstantInitialState()
+            .withRole("worker");
+    cluster = new Deploys(1, List.of(bank, poller));
+    ActorRef<Message> actor = cluster.caller().actor(poller, "1");
+    assertEquals(0, actor.ask(new Count()));
+    gate.letOnePass();
+    Await.untilPasses(PATIENCE, () -> assertEquals(1, actor.ask(new Count())));
+    cluster.roll();
+    assertEquals(1, actor.ask(new Count()));
+    assertEquals(List.of("news"), notes); // a wait would have ended with a timeout
   }
 
   @Test
@@ -378,24 +423,46 @@ class MovedPartsTest {
     assertEquals(7, actor.waiting());
   }
 
+  /// Lets an actor on a node send to a host, which greets its sender with an unregistered class.
+  private CompletableFuture<Object> greet(boolean isDurable, boolean isRemote, boolean isDeclared) {
+    var plain =
+        type("host", _ -> {}, ctx -> ctx.sender(Welcome.class).orElseThrow().send(new Welcome()));
+    var host = isDurable ? plain.durable() : plain;
+    cluster = new Deploys(1, List.of(host));
+    var greeted = new CompletableFuture<Object>();
+    Actor<Welcome> guest =
+        (mailbox, ctx) -> {
+          int _ = ctx.system().actor(host, "1").ask(new Begin());
+          greeted.complete(mailbox.take());
+        };
+    var _ =
+        (isRemote ? cluster.caller() : cluster.oldest())
+            .spawn(isDeclared ? Actor.of(Welcome.class, guest::run) : guest);
+    return greeted.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  @Tag("C-65")
+  void answerOfAnUnregisteredClassReachesASenderThatHasDeclaredIt(
+      boolean isDurable, boolean isRemote) {
+    assertEquals(new Welcome(), greet(isDurable, isRemote, true).join());
+    assertEquals(List.of(), log.all("withMessages"));
+  }
+
   @Test
   @Tag("C-65")
-  void answerOfAnUnregisteredClassIsReportedOnTheSendersNodeToo() {
-    var host =
-        type("host", _ -> {}, ctx -> ctx.sender(Welcome.class).orElseThrow().send(new Welcome()));
-    cluster = new Deploys(1, List.of(host));
-    var greeted = new CompletableFuture<Welcome>();
-    cluster
-        .oldest()
-        .spawn(
-            Actor.of(
-                Welcome.class,
-                (mailbox, ctx) -> {
-                  ctx.system().actor(host, "1").send(new Begin());
-                  greeted.complete(mailbox.take());
-                }));
-    assertEquals(new Welcome(), greeted.join());
+  void answerThatNoNodeCouldReadIsReportedForALocalSender() {
+    assertEquals(new Welcome(), greet(false, false, false).join());
     assertTrue(log.next("withMessages").contains(Welcome.class.getName()));
+  }
+
+  @Test
+  @Tag("C-65")
+  void answerThatNoNodeCouldReadIsReportedForARemoteSender() {
+    CompletableFuture<Object> greeted = greet(false, true, false);
+    assertTrue(log.next("withMessages").contains("ctx.sender"));
+    assertFalse(greeted.isDone());
   }
 
   @Test

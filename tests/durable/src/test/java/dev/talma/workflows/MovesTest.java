@@ -11,7 +11,6 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -90,13 +89,14 @@ class MovesTest extends Office {
 
   @Test
   @Tag("WF-21")
-  void fallbackAfterInterruptOfMoveIsIgnored() {
-    List<String> moved = startAndMove((_, flow) -> work(flow));
-    time.advance(Duration.ofSeconds(10));
-    moved.forEach(name -> assertEquals("real", job(name).result(LONG)));
-    gate.open();
-    NAMES.forEach(name -> assertEquals("real", job(name).result(LONG)));
-    assertEquals(NAMES.size() + moved.size(), effects.size(), effects::toString);
+  void fallbackAfterInterruptOfClosingNodeIsIgnored() {
+    List<String> _ = startAndMove((_, flow) -> work(flow));
+    Cluster first = cluster.node(0);
+    Cluster second = cluster.node(1);
+    Thread _ = Thread.startVirtualThread(first::close);
+    advanceUntil("the node has closed", first::isTerminated);
+    NAMES.forEach(name -> assertEquals("real", type.on(second, name).result(LONG)));
+    assertEquals(2 * NAMES.size(), effects.size(), effects::toString);
   }
 
   @Test

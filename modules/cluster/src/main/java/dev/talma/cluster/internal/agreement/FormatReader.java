@@ -149,23 +149,24 @@ public final class FormatReader {
         flag(),
         flag(),
         flag(),
-        number());
+        number(),
+        false);
   }
 
-  /// {@return a report with what [FormatWriter#partlyArrived] has written behind it}
-  Report withPartlyArrived(Report report) {
+  /// {@return a report with what [FormatWriter#extension] has written behind it}
+  Report withExtension(Report report) {
     if (in.remaining() == 0) {
       return report;
     }
     Set<Arrived> arrived = new HashSet<>(report.arrived());
     arrived.addAll(
         all(() -> new Arrived(node(), number(), new HashSet<>(all(() -> (int) number())))));
-    return report.with(arrived);
+    return report.with(arrived).withDrains(flag());
   }
 
   /// {@return a renewal at the end of a frame}
   Command.Renew lastRenewal() {
-    return new Command.Renew(node(), number(), number(), withPartlyArrived(report()));
+    return new Command.Renew(node(), number(), number(), withExtension(report()));
   }
 
   Command.Renew renewal() {

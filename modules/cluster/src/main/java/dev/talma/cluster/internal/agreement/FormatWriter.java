@@ -199,18 +199,20 @@ public final class FormatWriter {
     }
   }
 
-  /// Writes the [arrivals with missing shards][Arrived#missing()] of a report, if it has any. They come
-  /// last in a frame or a row, where release 5 ignores them. A Raft group does not replicate them,
-  /// because only its leader plans, and each renewal repeats them.
-  FormatWriter partlyArrived(Report report) {
+  /// Writes the parts of a report that release 5 does not know, if it has any: the [arrivals with missing
+  /// shards][Arrived#missing()], and whether the node drains. They come last in a frame or a row, where
+  /// release 5 ignores them. A Raft group does not replicate them, because only its leader plans, and
+  /// each renewal repeats them.
+  FormatWriter extension(Report report) {
     List<Arrived> partly = report.arrived().stream().filter(it -> !it.isComplete()).toList();
-    return partly.isEmpty()
+    return partly.isEmpty() && !report.drains()
         ? this
         : all(
-            partly,
-            (Arrived each) ->
-                node(each.from())
-                    .number(each.since())
-                    .all(each.missing(), (Integer shard) -> number(shard)));
+                partly,
+                (Arrived each) ->
+                    node(each.from())
+                        .number(each.since())
+                        .all(each.missing(), (Integer shard) -> number(shard)))
+            .flag(report.drains());
   }
 }

@@ -25,7 +25,7 @@ public final class MessageFormat {
       case Message.Alive(long time, Origin origin, Optional<View> view) ->
           out.kind(2).time(time).origin(origin).optional(view, out::view);
       case Message.Renew(long time, Origin origin, Command.Renew renewal) ->
-          out.kind(3).time(time).origin(origin).renewal(renewal).partlyArrived(renewal.report());
+          out.kind(3).time(time).origin(origin).renewal(renewal).extension(renewal.report());
       case Message.Renewed renewed -> renewed(renewed, out.kind(4));
       case Message.Return(NodeId to, Message.Renewed answer) ->
           renewed(answer, out.kind(5).node(to));

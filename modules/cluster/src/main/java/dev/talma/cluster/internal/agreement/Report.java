@@ -18,6 +18,8 @@ import java.util.Set;
 /// @param isSeed whether the node is one of its own seeds
 /// @param storeFails whether the node cannot reach the store of its durable actors
 /// @param lastToken the highest fencing token of the other clusters that the node has belonged to
+/// @param drains whether the node is closing, and still runs steps of workflows. It remains a full
+///   member, but owns actors only if no other member can
 public record Report(
     Offer offer,
     Phase phase,
@@ -27,7 +29,8 @@ public record Report(
     boolean isMember,
     boolean isSeed,
     boolean storeFails,
-    long lastToken) {
+    long lastToken,
+    boolean drains) {
   /// Copies the collections.
   public Report {
     arrived = Set.copyOf(arrived);
@@ -47,44 +50,52 @@ public record Report(
 
   /// {@return the first report of a node}
   public static Report of(Offer offer) {
-    return new Report(offer, Phase.STAYS, Set.of(), Map.of(), Map.of(), false, false, false, 0);
+    return new Report(
+        offer, Phase.STAYS, Set.of(), Map.of(), Map.of(), false, false, false, 0, false);
   }
 
   public Report with(Phase other) {
     return new Report(
-        offer, other, arrived, leases, suspects, isMember, isSeed, storeFails, lastToken);
+        offer, other, arrived, leases, suspects, isMember, isSeed, storeFails, lastToken, drains);
   }
 
   public Report with(Set<Arrived> those) {
     return new Report(
-        offer, phase, those, leases, suspects, isMember, isSeed, storeFails, lastToken);
+        offer, phase, those, leases, suspects, isMember, isSeed, storeFails, lastToken, drains);
   }
 
   public Report withLeases(Map<String, Long> wanted) {
     return new Report(
-        offer, phase, arrived, wanted, suspects, isMember, isSeed, storeFails, lastToken);
+        offer, phase, arrived, wanted, suspects, isMember, isSeed, storeFails, lastToken, drains);
   }
 
   public Report withSuspects(Map<NodeId, Suspicion> those) {
     return new Report(
-        offer, phase, arrived, leases, those, isMember, isSeed, storeFails, lastToken);
+        offer, phase, arrived, leases, those, isMember, isSeed, storeFails, lastToken, drains);
   }
 
   public Report withSeed(boolean value) {
     return new Report(
-        offer, phase, arrived, leases, suspects, isMember, value, storeFails, lastToken);
+        offer, phase, arrived, leases, suspects, isMember, value, storeFails, lastToken, drains);
   }
 
   public Report withStoreFails(boolean value) {
-    return new Report(offer, phase, arrived, leases, suspects, isMember, isSeed, value, lastToken);
+    return new Report(
+        offer, phase, arrived, leases, suspects, isMember, isSeed, value, lastToken, drains);
+  }
+
+  public Report withDrains(boolean value) {
+    return new Report(
+        offer, phase, arrived, leases, suspects, isMember, isSeed, storeFails, lastToken, value);
   }
 
   Report withMember(boolean value) {
     return new Report(
-        offer, phase, arrived, leases, suspects, value, isSeed, storeFails, lastToken);
+        offer, phase, arrived, leases, suspects, value, isSeed, storeFails, lastToken, drains);
   }
 
   Report withLastToken(long token) {
-    return new Report(offer, phase, arrived, leases, suspects, isMember, isSeed, storeFails, token);
+    return new Report(
+        offer, phase, arrived, leases, suspects, isMember, isSeed, storeFails, token, drains);
   }
 }

@@ -81,7 +81,8 @@ final class Shards {
         offers.values().stream().allMatch(Offer.Type::isFenced)
             && able.stream().anyMatch(member -> member.suspected() == 0);
     Predicate<AgreedMember> isPresent = member -> !avoidsSuspects || member.suspected() == 0;
-    List<NodeId> hosts = able.stream().filter(isPresent).map(AgreedMember::id).toList();
+    List<NodeId> hosts =
+        hosts(able.stream().filter(isPresent).map(AgreedMember::id).toList(), former);
     if (former == null
         || (isPartitioned && avoidsSuspects)
         || (former.moves().isEmpty() && former.hosts().equals(hosts))) {
@@ -90,6 +91,25 @@ final class Shards {
     Set<NodeId> present =
         members.stream().filter(isPresent).map(AgreedMember::id).collect(Collectors.toSet());
     return known.computeIfAbsent(new Change(former, role, hosts, present), this::moved);
+  }
+
+  /// {@return the members that get actors} A member that [drains][Report#drains()] gets them only if all
+  /// do, because the results of their steps need an owner. In a partition, a drain moves no actor,
+  /// because there is no handoff.
+  private List<NodeId> hosts(List<NodeId> able, @Nullable Allocation former) {
+    List<NodeId> before = former == null ? List.of() : former.hosts();
+    List<NodeId> staying =
+        able.stream().filter(id -> !drains(id) || (isPartitioned && before.contains(id))).toList();
+    if (!staying.isEmpty()) {
+      return staying;
+    }
+    List<NodeId> unchanged = able.stream().filter(before::contains).toList();
+    return unchanged.isEmpty() ? able : unchanged;
+  }
+
+  private boolean drains(NodeId member) {
+    Report report = reports.get(member);
+    return report != null && report.drains();
   }
 
   /// The role of a type changes when all members that know the type, and stay, have the new role.

@@ -14,7 +14,7 @@ public final class StoredFormat {
   }
 
   public static byte[] bytes(Report report) {
-    return new FormatWriter().kind(VERSION).report(report).partlyArrived(report).toBytes();
+    return new FormatWriter().kind(VERSION).report(report).extension(report).toBytes();
   }
 
   /// {@return the view that some bytes contain}
@@ -28,7 +28,7 @@ public final class StoredFormat {
   ///
   /// @throws MalformedException if this release cannot read the bytes
   public static Report report(byte[] bytes) {
-    return FormatReader.read(bytes, in -> checked(in).withPartlyArrived(in.report()));
+    return FormatReader.read(bytes, in -> checked(in).withExtension(in.report()));
   }
 
   private static FormatReader checked(FormatReader in) {

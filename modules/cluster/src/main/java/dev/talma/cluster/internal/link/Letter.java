@@ -38,4 +38,8 @@ public record Letter(
       Map<String, String> trace) {
     this(kind, target, from, message, ticket, reason, trace, () -> {});
   }
+
+  public Letter withMessage(Object other) {
+    return new Letter(kind, target, from, other, ticket, reason, trace, taken);
+  }
 }

@@ -31,6 +31,7 @@ public final class Roots {
     for (Class<?> each : settings.messages()) {
       roots.add(new Schema.Root(each, "the class " + each.getName() + " of messages(…)"));
     }
+    roots.add(new Schema.Root(SenderReplies.Packed.class, "the messages through ctx.sender"));
     return roots;
   }
 }

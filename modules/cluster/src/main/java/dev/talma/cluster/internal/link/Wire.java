@@ -28,7 +28,7 @@ public final class Wire {
   public static final int MAX_FRAME = 256 << 20;
 
   /// The greatest length of all other frames, in bytes.
-  private static final int MAX_MESSAGE = 64 << 20;
+  static final int MAX_MESSAGE = 64 << 20;
 
   /// The kinds of messages and signals. The index of a kind is its code on the wire, which must
   /// never change.

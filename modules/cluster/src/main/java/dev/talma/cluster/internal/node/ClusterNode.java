@@ -327,8 +327,12 @@ public final class ClusterNode implements Cluster, Extension {
   }
 
   @Override
-  public boolean canSend(Class<?> protocol) {
-    return parts.schema.knowsPartOf(protocol);
+  public boolean repliesWith(Class<?> protocol) {
+    boolean isRegistered = parts.schema.knowsPartOf(protocol);
+    if (!isRegistered) {
+      parts.outgoing.senderReplies.add(protocol);
+    }
+    return isRegistered;
   }
 
   @Override
@@ -457,7 +461,7 @@ public final class ClusterNode implements Cluster, Extension {
   /// Leaves the cluster, and closes this node. If two threads call this method, the second thread
   /// waits for the first one.
   private void leaveAndClose() {
-    gateway.aboutToClose();
+    gateway.aboutToClose(parts::drain);
     closing.lock();
     try {
       parts.leave();

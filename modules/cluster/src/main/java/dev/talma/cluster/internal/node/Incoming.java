@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.link.Letter;
 import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.Note;
+import dev.talma.cluster.internal.link.SenderReplies;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.Ticket;
 import dev.talma.cluster.internal.link.Wire;
@@ -25,6 +26,7 @@ import dev.talma.remote.AskFailure;
 import dev.talma.remote.Parcel;
 import dev.talma.spi.SystemMessage;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /// Handles the frames that other nodes send. If this node does not understand a frame, it refuses
@@ -114,16 +116,32 @@ final class Incoming {
 
   /// Refuses a message that does not belong to the protocol of its actor.
   private void misfit(Link link, Letter letter, ActorRef<?> target) {
-    MalformedException why =
+    reject(
+        link,
+        letter,
+        target,
         new MalformedException(
-            letter.message().getClass().getName() + " is no message that " + target + " takes");
+            letter.message().getClass().getName() + " is no message that " + target + " takes"));
+  }
+
+  private void reject(Link link, Letter letter, ActorRef<?> target, MalformedException why) {
     refused(link, String.valueOf(why.getMessage()));
     desk.parcel(letter)
         .undeliverable(target, DeadLetter.Reason.NOT_UNDERSTOOD, new AskFailure.Failed(why));
   }
 
-  private void letter(Link link, Target.Single target, Letter letter) {
+  private void letter(Link link, Target.Single target, Letter arrived) {
     ActorRef<?> here = processes.find(target).orElse(null);
+    Letter letter = arrived;
+    if (here != null && arrived.message() instanceof SenderReplies.Packed packed) {
+      try {
+        Set<Class<?>> declared = processes.declaredProtocols(here);
+        letter = arrived.withMessage(desk.outgoing().senderReplies.unpack(link, packed, declared));
+      } catch (MalformedException unreadable) {
+        reject(link, arrived, here, unreadable);
+        return;
+      }
+    }
     if (here != null && !fits(letter, message -> processes.takes(target, message))) {
       misfit(link, letter, here);
       return;

@@ -106,7 +106,7 @@ final class NodeParts {
   private final byte[] greeting;
   private final Links links = new Links();
   private final Correlations correlations = new Correlations();
-  private final Outgoing outgoing;
+  final Outgoing outgoing;
   private final Processes processes;
   private final boolean isDevelopment;
   private final Versions versions;
@@ -453,6 +453,12 @@ final class NodeParts {
   }
 
   // --- the end
+
+  /// Lets other nodes take over the named actors of this node, while its running steps finish. Does not
+  /// wait.
+  void drain() {
+    views.say(report -> report.withDrains(true));
+  }
 
   /// Moves all named actors to other nodes, ends the tasks of leaders, and hands over the vote.
   /// Waits for all this, at most for the leave timeout.

@@ -9,6 +9,7 @@ import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.Links;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.Note;
+import dev.talma.cluster.internal.link.SenderReplies;
 import dev.talma.cluster.internal.link.SystemMessages;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.Ticket;
@@ -29,6 +30,8 @@ import java.util.function.Predicate;
 
 /// Encodes messages and signals for other nodes, and gives them to the network.
 public final class Outgoing {
+  public final SenderReplies senderReplies = new SenderReplies();
+
   /// The first pause before a reply is tried again, if there is no connection with the asker's node
   /// yet. Each pause is twice as long as the pause before.
   private static final Duration PAUSE = Duration.ofMillis(10);
@@ -141,12 +144,15 @@ public final class Outgoing {
     Parcel.Kind kind = parcel.kind();
     Asked asked = asked(link, parcel, ref, handedOver);
     boolean hasReason = kind == Parcel.Kind.STOP || kind == Parcel.Kind.EXIT;
+    Object message = kind.isMessage() ? parcel.message() : "";
+    boolean mayBeReply =
+        kind == Parcel.Kind.MESSAGE && target instanceof Target.Single && asked.ticket.isEmpty();
     Letter letter =
         new Letter(
             kind,
             target,
             parcel.from(),
-            kind.isMessage() ? parcel.message() : "",
+            mayBeReply ? senderReplies.pack(link, message) : message,
             asked.ticket,
             hasReason ? Optional.of(parcel.reason()) : Optional.empty(),
             trace(parcel, ref));

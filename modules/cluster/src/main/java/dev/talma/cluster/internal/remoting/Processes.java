@@ -94,6 +94,11 @@ public final class Processes {
     return Optional.ofNullable(exported.get(target.number())).map(there -> there.ref);
   }
 
+  /// See [Gateway#declaredProtocols].
+  public Set<Class<?>> declaredProtocols(ActorRef<?> ref) {
+    return gateway.declaredProtocols(ref);
+  }
+
   /// {@return whether other nodes may send a message to an actor of this node} If the reference was
   /// sent as an `ActorRef<M>`, the message must be an `M`. If other nodes know the actor only as
   /// the sender of a message, its [declared protocol][Gateway#protocol] decides.

@@ -60,7 +60,8 @@ class MessageFormatTest {
           false,
           true,
           false,
-          16);
+          16,
+          false);
 
   private static List<Message> messages() {
     var voter = new Standing.Voter(NODE, Optional.of(Views.ADDRESS));
@@ -83,6 +84,7 @@ class MessageFormatTest {
             ORIGIN,
             new Command.Renew(
                 OTHER, 5, 99, REPORT.with(Set.of(new Arrived(NODE, 98, Set.of(0, 4095)))))),
+        new Message.Renew(9, ORIGIN, new Command.Renew(OTHER, 5, 99, REPORT.withDrains(true))),
         renewed,
         new Message.Return(OTHER, renewed),
         new Message.Decided(VIEW),

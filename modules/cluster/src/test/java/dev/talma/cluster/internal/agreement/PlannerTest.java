@@ -112,6 +112,26 @@ class PlannerTest {
 
   // --- members
 
+  private List<NodeId> hosts() {
+    return view().types().get("account").hosts();
+  }
+
+  @Test
+  @Tag("WF-19")
+  void drainingMemberOwnsActorsOnlyIfNoOtherMemberCan() {
+    say(A, report -> report.withDrains(true));
+    assertEquals(List.of(B, C), hosts());
+    assertTrue(view().find(A).orElseThrow().serves());
+    say(B, report -> report.withDrains(true));
+    assertEquals(List.of(C), hosts());
+    say(C, report -> report.withDrains(true));
+    assertEquals(List.of(C), hosts());
+    say(C, report -> report.with(Report.Phase.LEAVES));
+    assertEquals(List.of(A, B), hosts());
+    join(FRESH, Views.report(TYPES, "back"));
+    assertEquals(List.of(FRESH), hosts());
+  }
+
   @Test
   @Tag("C-39")
   void silentMemberIsRemovedOnlyAfterWholeLease() {

@@ -139,16 +139,20 @@ final class Runners {
         question, isAskedFor, !question.isOffer() && runs.usesPermit(question.ticket()));
   }
 
-  /// Lets each running step finish, and no further one begin.
+  /// Lets each running step finish, and no further one begin. A step that is handed off has no time
+  /// limit but its own.
   Event leave() {
     SortedMap<Integer, RunNews> news = new TreeMap<>();
+    boolean handsOff = !slots.isEmpty() && !self.codecs().storage().isClosing();
     slots.forEach(
         (slot, each) -> {
-          news.put(slot, each.run.takeLast());
-          each.run.stop(ctx.system().settings().timeSource(), self.type().stopTimeout());
+          RunNews last = each.run.takeLast();
+          news.put(slot, last);
+          if (!handsOff || last.step().isEmpty()) {
+            each.run.stop(ctx.system().settings().timeSource(), self.type().stopTimeout());
+          }
           each.run.dismiss();
         });
-    boolean handsOff = !news.isEmpty() && !self.codecs().storage().isClosing();
     return new Event.Leaving(
         news, handsOff ? Optional.of(UUID.randomUUID().toString()) : Optional.empty());
   }
@@ -190,7 +194,7 @@ final class Runners {
         uncommitted.taken(Event.FUNCTION);
         answers.accept(new Event.CutOff(run.take(), request, before));
       }
-      case Action.HandOff(int slot, String id) -> runs.handOff(self, in(slot).orElseThrow(), id);
+      case Action.HandOff(int slot, String id) -> runs.handOff(in(slot).orElseThrow(), id);
     }
   }
 

@@ -106,7 +106,7 @@ public final class WorkflowActor {
           actor.companion.runs.rejections.add(name, actor.runners.uncommitted.attempts(), rejected);
         } else if (!(reason instanceof ExitReason.Crashed)) {
           WorkflowActor leaving = Objects.requireNonNull(actor);
-          leaving.decide(leaving.runners.leave());
+          leaving.companion.runs.leave(() -> leaving.decide(leaving.runners.leave()));
         }
       }
     };

@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 /// | `Waiting` | the reminder if the wait has an end, and the arrival for which it waits |
 /// | `Stuck` | the reminder, or an operator if it waits for help |
 final class FunctionScheduler {
-  /// The time for the result of a step to come from another node.
-  private static final Duration TRAVEL = Duration.ofSeconds(2);
-
   /// The reminder of a queued workflow serves only a version of Talma that searches for none.
   private static final Duration LONGEST_QUEUE = Duration.ofDays(1);
 
@@ -157,11 +154,11 @@ final class FunctionScheduler {
     Optional<Frontier.Finishing> awaited = finishing();
     if (isQueued()) {
       state.remind(Reminder.WAKE, state.now().plus(LONGEST_QUEUE));
-    } else if (awaited.isPresent() && !awaited.get().isExtended()) {
-      // An outage holds up both this reminder and the result, which should come first.
-      awaitFinishing(new Frontier.Finishing(awaited.get().id(), state.now().plus(TRAVEL), true));
     } else if (awaited.isPresent()) {
-      state.changeFrontier(it -> it.withFinishing(Optional.empty()));
+      Handoffs.extended(awaited.get(), state.now())
+          .ifPresentOrElse(
+              this::awaitFinishing,
+              () -> state.changeFrontier(it -> it.withFinishing(Optional.empty())));
     }
     resume();
   }

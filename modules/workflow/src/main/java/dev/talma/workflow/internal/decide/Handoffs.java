@@ -2,10 +2,20 @@ package dev.talma.workflow.internal.decide;
 
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.RunNews;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /// Lets a step finish on its node when its workflow moves, so that it does not run twice (law 3).
 final class Handoffs {
+  /// How long a workflow waits after a heartbeat of such a step.
+  private static final Duration SILENCE = Duration.ofSeconds(10);
+
+  /// The time for a message of the step to come from its node.
+  private static final Duration TRAVEL = Duration.ofSeconds(2);
+
   private Handoffs() {}
 
   /// {@return the step of a slot that finishes on this node; empty if there is none}
@@ -14,7 +24,24 @@ final class Handoffs {
         Optional.ofNullable(leaving.news().get(slot)).flatMap(RunNews::step).isPresent();
     Optional<String> id = leaving.handoff().filter(_ -> isInStep).map(it -> it + "-" + slot);
     id.ifPresent(it -> state.emit(new Action.HandOff(slot, it)));
-    return id.map(
-        it -> new Frontier.Finishing(it, state.now().plus(state.rules.stopTimeout()), false));
+    // The next node may have a release without heartbeats, which waits only for this time.
+    Duration wait = Collections.max(List.of(SILENCE, state.rules.stopTimeout()));
+    return id.map(it -> new Frontier.Finishing(it, state.now().plus(wait), false));
+  }
+
+  /// {@return the wait after its time is over; empty if the step has to run again} An outage holds up
+  /// both the reminder and the messages of the step, which should come first.
+  static Optional<Frontier.Finishing> extended(Frontier.Finishing step, Instant now) {
+    return step.isExtended()
+        ? Optional.empty()
+        : Optional.of(new Frontier.Finishing(step.id(), now.plus(TRAVEL), true));
+  }
+
+  /// {@return the wait after a heartbeat} It changes only every few seconds, which saves commits.
+  static Frontier.Finishing renewed(Frontier.Finishing step, Instant now) {
+    Instant until = now.plus(SILENCE);
+    boolean isRecent =
+        !step.until().isAfter(until) && step.until().isAfter(until.minus(SILENCE.dividedBy(4)));
+    return isRecent ? step : new Frontier.Finishing(step.id(), until, false);
   }
 }

@@ -108,7 +108,10 @@ final class ParallelScheduler {
     Instant now = state.now();
     for (ParallelStep each : all()) {
       if (each.until().filter(time -> !time.isAfter(now)).isPresent()) {
-        each.wake(now);
+        each.finishing = each.finishing.flatMap(it -> Handoffs.extended(it, now));
+        if (each.finishing.isEmpty()) {
+          each.wake(now);
+        }
       }
       if (!each.hasRun && each.isCancelled && each.finishing.isEmpty()) {
         end(each, List.of(each.cancelled(now)));
@@ -135,6 +138,7 @@ final class ParallelScheduler {
       } else if (named != null && call.kind() == Kind.CANCEL) {
         named.isCancelled = true;
         if (entry.value().equals(Encoded.plain(true))) {
+          named.isInterrupted = true;
           signal(named, Action.Signal.Kind.INTERRUPT);
         }
       }
@@ -293,9 +297,24 @@ final class ParallelScheduler {
     for (ParallelStep each : all()) {
       if (each.finishing.filter(it -> it.id().equals(ended.id())).isPresent()) {
         each.wake(state.now());
+        ended.failed().ifPresent(failed -> each.pending = failed);
         end(each, ended.entries());
       }
     }
+  }
+
+  /// Called with the heartbeat of a step on that node.
+  Command.StepOrder runsElsewhere(String id) {
+    for (ParallelStep each : all()) {
+      if (each.finishing.filter(it -> it.id().equals(id)).isPresent()) {
+        each.finishing = each.finishing.map(it -> Handoffs.renewed(it, state.now()));
+        if (each.isInterrupted) {
+          return Command.StepOrder.INTERRUPT;
+        }
+        return state.isCancelDue() ? Command.StepOrder.CANCEL : Command.StepOrder.CONTINUE;
+      }
+    }
+    return Command.StepOrder.KILL;
   }
 
   void notStarted(int slot) {

@@ -31,6 +31,10 @@ final class ParallelStep {
   Optional<Permit.Queue> served = Optional.empty();
 
   boolean isCancelled;
+
+  /// Whether its cancellation also interrupts an attempt that is not interruptible.
+  boolean isInterrupted;
+
   boolean hasRun;
 
   /// Whether its run may have missed the offer of a permit.

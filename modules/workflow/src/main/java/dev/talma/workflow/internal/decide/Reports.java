@@ -286,7 +286,22 @@ final class Reports {
     publish(ended.published());
     if (state.history.calls() > before) {
       state.changeFrontier(it -> it.with(Next.NOT_BEGUN));
+    } else if (ended.failed().isPresent()) {
+      state.change(it -> it.withPending(ended.failed()));
     }
     function.resume();
+  }
+
+  /// Called with the heartbeat of a step on the node from which the workflow has moved.
+  Command.StepOrder runsElsewhere(String id) {
+    Optional<Frontier.Finishing> awaited = function.finishing().filter(it -> it.id().equals(id));
+    if (awaited.isEmpty()) {
+      return parallel.runsElsewhere(id);
+    }
+    Frontier.Finishing renewed = Handoffs.renewed(awaited.get(), state.now());
+    if (!renewed.equals(awaited.get())) {
+      function.awaitFinishing(renewed);
+    }
+    return state.isCancelDue() ? Command.StepOrder.CANCEL : Command.StepOrder.CONTINUE;
   }
 }

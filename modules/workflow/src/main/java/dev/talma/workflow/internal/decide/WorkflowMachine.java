@@ -211,6 +211,7 @@ public final class WorkflowMachine {
         arrivals.store(value);
         state.reply(value, Done.DONE);
       }
+      case Command.StepRuns step -> state.reply(step, reports.runsElsewhere(step.id()));
       case Command.StepEnded ended -> {
         reports.endedElsewhere(ended);
         state.reply(ended, Done.DONE);

@@ -232,10 +232,28 @@ public sealed interface Command extends Pinned {
   /// A step has ended on the node from which the workflow has moved.
   ///
   /// @param id see [Frontier.Finishing#id()]
-  /// @param entries its result and the calls after it; empty if it has failed or was cut off
+  /// @param entries its outcome and the calls after it; empty if it needs another attempt
   /// @param published the progress after the step
-  record StepEnded(String id, List<Entry> entries, Optional<Encoded> published)
+  /// @param failed the step with its failed attempt counted; empty if the attempt was cut off
+  record StepEnded(
+      String id, List<Entry> entries, Optional<Encoded> published, Optional<Pending> failed)
       implements Command, Request<Command, Done> {}
+
+  /// The heartbeat of a step on the node from which the workflow has moved.
+  ///
+  /// @param id see [Frontier.Finishing#id()]
+  record StepRuns(String id) implements Command, Request<Command, StepOrder> {}
+
+  /// The reply to [StepRuns].
+  enum StepOrder {
+    CONTINUE,
+    /// Interrupts an interruptible attempt.
+    CANCEL,
+    /// Interrupts any attempt. The workflow waits until its code returns.
+    INTERRUPT,
+    /// Interrupts any attempt. The workflow does not wait for it any more.
+    KILL
+  }
 
   /// A limit asks whether the workflow needs a permit.
   ///

@@ -35,7 +35,7 @@ public record Frontier(
   /// A step that still runs on the node from which the workflow has moved.
   ///
   /// @param id names the attempt
-  /// @param until when the former node cuts the step off
+  /// @param until when the workflow stops waiting, unless a heartbeat of the step comes
   /// @param isExtended whether the wait was extended after an outage
   public record Finishing(String id, Instant until, boolean isExtended) {}
 

@@ -346,7 +346,10 @@ final class Attempts<T> {
   /// @param hasQueued whether the attempt has only timed out in the mailbox of a busy actor, and so does not count. A step with a
   ///   single attempt must not run twice, so that attempt always counts
   private void fail(Throwable thrown, boolean hasQueued) {
-    context.requireRunning(); // a shutdown may have caused the exception
+    boolean hasMoved = context.hasOnlyMoved();
+    if (!hasMoved) {
+      context.requireRunning(); // a shutdown may have caused the exception
+    }
     if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
       halts.leavesOutcome(pending);
       throw context.fault(thrown);
@@ -365,6 +368,9 @@ final class Attempts<T> {
       halts.leavesOutcome(before);
     }
     log.failed(before, pending, thrown);
+    if (hasMoved) {
+      context.run.leave(waiting(pending));
+    }
   }
 
   /// Runs in a timer.

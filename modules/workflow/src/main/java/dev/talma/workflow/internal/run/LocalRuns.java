@@ -13,13 +13,11 @@ import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.GuardedBy;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Permit;
-import dev.talma.workflow.internal.model.RunNews;
 import dev.talma.workflow.internal.model.StepInProgress;
 import dev.talma.workflow.internal.tx.StepSweep;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +37,8 @@ public final class LocalRuns {
 
   private static final Duration SHOW_STUCK_AGAIN = Duration.ofSeconds(50);
 
-  /// The pause after a workflow or the store has not answered.
-  private static final Duration PAUSE = Duration.ofMillis(200);
+  /// The least time that a drain gives the outcomes of steps to reach workflows that have moved.
+  private static final Duration LAST_HANDOFFS = Duration.ofSeconds(1);
 
   /// The permits of the attempts whose code has not returned.
   final Set<Permit> attempts = ConcurrentHashMap.newKeySet();
@@ -69,8 +66,8 @@ public final class LocalRuns {
   @GuardedBy("this")
   private final Set<Run> runs = new HashSet<>();
 
-  @GuardedBy("this")
-  private final Map<String, CompletableFuture<?>> handoffs = new HashMap<>();
+  /// The steps whose workflows have moved or are moving, until their outcomes are stored.
+  private final Set<CompletableFuture<?>> handoffs = ConcurrentHashMap.newKeySet();
 
   @GuardedBy("this")
   private @Nullable Duration drainTimeout;
@@ -192,50 +189,30 @@ public final class LocalRuns {
     runs.remove(run);
   }
 
-  /// When a run has ended, gives its last entries to the workflow's next actor.
+  /// Lets a running step follow its workflow to the next actor.
   ///
   /// @param id see `Frontier.Finishing.id()`
-  public void handOff(WorkflowRef<?, ?> workflow, Run run, String id) {
-    var done = new CompletableFuture<Boolean>();
-    synchronized (this) {
-      handoffs.put(id, done);
-    }
-    Runnable tell =
-        () -> {
-          try {
-            RunNews last = run.take();
-            tell(workflow, new Command.StepEnded(id, last.entries(), last.published()));
-          } finally {
-            synchronized (this) {
-              handoffs.remove(id);
-            }
-            done.complete(true);
-          }
-        };
-    var _ = run.ended.thenRun(() -> inActor(tell));
+  public void handOff(Run run, String id) {
+    var step = new MovedStep(run, id, this::inActor);
+    await(step.delivered);
+    step.start();
   }
 
-  /// Waits through an outage. A node that answers other requests and refuses this one has an older
-  /// version of Talma, and runs the step again.
-  private void tell(WorkflowRef<?, ?> workflow, Command.StepEnded result) {
-    for (int refusals = 0; refusals < 3 && !storage.isClosing(); ) {
-      try {
-        var _ = workflow.actor().ask(result);
-        return;
-      } catch (TalmaException _) {
-        LockSupport.parkNanos(PAUSE.toNanos());
-        refusals += answers(workflow) ? 1 : 0;
-      }
-    }
-  }
-
-  private static boolean answers(WorkflowRef<?, ?> workflow) {
+  /// Runs the end of a workflow's actor. A drain waits for it, because it may [hand off][#handOff] a
+  /// step that is just ending.
+  public void leave(Runnable end) {
+    var left = new CompletableFuture<Boolean>();
+    await(left);
     try {
-      var _ = workflow.ask(new Command.Show(), "its status");
-      return true;
-    } catch (TalmaException _) {
-      return false;
+      end.run();
+    } finally {
+      left.complete(true);
     }
+  }
+
+  private void await(CompletableFuture<?> handoff) {
+    handoffs.add(handoff);
+    var _ = handoff.thenRun(() -> handoffs.remove(handoff));
   }
 
   /// Whether no step may begin any more.
@@ -255,7 +232,7 @@ public final class LocalRuns {
         Thread _ =
             Thread.startVirtualThread(
                 () -> {
-                  if (answers(run.workflow)) {
+                  if (MovedStep.answers(run.workflow)) {
                     finishing.remove(run);
                   } else {
                     finishing.put(run, false);
@@ -276,21 +253,30 @@ public final class LocalRuns {
       running.forEach(run -> finishing.put(run, false));
     }
     running.forEach(run -> run.stop(time, timeout));
+    long begin = System.nanoTime();
     // The timeout is also real time: the clock of a test may stand still.
     return CompletableFuture.allOf(
             running.stream().map(Run::atRest).toArray(CompletableFuture<?>[]::new))
-        .thenCompose(_ -> handoffs())
         .orTimeout(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS)
-        .handle(
-            (_, late) -> {
-              if (late != null) {
-                running.stream().filter(run -> !run.atRest().isDone()).forEach(Run::giveUp);
-              }
-              return true;
+        .exceptionally(
+            _ -> {
+              running.stream().filter(run -> !run.atRest().isDone()).forEach(Run::giveUp);
+              return null;
+            })
+        .thenCompose(
+            _ -> {
+              long left = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - begin);
+              return handoffs()
+                  .completeOnTimeout(
+                      true, Math.max(left, LAST_HANDOFFS.toNanos()), TimeUnit.NANOSECONDS);
             });
   }
 
-  private synchronized CompletableFuture<?> handoffs() {
-    return CompletableFuture.allOf(handoffs.values().toArray(CompletableFuture<?>[]::new));
+  private CompletableFuture<Boolean> handoffs() {
+    CompletableFuture<?>[] open =
+        handoffs.stream().filter(it -> !it.isDone()).toArray(CompletableFuture<?>[]::new);
+    return open.length == 0
+        ? CompletableFuture.completedFuture(true)
+        : CompletableFuture.allOf(open).thenCompose(_ -> handoffs());
   }
 }

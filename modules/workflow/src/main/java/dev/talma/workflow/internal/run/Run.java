@@ -183,6 +183,11 @@ public final class Run {
     return phase != Phase.LIVE;
   }
 
+  /// Whether the workflow's actor has ended.
+  synchronized boolean hasNoOwner() {
+    return owner == null;
+  }
+
   synchronized boolean isCutOff() {
     return phase == Phase.CUT_OFF;
   }
@@ -236,7 +241,7 @@ public final class Run {
   public synchronized void cancel() {
     isCancelled = true;
     if (attempt != null && attempt.isInterruptible) {
-      interrupt();
+      interruptOnce();
     }
   }
 
@@ -246,6 +251,13 @@ public final class Run {
     advance(Phase.CUT_OFF);
     if (attempt != null) {
       attempt.thread.interrupt();
+    }
+  }
+
+  /// As [#interrupt()], for an order that is repeated. The attempt may be cleaning up.
+  synchronized void interruptOnce() {
+    if (!isCutOff()) {
+      interrupt();
     }
   }
 

@@ -344,9 +344,12 @@ final class ModelWorld implements Rules.Values {
         runs.remove(slot);
         outputs.removeIf(it -> it instanceof Action.Go go && go.slot() == slot);
       }
-      case Action.HandOff(int slot, String id) ->
-          travelling.add(
-              new Command.StepEnded(id, runs.get(slot).finishElsewhere(), Optional.empty()));
+      case Action.HandOff(int slot, String id) -> {
+        travelling.add(new Command.StepRuns(id));
+        travelling.add(
+            new Command.StepEnded(
+                id, runs.get(slot).finishElsewhere(), Optional.empty(), Optional.empty()));
+      }
       default -> outputs.add(action);
     }
   }

@@ -1,0 +1,85 @@
+package dev.talma.cluster.internal.link;
+
+import dev.talma.cluster.NotSendableException;
+import dev.talma.codec.KnownAs;
+import dev.talma.codec.format.Input;
+import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.Output;
+import dev.talma.codec.format.Peer;
+import dev.talma.codec.format.Schema;
+import dev.talma.codec.format.UnwritableException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// Sends the messages to `ctx.sender(protocol)` whose class this node has not registered.
+///
+/// Such a message carries its own table of types. The other node reads it only as the protocol that the
+/// receiving actor has declared. So no node loads a class that another node names.
+///
+/// *Threading*: any thread.
+public final class SenderReplies {
+  /// A message with its table of types. Release 5 does not know this class, so it gets none.
+  @KnownAs("dev.talma.cluster.SenderReply")
+  @SuppressWarnings("ArrayRecordComponent") // it only carries the bytes over one link
+  public record Packed(byte[] table, byte[] value) {}
+
+  private record Writer(byte[] table, Peer codec) {}
+
+  private final Set<Class<?>> unregistered = ConcurrentHashMap.newKeySet();
+  private final Map<Class<?>, Writer> writers = new ConcurrentHashMap<>();
+  private final Map<Set<Class<?>>, Schema> readers = new ConcurrentHashMap<>();
+
+  /// Called when an actor takes its sender as a reference for a class that is not registered.
+  public void add(Class<?> protocol) {
+    unregistered.add(protocol);
+  }
+
+  /// {@return what to send for a message to an actor that is not named}
+  ///
+  /// @throws NotSendableException if the codec cannot write the message
+  public Object pack(Link link, Object message) {
+    if (unregistered.isEmpty()
+        || unregistered.stream().noneMatch(it -> it.isInstance(message))
+        || link.codec().problem(Packed.class).isPresent()) {
+      return message;
+    }
+    Class<?> type = message instanceof Enum<?> it ? it.getDeclaringClass() : message.getClass();
+    try {
+      Writer writer = writers.computeIfAbsent(type, SenderReplies::writerOf);
+      var out = new Output(Wire.MAX_MESSAGE);
+      writer.codec.write(message, out, link.references());
+      return new Packed(writer.table, out.toBytes());
+    } catch (IllegalArgumentException | UnwritableException unsendable) {
+      throw new NotSendableException(String.valueOf(unsendable.getMessage()), unsendable);
+    }
+  }
+
+  private static Writer writerOf(Class<?> type) {
+    Schema schema = Schema.of(List.of(type));
+    return new Writer(schema.table(), schema.peer(schema.table(), "the other node"));
+  }
+
+  /// {@return the message for an actor of this node}
+  ///
+  /// @param declared the classes that the actor has declared for its messages
+  /// @throws MalformedException if the message is none of these
+  public Object unpack(Link link, Packed packed, Set<Class<?>> declared) {
+    try {
+      Object message =
+          readers
+              .computeIfAbsent(declared, Schema::of)
+              .peer(packed.table, link.peer().name())
+              .read(Input.of(packed.value), link.references());
+      if (declared.stream().anyMatch(it -> it.isInstance(message))) {
+        return message;
+      }
+      throw new MalformedException(message.getClass().getName() + " is no message of the actor");
+    } catch (IllegalArgumentException | MalformedException unreadable) {
+      throw new MalformedException(
+          "A message through ctx.sender has a class that is not registered, and that its receiver has not declared. Register the class with withMessages, on all nodes. "
+              + unreadable.getMessage());
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package dev.talma.workflow.internal.run;
+
+import dev.talma.Cancellable;
+import dev.talma.TalmaException;
+import dev.talma.durable.Storage;
+import dev.talma.spi.TimeSource;
+import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Report;
+import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.type.WorkflowRef;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/// A step that still runs on this node, although its workflow has moved.
+///
+/// It sends the workflow a heartbeat each second. So the workflow keeps waiting, and its reply brings a
+/// cancellation. At its end, the step sends its outcome.
+///
+/// *Threading*: one heartbeat at a time, and the outcome beside it.
+final class MovedStep {
+  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+  /// The pause after the workflow has not answered.
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  /// A node that answers other requests, and rejects one so many times in a row, has an older release.
+  private static final int REJECTIONS = 3;
+
+  /// Completes when the workflow has the outcome, or will never get it.
+  final CompletableFuture<Boolean> delivered = new CompletableFuture<>();
+
+  private final WorkflowRef<?, ?> workflow;
+  private final Run run;
+  private final String id;
+  private final Storage storage;
+  private final TimeSource time;
+  private final Executor actors;
+  private final long movedAt;
+
+  private volatile int rejectedHeartbeats;
+  private volatile @Nullable Cancellable timer;
+
+  /// @param id see `Frontier.Finishing.id()`
+  /// @param actors runs code that waits
+  MovedStep(Run run, String id, Executor actors) {
+    this.workflow = run.workflow;
+    this.run = run;
+    this.id = id;
+    this.storage = workflow.codecs().storage();
+    this.time = workflow.system().settings().timeSource();
+    this.actors = actors;
+    this.movedAt = time.nanoTime();
+  }
+
+  void start() {
+    actors.execute(this::heartbeat);
+    var _ = run.ended.thenRun(() -> actors.execute(this::deliver));
+  }
+
+  private void heartbeat() {
+    if (run.ended.isDone()) {
+      return;
+    }
+    try {
+      follow(workflow.actor().ask(new Command.StepRuns(id)));
+      rejectedHeartbeats = 0;
+    } catch (TalmaException _) {
+      rejectedHeartbeats = answers(workflow) ? rejectedHeartbeats + 1 : 0;
+    }
+    // An older release waits only for the stop timeout, and then runs the step again.
+    if (rejectedHeartbeats >= REJECTIONS
+        && Duration.ofNanos(time.nanoTime() - movedAt).compareTo(workflow.type().stopTimeout())
+            >= 0) {
+      run.giveUp();
+    } else {
+      timer = time.schedule(HEARTBEAT, () -> actors.execute(this::heartbeat));
+      if (run.ended.isDone()) {
+        cancelHeartbeat();
+      }
+    }
+  }
+
+  private void cancelHeartbeat() {
+    Cancellable next = timer;
+    if (next != null) {
+      next.cancel();
+    }
+  }
+
+  private void follow(Command.StepOrder order) {
+    switch (order) {
+      case CONTINUE -> {}
+      case CANCEL -> run.cancel();
+      case INTERRUPT -> run.interruptOnce();
+      case KILL -> run.cutOff();
+    }
+  }
+
+  /// Waits through an outage. An older release runs the step again.
+  private void deliver() {
+    try {
+      cancelHeartbeat();
+      RunNews last = run.take();
+      var outcome =
+          new Command.StepEnded(
+              id,
+              last.entries(),
+              last.published(),
+              last.report()
+                  .filter(Report.Waiting.class::isInstance)
+                  .map(it -> ((Report.Waiting) it).pending()));
+      for (int rejections = 0; rejections < REJECTIONS && !storage.isClosing(); ) {
+        try {
+          var _ = workflow.actor().ask(outcome);
+          return;
+        } catch (TalmaException _) {
+          LockSupport.parkNanos(PAUSE.toNanos());
+          rejections += answers(workflow) ? 1 : 0;
+        }
+      }
+    } finally {
+      delivered.complete(true);
+    }
+  }
+
+  /// Whether a workflow answers a request that every release knows.
+  static boolean answers(WorkflowRef<?, ?> workflow) {
+    try {
+      var _ = workflow.ask(new Command.Show(), "its status");
+      return true;
+    } catch (TalmaException _) {
+      return false;
+    }
+  }
+}
