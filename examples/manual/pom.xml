@@ -22,7 +22,7 @@
     <talma.lint>all,-dangling-doc-comments,-serial,-try</talma.lint>
     <!-- Such a file has no package, and its classes are inner classes. A program also shows calls whose
          results it does not need, and declares more than it uses. The last three are off in all modules. -->
-    <errorprone.checks>-Xep:ClassCanBeStatic:OFF -Xep:DefaultPackage:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF</errorprone.checks>
+    <errorprone.checks>-Xep:ClassCanBeStatic:OFF -Xep:ArrayRecordComponent:OFF -Xep:DefaultPackage:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF</errorprone.checks>
   </properties>
 
   <dependencies>

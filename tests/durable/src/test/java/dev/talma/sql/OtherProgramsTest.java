@@ -55,7 +55,7 @@ class OtherProgramsTest extends OnPostgres {
     start(ACCOUNT, CHECKOUT.actors());
     var caller = caller();
     String page = Files.readString(Path.of("../../docs/manual/sql.md"));
-    var statements = page.split("```")[1].lines().skip(1).toList();
+    var statements = page.split("```sql")[1].split("```")[0].lines().skip(1).toList();
     for (String each : statements) {
       String _ = psql(caller, each);
     }

@@ -13,6 +13,7 @@ import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Simulation;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -124,6 +125,30 @@ class FeedTest {
 
   private static String header(ConsumerRecord<?, ?> record, String name) {
     return new String(record.headers().lastHeader(name).value(), UTF_8);
+  }
+
+  @Test
+  void programOfTheManualPrintsTheBalance(@TempDir Path data) throws Exception {
+    broker.create("first-deposits", 1);
+    Path output = data.resolve("output");
+    Process program =
+        new ProcessBuilder(
+                JavaProcess.command(
+                    System.getProperty("java.class.path"),
+                    FirstFeed.class,
+                    broker.address(),
+                    data.resolve("bank.db").toString()))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      assertTrue(program.waitFor(PATIENCE), "the program ends");
+      List<String> lines = Files.readAllLines(output);
+      assertTrue(lines.contains("ada has 175 cents"), () -> String.join("\n", lines));
+      assertEquals(0, program.exitValue());
+    } finally {
+      program.destroyForcibly().waitFor();
+    }
   }
 
   @Test

@@ -1,0 +1,82 @@
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Request;
+import dev.talma.durable.ValueType;
+import dev.talma.store.MemoryStore;
+import dev.talma.workflow.Outcome;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+record Withdraw(int cents) implements Request<Withdraw, Integer> {}
+
+final ActorType<Withdraw> accounts =
+    ActorType.of("account", Withdraw.class, () -> Actor.stateful(() -> 100, this::withdraw))
+        .withState(Integer.class)
+        .durable();
+
+int withdraw(int balance, Withdraw withdraw, Context<Withdraw> ctx) {
+  ctx.reply(withdraw, balance - withdraw.cents());
+  return balance - withdraw.cents();
+}
+
+List<String> findItems(String customer) {
+  return List.of("tea for " + customer);
+}
+
+String checkOut(String customer, Workflow flow) {
+  List<String> items =
+      flow.step("find items", ValueType.listOf(String.class), _ -> findItems(customer));
+  int balance = flow.ask("pay", accounts, customer, new Withdraw(80));
+  return items + ", " + balance + " cents left";
+}
+
+final WorkflowType<String, String> checkouts =
+    WorkflowType.of("checkout", String.class, String.class, this::checkOut).strict();
+
+final CountDownLatch ended = new CountDownLatch(1);
+
+sealed interface OrderMessage {}
+
+record Place(String order, String customer) implements OrderMessage {}
+
+record CheckedOut(Outcome<String> outcome) implements OrderMessage {}
+
+String handle(String status, OrderMessage message, Context<OrderMessage> ctx) {
+  return switch (message) {
+    case Place(String order, String customer) -> {
+      checkouts.start(ctx, order, customer, CheckedOut::new);
+      yield "placed";
+    }
+    case CheckedOut(Outcome<String> outcome) ->
+        outcome.result().orElse("not completed: " + outcome.status());
+  };
+}
+
+String report(String status, OrderMessage message, Context<OrderMessage> ctx) {
+  String next = handle(status, message, ctx);
+  IO.println(next);
+  if (message instanceof CheckedOut) {
+    ended.countDown();
+  }
+  return next;
+}
+
+void main() throws InterruptedException {
+  var orders =
+      ActorType.of("order", OrderMessage.class, () -> Actor.stateful(() -> "new", this::report))
+          .withState(String.class)
+          .durable();
+  try (var system =
+      ActorSystem.create(
+          "shop",
+          s -> s.withStore(new MemoryStore()).withTypes(accounts, orders, checkouts.actors()))) {
+    system.actor(orders, "4711").send(new Place("4711", "ada"));
+    ended.await();
+    IO.println(checkouts.on(system, "4711").result(Duration.ofMinutes(1)));
+  }
+}
