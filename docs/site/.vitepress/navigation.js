@@ -22,6 +22,10 @@ const PARTS = {
   },
   Workflows: {
     'First workflow': 'docs/manual/workflows.md',
+    'Retries and timeouts': 'docs/manual/workflow-retries.md',
+    'Compensation (sagas)': 'docs/manual/compensation.md',
+    'Signals, parallel steps and children': 'docs/manual/signals.md',
+    'Concurrency and rate limits': 'docs/manual/limits.md',
   },
   Test: {
     'Test actors': 'docs/manual/testing.md',
