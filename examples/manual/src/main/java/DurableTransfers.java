@@ -1,0 +1,87 @@
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Context;
+import dev.talma.Handler;
+import dev.talma.Request;
+import dev.talma.store.Stores;
+import java.nio.file.Path;
+
+sealed interface Wallet {
+  record Credit(long cents) implements Wallet {}
+
+  record Pay(long cents, String to) implements Wallet {}
+
+  record Balance() implements Wallet, Request<Wallet, Long> {}
+}
+
+final ActorType<Wallet> wallets =
+    ActorType.of("wallet", Wallet.class, () -> Actor.handler(Wallet.class, WalletHandler::new))
+        .withState(Long.class)
+        .durable();
+
+final class WalletHandler implements Handler<Wallet> {
+  private long balance;
+
+  @Override
+  public void init(Context<Wallet> ctx) {
+    balance = ctx.saved(Long.class).orElse(0L); // empty for a new name
+  }
+
+  @Override
+  public void handle(Wallet message, Context<Wallet> ctx) {
+    switch (message) {
+      case Wallet.Credit(long cents) -> balance += cents;
+      case Wallet.Pay(long cents, String to) -> {
+        balance -= cents;
+        ctx.system().actor(wallets, to).send(new Wallet.Credit(cents)); // a stored message
+      }
+      case Wallet.Balance request -> ctx.reply(request, balance);
+    }
+    ctx.save(balance);
+  }
+}
+
+record FeeFor(long cents) implements Request<FeeFor, Long> {}
+
+final ActorType<FeeFor> tariffs =
+    ActorType.of(
+        "tariff",
+        FeeFor.class,
+        () -> Actor.handler(() -> (fee, ctx) -> ctx.reply(fee, fee.cents() / 100)));
+
+final class WalletWithFees implements Handler<Wallet.Pay> {
+  private long balance;
+
+  @Override
+  public void init(Context<Wallet.Pay> ctx) {
+    balance = ctx.saved(Long.class).orElse(1_000L);
+  }
+
+  @Override
+  public void handle(Wallet.Pay pay, Context<Wallet.Pay> ctx) {
+    long fee = ctx.system().actor(tariffs, "eu").ask(new FeeFor(pay.cents())); // first the ask
+    balance -= pay.cents() + fee; // then the changes, which share one commit
+    ctx.save(balance);
+    ctx.system().actor(wallets, pay.to()).send(new Wallet.Credit(pay.cents()));
+  }
+}
+
+void main() throws InterruptedException {
+  var withFees =
+      ActorType.of("wallet-with-fees", Wallet.Pay.class, () -> Actor.handler(WalletWithFees::new))
+          .withState(Long.class)
+          .durable();
+  var store = Stores.sqlite(Path.of("transfers.db"));
+  try (var system =
+      ActorSystem.create("bank", s -> s.withStore(store).withTypes(wallets, withFees))) {
+    system.actor(wallets, "ada").send(new Wallet.Credit(100));
+    system.actor(wallets, "ada").send(new Wallet.Pay(30, "bob"));
+    system.actor(withFees, "eve").send(new Wallet.Pay(200, "bob"));
+    while (system.actor(wallets, "bob").ask(new Wallet.Balance()) < 230) {
+      Thread.sleep(20);
+    }
+    IO.println("Ada: " + system.actor(wallets, "ada").ask(new Wallet.Balance()));
+    IO.println("Bob: " + system.actor(wallets, "bob").ask(new Wallet.Balance()));
+  }
+}

@@ -1,0 +1,32 @@
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.Restart;
+import dev.talma.store.Stores;
+import java.nio.file.Path;
+
+record Deposit(long cents) implements Request<Deposit, Long> {}
+
+Actor<Deposit> wallet() {
+  return Actor.stateful(
+      () -> 0L, // the state of a name that the store does not have yet
+      (balance, deposit, ctx) -> {
+        ctx.reply(deposit, balance + deposit.cents());
+        return balance + deposit.cents();
+      });
+}
+
+final ActorType<Deposit> wallets =
+    ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Restart.always()))
+        .withState(Long.class)
+        .durable();
+
+void main() {
+  for (int run = 1; run <= 2; run++) { // as if the program were started twice
+    var store = Stores.sqlite(Path.of("wallets.db"));
+    try (var system = ActorSystem.create("bank", s -> s.withStore(store).withTypes(wallets))) {
+      IO.println("Run " + run + ": " + system.actor(wallets, "ada").ask(new Deposit(100)));
+    }
+  }
+}

@@ -1,0 +1,54 @@
+import dev.talma.Actor;
+import dev.talma.ActorRef;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.Request;
+import dev.talma.RequestFailedException;
+import dev.talma.Restart;
+import dev.talma.store.Stores;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+record Deposit(long cents) implements Request<Deposit, Long> {}
+
+final AtomicBoolean crashes = new AtomicBoolean(true);
+
+Actor<Deposit> wallet() {
+  return Actor.stateful(
+      () -> 0L,
+      (balance, deposit, ctx) -> {
+        if (crashes.getAndSet(false)) {
+          throw new IllegalStateException("The first request fails");
+        }
+        ctx.reply(deposit, balance + deposit.cents());
+        return balance + deposit.cents();
+      });
+}
+
+long deposit(ActorRef<Deposit> wallet, String id, long cents) throws InterruptedException {
+  for (int attempt = 1; ; attempt++) {
+    try {
+      return wallet.askOnce(id, new Deposit(cents), Duration.ofSeconds(10));
+    } catch (RequestFailedException e) {
+      throw e; // the actor has rejected the request, and that is final
+    } catch (AskException e) {
+      if (attempt == 3) {
+        throw e; // the outcome is unknown: keep the id, and try again later
+      }
+      Thread.sleep(Duration.ofSeconds(attempt));
+    }
+  }
+}
+
+void main() throws InterruptedException {
+  var wallets =
+      ActorType.of("wallet", Deposit.class, () -> wallet().supervised(Restart.always()))
+          .withState(Long.class)
+          .durable();
+  var store = Stores.sqlite(Path.of("repeats.db"));
+  try (var system = ActorSystem.create("bank", s -> s.withStore(store).withTypes(wallets))) {
+    IO.println(deposit(system.actor(wallets, "ada"), "payment-1", 100));
+  }
+}
