@@ -10,6 +10,8 @@ const PARTS = {
   },
   Actors: {
     'Write an actor': 'docs/manual/actors.md',
+    'Ask and reply': 'docs/manual/asks.md',
+    'Timers and slow work': 'docs/manual/timers.md',
     Supervision: 'docs/manual/supervision.md',
     'OTP behaviours': 'docs/manual/otp.md',
     'Streams and topics': 'docs/manual/streams.md',
@@ -17,7 +19,12 @@ const PARTS = {
   },
   'Durable actors': {
     Basics: 'docs/manual/durable.md',
+    'Idempotent requests': 'docs/manual/idempotency.md',
+    'Reminders and cron': 'docs/manual/reminders.md',
+    'Retries and parked messages': 'docs/manual/parked.md',
+    'Schema evolution': 'docs/manual/schema-evolution.md',
     'Queries and transactions': 'docs/manual/data.md',
+    'Events and projections': 'docs/manual/events.md',
     Rows: 'docs/manual/rows.md',
   },
   Workflows: {
