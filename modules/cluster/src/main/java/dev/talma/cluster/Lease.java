@@ -24,7 +24,8 @@ public interface Lease extends AutoCloseable {
   /// {@return whether this node still has the lease} The result becomes false when the lease is
   /// closed, and when this node has not reached a majority of the voters for too long: see
   /// [Timing#lease()]. For the task of a leader, the result also becomes false when the node begins
-  /// to leave.
+  /// to leave. If two clusters merge, each lease ends whose token is not higher than all tokens of
+  /// the other cluster.
   boolean isHeld();
 
   /// Gives the lease back, so that another node or thread can get it. If the lease was lost, or is

@@ -1,12 +1,17 @@
 package dev.talma.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Cancellable;
 import dev.talma.NodeLostException;
 import dev.talma.cluster.Counters.Counter;
+import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +62,33 @@ class TwoClustersTest {
             assertTrue(node.awaitMembers(3, LONG), () -> node + " sees " + node.members());
             assertEquals(1, count(node));
           }
+        }
+      }
+    }
+  }
+
+  @Test
+  @Tag("C-41")
+  void leaderAfterTheMergeHasAHigherTokenThanBothFormerLeaders() throws Exception {
+    List<Lease> leases = new CopyOnWriteArrayList<>();
+    LeaderTask task =
+        lease -> {
+          leases.add(lease);
+          new CountDownLatch(1).await();
+        };
+    try (Cluster older = join("older")) {
+      Cancellable _ = older.lead("work", task);
+      Await.until("the older cluster has a leader", LONG, () -> !leases.isEmpty());
+      try (Cluster younger = join("younger")) {
+        assertTrue(younger.awaitReady(LONG));
+        long foreign = younger.lock("work", LONG).orElseThrow().token();
+        assertTrue(foreign > leases.getFirst().token());
+        try (Cluster _ = join("third", older.address().toString(), younger.address().toString())) {
+          Await.until(
+              "the leader has a higher token",
+              LONG,
+              () -> leases.getLast().isHeld() && leases.getLast().token() > foreign);
+          assertFalse(leases.getFirst().isHeld());
         }
       }
     }

@@ -58,8 +58,11 @@ public final class Follower {
     return new Command.Renew(self, ++beat, number, said);
   }
 
+  /// A cluster that has granted no lease has no token that a merge must exceed.
   private long lastToken() {
-    return Math.max(report.lastToken(), view.map(View::lastToken).orElse(0L));
+    return Math.max(
+        report.lastToken(),
+        view.filter(it -> it.lastToken() > it.origin().founded()).map(View::lastToken).orElse(0L));
   }
 
   public Optional<View> view() {

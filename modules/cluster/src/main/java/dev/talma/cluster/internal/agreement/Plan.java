@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// Computes the next view from a table, and from what the [Planner] has concluded.
 final class Plan {
@@ -16,6 +17,10 @@ final class Plan {
   private final Facts facts;
   private final long number;
   private final List<AgreedMember> members;
+
+  /// The highest token of the other clusters that the nodes have belonged to.
+  private final long foreignToken;
+
   private long lastToken;
 
   /// All that the next view depends on, besides the present view and the queue for leases.
@@ -39,8 +44,9 @@ final class Plan {
     this.facts = facts;
     this.number = now.number() + 1;
     this.members = members();
-    this.lastToken = now.lastToken();
-    facts.reports().values().forEach(each -> lastToken = Math.max(lastToken, each.lastToken()));
+    this.foreignToken =
+        facts.reports().values().stream().mapToLong(Report::lastToken).max().orElse(0);
+    this.lastToken = Math.max(now.lastToken(), foreignToken);
   }
 
   /// {@return the next view; empty if the present view is right}
@@ -122,21 +128,37 @@ final class Plan {
 
   /// A token is at least the present time. So the tokens also grow if all nodes restart, and the
   /// engine has forgotten them.
+  ///
+  /// After a merge, external systems may have seen the token 900 of the other cluster, and would
+  /// reject the token 500 of a lease in this one for ever. So that lease gets the token 901, which
+  /// tells its holder to give it up. A direct grant to the next node would make two holders.
   private Map<String, Grant> leases(LeaseQueue queue, long wallClock) {
     Map<String, Grant> leases = new HashMap<>(now.leases());
     leases.entrySet().removeIf(each -> !isKept(each.getKey(), each.getValue()));
+    for (String name : new TreeSet<>(leases.keySet())) {
+      leases.computeIfPresent(
+          name,
+          (_, grant) ->
+              grant.token() > foreignToken
+                  ? grant
+                  : new Grant(grant.holder(), grant.ticket(), nextToken(wallClock)));
+    }
     for (var waiting : queue.all().entrySet()) {
       for (var wish : waiting.getValue().entrySet()) {
         NodeId node = wish.getKey();
         if (!leases.containsKey(waiting.getKey())
             && isMember(node)
             && !facts.quiet().contains(node)) {
-          lastToken = Math.max(lastToken + 1, wallClock);
-          leases.put(waiting.getKey(), new Grant(node, wish.getValue(), lastToken));
+          leases.put(waiting.getKey(), new Grant(node, wish.getValue(), nextToken(wallClock)));
         }
       }
     }
     return leases;
+  }
+
+  private long nextToken(long wallClock) {
+    lastToken = Math.max(lastToken + 1, wallClock);
+    return lastToken;
   }
 
   /// The report is never older than the grant, because both come from one [Table].

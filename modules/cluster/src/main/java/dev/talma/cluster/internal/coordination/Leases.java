@@ -282,7 +282,10 @@ public final class Leases {
     for (Deque<Wish> waiting : List.copyOf(all.values())) {
       Wish first = waiting.element();
       Grant grant = grants.get(first.name);
-      if (grant != null && grant.holder().equals(self) && grant.ticket() == first.ticket) {
+      if (grant != null
+          && grant.holder().equals(self)
+          && grant.ticket() == first.ticket
+          && (first.token == 0 || first.token == grant.token())) { // a merge changes the token
         if (first.token == 0 && isValid.getAsBoolean()) {
           first.token = grant.token();
           notifyAll();

@@ -41,6 +41,13 @@ class AgreementSimulationTest {
     assertTrue(refused > 0, "no durable actor has had two owners");
   }
 
+  /// With this seed, a node takes a lock after a merge that was granted before the merge.
+  @Test
+  @Tag("C-41")
+  void tokensGrowAfterAMerge() {
+    assertTrue(simulate(1798577151).invariants.locks() > 0);
+  }
+
   private Simulation simulate(long seed) {
     try {
       Simulation simulation = new Simulation(kind, seed, 1 + (int) (seed % 6));

@@ -17,6 +17,11 @@ final class Invariants {
   private final Map<Origin, View> newest = new HashMap<>();
   private final Map<Origin, Long> lastTokens = new HashMap<>();
 
+  /// The grants that a cluster has made while another one still had nodes: the stated limit.
+  private final Set<Grant> grantedApart = new HashSet<>();
+
+  private final Set<Grant> granted = new HashSet<>();
+
   /// The clusters whose creation falls under the stated limit of seeds alone.
   private final Set<Origin> excused = new HashSet<>();
 
@@ -64,6 +69,11 @@ final class Invariants {
     if (other != null) {
       return;
     }
+    for (Grant grant : next.leases().values()) {
+      if (granted.add(grant) && isAnotherClusterLeft(next)) {
+        grantedApart.add(grant);
+      }
+    }
     newest.merge(next.origin(), next, (a, b) -> a.number() > b.number() ? a : b);
     for (SimulatedNode node : world.nodes.values()) {
       if (node.isRemovedBy(next)) {
@@ -71,6 +81,17 @@ final class Invariants {
         node.actors.crash();
       }
     }
+  }
+
+  /// Whether a node has not brought the tokens of its former cluster into a view yet.
+  private boolean isAnotherClusterLeft(View view) {
+    return doubles > 0
+        && world.running().stream()
+            .anyMatch(
+                node ->
+                    node.view != null
+                        && !node.origin().equals(view.origin())
+                        && !view.contains(node.id));
   }
 
   /// Called when a node has renewed its lease.
@@ -94,7 +115,8 @@ final class Invariants {
 
   /// Called when a node takes the lock. If two clusters have run, each has its own lock until only
   /// one cluster is left.
-  void locked(SimulatedNode node, long token) {
+  void locked(SimulatedNode node, Grant grant) {
+    long token = grant.token();
     locks++;
     boolean areTwo = false;
     for (SimulatedNode other : world.running()) {
@@ -105,7 +127,7 @@ final class Invariants {
           () -> node.id + " and " + other.id + " hold the lock");
     }
     long last =
-        areTwo
+        areTwo || grantedApart.contains(grant)
             ? lastTokens.getOrDefault(node.origin(), 0L)
             : lastTokens.values().stream().max(Long::compare).orElse(0L);
     require(token > last, () -> node.id + " has the token " + token + " after " + last);

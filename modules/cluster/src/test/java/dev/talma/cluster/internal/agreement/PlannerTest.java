@@ -410,9 +410,22 @@ class PlannerTest {
     wallClock = 500;
     say(B, report -> report.withLeases(Map.of("x", 3L)));
     assertEquals(Map.of("x", new Grant(B, 3, 500)), view().leases());
+    say(B, report -> report.withLeases(Map.of()));
     join(FRESH, Views.report().withLastToken(9000));
     say(B, report -> report.withLeases(Map.of("x", 4L)));
     assertEquals(Map.of("x", new Grant(B, 4, 9001)), view().leases());
+  }
+
+  @Test
+  @Tag("C-41")
+  void mergeRaisesOnlyTheTokensThatTheOtherClusterHasReached() {
+    wallClock = 100;
+    say(A, report -> report.withLeases(Map.of("old", 1L)));
+    wallClock = 900;
+    say(B, report -> report.withLeases(Map.of("old", 1L, "new", 2L)));
+    join(FRESH, Views.report().withLastToken(500));
+    assertEquals(Map.of("old", new Grant(A, 1, 901), "new", new Grant(B, 2, 900)), view().leases());
+    assertEquals(List.of(), plan());
   }
 
   @Test

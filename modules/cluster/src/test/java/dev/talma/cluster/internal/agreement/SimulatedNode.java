@@ -255,8 +255,8 @@ final class SimulatedNode implements Agreement.Port, SimulatedActors.Host {
     boolean isGranted = grant != null && grant.holder().equals(id) && grant.ticket() == ticket;
     if (isGranted && token == 0) {
       token = grant.token();
-      simulation.invariants.locked(this, token);
-    } else if (!isGranted && token > 0) {
+      simulation.invariants.locked(this, grant);
+    } else if (token > 0 && !(isGranted && grant.token() == token)) {
       want(0);
     }
   }

@@ -57,6 +57,19 @@ class LeasesTest {
   }
 
   @Test
+  void leaderWhoseTokenAMergeHasRaisedIsInterruptedAndAsksAgain() throws Exception {
+    Cancellable candidature = leases.lead("work", this::leadUntilInterrupted);
+    long first = nextTicket();
+    grant(SELF, first, 1);
+    assertEquals("leads with 1", next(said));
+    grant(SELF, first, 901);
+    assertEquals("interrupted, held: false", next(said));
+    grant(SELF, nextTicket(), 902);
+    assertEquals("leads with 902", next(said));
+    candidature.cancel();
+  }
+
+  @Test
   void leaderThatHasLostItsLeaseIsInterruptedAndLeadsAgainLater() throws Exception {
     Cancellable candidature = leases.lead("work", this::leadUntilInterrupted);
     grant(SELF, nextTicket(), 1);
