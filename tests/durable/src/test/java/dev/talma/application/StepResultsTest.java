@@ -168,4 +168,49 @@ class StepResultsTest extends Service {
       Await.untilPasses(() -> assertEquals(List.of("2"), sql(target, RESULTS)));
     }
   }
+
+  @Test
+  @Tag("long")
+  void tableUnderANewHostNameIsCleanedWithoutAWarning() throws SQLException {
+    PGSimpleDataSource elsewhere = TestPostgres.newSchema();
+    target = elsewhere;
+    try (ActorSystem first = start("first", order.actors())) {
+      run(first, 1);
+      awaitRows("select count(*) from talma_mark where name like 'place/%'", "1");
+    }
+    elsewhere.setServerNames(new String[] {"localhost"});
+    try (var log = new LoggedErrors(Level.WARN)) {
+      try (ActorSystem second = start("second", order.actors())) {
+        run(second, 2);
+        second.erase(order.actors(), "o1");
+        Await.untilPasses(() -> assertEquals(List.of("2"), sql(target, RESULTS)));
+        second.erase(order.actors(), "o2");
+        Await.untilPasses(() -> assertEquals(List.of(), sql(target, RESULTS)));
+      }
+      assertEquals(List.of(), log.all("stay in the table"));
+    }
+  }
+
+  /// The two host names stand for two servers whose databases and schemas have the same names.
+  @Test
+  @Tag("long")
+  void secondServerWithTheSameNamesIsStillReported() throws SQLException {
+    PGSimpleDataSource east = TestPostgres.newSchema();
+    var west = new PGSimpleDataSource();
+    west.setUrl(east.getUrl().replace("127.0.0.1", "localhost"));
+    west.setUser(east.getUser());
+    try (ActorSystem first = start("first", order.actors())) {
+      target = east;
+      run(first, 1);
+      target = west;
+      run(first, 2);
+      awaitRows("select value from talma_mark where name like 'tables/%'", "2");
+    }
+    try (var log = new LoggedErrors(Level.WARN)) {
+      ActorSystem second = start("second", order.actors());
+      run(second, 3);
+      second.erase(order.actors(), "o1");
+      assertTrue(log.next("no step of this process has used").contains("127.0.0.1"));
+    }
+  }
 }

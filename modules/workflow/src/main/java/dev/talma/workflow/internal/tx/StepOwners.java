@@ -32,6 +32,7 @@ final class StepOwners {
   private static final String SIGN = "sign/";
   private static final String FORK = "fork/";
   private static final String PLACE = "place/";
+  private static final String TABLES = "tables/";
 
   private final Store store;
   private final String type;
@@ -62,9 +63,27 @@ final class StepOwners {
     }
   }
 
-  /// Stores the signs and places of this system. {@return the places that all systems have used}
-  Set<String> share(Set<String> places) {
-    Set<String> marks = read();
+  /// What all systems have used: see [StepPlaces].
+  ///
+  /// @param tables the number of tables for each name that has several
+  record Used(Set<String> places, Map<String, Long> tables) {}
+
+  /// Stores the signs and places of this system.
+  ///
+  /// @param written the places to which steps of this system have written
+  Used share(Set<String> places, Set<String> written) {
+    Map<String, Long> numbers = readNumbers();
+    Set<String> marks = numbers.keySet();
+    Map<String, Long> tables = new HashMap<>();
+    values(marks, TABLES)
+        .forEach(name -> tables.put(name, numbers.getOrDefault(key(TABLES, name), 1L)));
+    StepPlaces.count(written)
+        .forEach(
+            (name, count) -> {
+              if (count > tables.getOrDefault(name, 1L)) {
+                write(TABLES, Set.of(name), count);
+              }
+            });
     Set<String> stored = values(marks, SIGN);
     Set<String> known = values(marks, PLACE);
     write(SIGN, usedSigns.stream().filter(it -> !stored.contains(it)).toList(), 1);
@@ -72,7 +91,7 @@ final class StepOwners {
     signs.addAll(stored);
     signs.addAll(usedSigns);
     storedSign = signs.stream().findAny().orElse(null);
-    return known;
+    return new Used(known, tables);
   }
 
   /// {@return the rows of this type and store whose workflows are gone, with all their forks}
@@ -129,7 +148,15 @@ final class StepOwners {
   }
 
   private Set<String> read() {
-    return store.crashMarks().orElseThrow().read(type + "/steps").keySet();
+    return readNumbers().keySet();
+  }
+
+  private Map<String, Long> readNumbers() {
+    return store.crashMarks().orElseThrow().read(type + "/steps");
+  }
+
+  private static String key(String kind, String value) {
+    return kind + Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8));
   }
 
   private static Set<String> values(Set<String> marks, String kind) {
@@ -150,14 +177,7 @@ final class StepOwners {
           .orElseThrow()
           .write(
               type + "/steps",
-              values.stream()
-                  .collect(
-                      Collectors.toMap(
-                          it ->
-                              kind
-                                  + Base64.getEncoder()
-                                      .encodeToString(it.getBytes(StandardCharsets.UTF_8)),
-                          _ -> number)));
+              values.stream().collect(Collectors.toMap(it -> key(kind, it), _ -> number)));
     }
   }
 }

@@ -72,6 +72,11 @@ public final class StepSweep {
   private final StepOwners owners;
   private final long opened = System.nanoTime();
   private final Map<String, Place> places = new ConcurrentHashMap<>();
+
+  /// The places of the steps of this system. The store's data source may lead to one of their
+  /// tables by another address.
+  private final Set<String> written = ConcurrentHashMap.newKeySet();
+
   private final Set<String> reported = new HashSet<>();
   private volatile boolean hasErased;
   private volatile boolean isClosed;
@@ -91,6 +96,7 @@ public final class StepSweep {
   void wrote(Writer writer, DataSource source, StepTable.Look look, String key) {
     boolean isNew = !places.containsKey(look.place());
     Place place = places.computeIfAbsent(look.place(), _ -> new Place(source));
+    isNew |= written.add(look.place());
     place.table = new StepTable(source);
     place.surroundings = writer.surroundings;
     if (!look.hasOwners() && place.unlabelled.size() < MOST_UNLABELLED) {
@@ -149,14 +155,13 @@ public final class StepSweep {
       return;
     }
     try {
-      Set<String> used = owners.share(places.keySet());
-      if (!places.keySet().containsAll(used) && store instanceof StateSearch search) {
+      StepOwners.Used used = owners.share(places.keySet(), written);
+      if (!places.keySet().containsAll(used.places()) && store instanceof StateSearch search) {
         search.dataSource().ifPresent(this::addIfItHasTable);
       }
       places.forEach(this::sweep);
       if (hasErased || System.nanoTime() - opened > UNREACHED.toNanos()) {
-        used.stream()
-            .filter(name -> !places.containsKey(name))
+        StepPlaces.unreached(used.places(), used.tables(), Set.copyOf(places.keySet()))
             .forEach(name -> report(name, "no step of this process has used its DataSource yet"));
       }
     } catch (RuntimeException outage) { // the system reports it
