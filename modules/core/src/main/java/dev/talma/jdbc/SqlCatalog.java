@@ -13,4 +13,10 @@ public interface SqlCatalog extends CalledFromSql {
   ///
   /// @param type the type, whose classes the store has accepted
   void publish(ActorType<?> type);
+
+  /// As [#publish], for a type that is not in `withTypes`. Does nothing if [#publish] was ever called
+  /// for the type, in any process.
+  ///
+  /// @param type the type, whose classes the store has accepted
+  void offer(ActorType<?> type);
 }

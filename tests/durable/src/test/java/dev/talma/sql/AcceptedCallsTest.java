@@ -3,15 +3,18 @@ package dev.talma.sql;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.codec.KnownAs;
+import dev.talma.durable.Transactions;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import dev.talma.store.Stores;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.WorkflowType;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -136,5 +139,48 @@ class AcceptedCallsTest extends OnPostgres {
             .withSqlMessages(Bill.class));
     sql("select talma_send('till', 'a', 'Bill', '{\"cents\": 5}')");
     assertParked("has no handleInfo");
+  }
+
+  /// Runs a job that registers no type, and sends one message.
+  private void sendFromJob(ActorType<Bill> type) throws SQLException {
+    try (ActorSystem job = ActorSystem.create("job", s -> s.withStore(Stores.postgres(source)));
+        Connection connection = source.getConnection()) {
+      connection.setAutoCommit(false);
+      Transactions.of(job).send(connection, type, "ann", new Bill(1));
+      connection.commit();
+      awaitRows("select count(*) from talma_inbox", "0");
+    }
+  }
+
+  private static ActorType<Bill> till() {
+    return ActorType.of(
+            "till",
+            Bill.class,
+            () -> Actor.<Bill, Long>stateful(() -> 0L, (sum, bill, _) -> sum + bill.cents))
+        .withState(Long.class)
+        .durable();
+  }
+
+  @Test
+  @Tag("SQ-6")
+  void jobThatOnlySendsNeitherRemovesNorAddsCalls() throws SQLException {
+    ActorType<Bill> open = till().withSqlMessages(Bill.class);
+    create(open).close();
+    sendFromJob(till());
+    assertEquals(List.of("till"), sql("select type from talma_examples"));
+
+    start(till());
+    system.close();
+    sendFromJob(open);
+    assertEquals(List.of(), sql("select type from talma_examples"));
+  }
+
+  @Test
+  @Tag("SQ-6")
+  void typeThatNoSystemRegistersIsPublishedAtItsFirstUse() {
+    system = ActorSystem.create("shop", s -> s.withStore(Stores.postgres(source)));
+    ActorType<Bill> open = till().withSqlMessages(Bill.class);
+    system.actor(open, "ann").send(new Bill(1));
+    awaitKnown(open);
   }
 }

@@ -17,7 +17,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /// Tells the SQL functions what the types of this system accept. A type with a refused class changes
-/// nothing there.
+/// nothing there. A type that is not in `withTypes` may be the outdated copy of a job that only sends,
+/// so it never overrules a registered type: see docs/adr/0217.
 ///
 /// *Threading*: any thread.
 public final class SqlPublisher {
@@ -37,7 +38,8 @@ public final class SqlPublisher {
 
   /// Publishes a type that this system runs, in the background.
   public void publish(ActorType<?> type, Optional<Companion> companion) {
-    if (writer.adapter.hasInbox()
+    if ((isRegistered(type) || !type.sqlCalls().isEmpty())
+        && writer.adapter.hasInbox()
         && writer.adapter.store().inbox() instanceof SqlCatalog catalog
         && catalog.hasFunctions()) {
       var done = new CountDownLatch(1);
@@ -58,6 +60,10 @@ public final class SqlPublisher {
     }
   }
 
+  private boolean isRegistered(ActorType<?> type) {
+    return host.settings().types().stream().anyMatch(it -> it.name().equals(type.name()));
+  }
+
   private void publish(SqlCatalog catalog, ActorType<?> type, Optional<Companion> companion) {
     if (writer.translator(type).handle((_, refusal) -> refusal != null).join()) {
       return; // the search for due actors reports it
@@ -75,7 +81,11 @@ public final class SqlPublisher {
                 store -> {
                   values.forEach(
                       (name, value) -> store.codec(type, name, value, host.references()));
-                  catalog.publish(type);
+                  if (isRegistered(type)) {
+                    catalog.publish(type);
+                  } else {
+                    catalog.offer(type);
+                  }
                   return true;
                 })
             .join();

@@ -277,11 +277,20 @@ final class InboxRows implements InboxStore, SqlCatalog {
 
   @Override
   public void publish(ActorType<?> type) {
+    publish(type, true);
+  }
+
+  @Override
+  public void offer(ActorType<?> type) {
+    publish(type, false);
+  }
+
+  private void publish(ActorType<?> type, boolean isRegistered) {
     boolean _ =
         sessions.write(
             "store the calls of " + type.name(),
             session -> {
-              SqlFunctions.publish(session, type);
+              SqlFunctions.publish(session, type, isRegistered);
               return true;
             });
   }

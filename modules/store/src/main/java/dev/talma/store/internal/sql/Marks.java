@@ -22,6 +22,8 @@ public enum Marks {
   NOTE,
   /// The position and the stamp of the last batch that the retention has deleted.
   DELETED,
+  /// A system with the type in `withTypes` has told the SQL functions what the type accepts.
+  CALLS,
   /// See [dev.talma.durable.CrashMarks].
   CRASH;
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /// The functions through which other programs fill the inbox on PostgreSQL, and the table
-/// `talma_call`, against which they check each call. Of the systems that run a type, the last to
+/// `talma_call`, against which they check each call. Of the systems that register a type, the last to
 /// start decides what it accepts.
 final class SqlFunctions {
   private static final String MAY_CHANGE =
@@ -46,12 +46,18 @@ final class SqlFunctions {
         && session.finds("select 1 from talma_call where type = ?", type);
   }
 
-  /// Replaces the calls of a type.
+  /// See [dev.talma.jdbc.SqlCatalog#publish] and [dev.talma.jdbc.SqlCatalog#offer].
   ///
   /// @throws IllegalArgumentException if a class cannot be stored, or two have the same name
-  static void publish(Session session, ActorType<?> type) throws SQLException {
+  static void publish(Session session, ActorType<?> type, boolean isRegistered)
+      throws SQLException {
     session.read("$impatient", _ -> {});
     session.read("$lock", _ -> {});
+    if (isRegistered) {
+      int _ = Marks.CALLS.write(session, type.name(), "", 1);
+    } else if (Marks.CALLS.read(session, type.name(), "").isPresent()) {
+      return;
+    }
     if (!type.sqlCalls().isEmpty()) {
       FunctionRights.check(session, type.name());
     }
