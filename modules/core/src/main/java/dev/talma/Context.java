@@ -589,7 +589,8 @@ public interface Context<M> extends ActorOwner {
   void cancelReminder(String key);
 
   /// {@return the reminder with a key; empty if there is none} A reminder exists until the actor
-  /// has handled its last message.
+  /// has handled its last message. The result is also empty if the current classes cannot read the
+  /// stored message; [#cancelReminder] still deletes such a reminder.
   ///
   /// @param key names the reminder
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
@@ -597,7 +598,8 @@ public interface Context<M> extends ActorOwner {
     return reminders().stream().filter(each -> each.key().equals(key)).findFirst();
   }
 
-  /// {@return all reminders of this actor, in the order in which they come}
+  /// {@return all reminders of this actor, in the order in which they come} The list leaves out
+  /// the reminders whose stored messages the current classes cannot read.
   ///
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
   default List<Reminder<M>> reminders() {

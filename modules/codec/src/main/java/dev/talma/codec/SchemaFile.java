@@ -26,8 +26,8 @@ public final class SchemaFile {
 
   /// Checks the actor types of a program that runs as a cluster, with rolling deploys. The present
   /// classes must pass [#checkStore(Path, ActorType...)]. Also, they and each version in the file
-  /// must understand each other's messages, replies and states. New and removed classes and enum
-  /// constants in messages pass.
+  /// must understand each other's messages, replies and states. New classes and enum constants in
+  /// messages pass, and so do removed ones if the type is not durable.
   ///
   /// @param file the file; it is created if it does not exist
   /// @param types the actor types. Other types in the file stay as they are
@@ -40,7 +40,9 @@ public final class SchemaFile {
   }
 
   /// Checks the actor types of a program of which only one version runs at a time. For each durable
-  /// type, a store with data of all versions in the file must accept the present classes.
+  /// type, a store with data of all versions in the file must accept the present classes. A stored
+  /// reminder or message can outlive its class. So the check also fails if the messages have lost a
+  /// class or an enum constant since the latest version, unless [Removed] names it.
   ///
   /// @param file the file; it is created if it does not exist
   /// @param types the actor types. Other types in the file stay as they are

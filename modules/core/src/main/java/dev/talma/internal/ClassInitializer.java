@@ -95,6 +95,7 @@ final class ClassInitializer implements Runnable {
       internal.dispatch.LaneMonitor
       internal.dispatch.RetryQueue
       internal.dispatch.Worker
+      internal.durable.actor.ReminderProblems
       internal.durable.actor.Reminders
       internal.durable.admission.BoundGauges
       internal.durable.admission.Isolation

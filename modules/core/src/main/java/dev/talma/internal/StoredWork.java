@@ -38,6 +38,11 @@ final class StoredWork {
       return !(envelope instanceof Delivered stored) || deduplicator(cell).admit(stored.work);
     }
     boolean isAdmitted = durable.data().incoming.admit(Objects.requireNonNull(envelope.work()));
+    if (isAdmitted && envelope.work() instanceof Work.Reminder reminder) {
+      Optional<RuntimeException> unreadable = reminder.whyUnreadable();
+      unreadable.ifPresent(why -> durable.park(reminder, new FinalRefusal(why)));
+      return unreadable.isEmpty();
+    }
     if (isAdmitted && envelope instanceof IdempotentAsk ask) {
       ask.pending.storedFor = ask.work;
     } else if (envelope instanceof IdempotentAsk ask && ask.work.forward != null) {

@@ -97,6 +97,24 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "Reminders are overdue",
             "Their actors are busy, cannot start, or have no node. Look for their errors in the log.");
 
+    /// The current classes cannot read a stored reminder. Its actor runs without it. The subject is
+    /// the type of the actor.
+    public static final Kind UNREADABLE_REMINDERS =
+        new Kind(
+            "unreadable_reminders",
+            Severity.DEGRADED,
+            "Reminders cannot be read",
+            "Deploy the class of the message again, or let the actors cancel these reminders. Otherwise each one is parked when it is due.");
+
+    /// Reminders pause, because a clock was ahead or is behind. The subject is the type of an actor
+    /// with such a reminder, or is empty if the clock of this system has gone back.
+    public static final Kind WRONG_CLOCK =
+        new Kind(
+            "wrong_clock",
+            Severity.DEGRADED,
+            "Reminders pause after a wrong clock",
+            "Check the clocks. To resume at once, erase the actor of a cron job, or cancel the reminder and set it again.");
+
     /// Workflows are stuck. The subject is their type.
     public static final Kind STUCK_WORKFLOWS =
         new Kind(
@@ -203,7 +221,9 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
           OVERLOAD,
           SECOND_INSTANCE,
           REJECTED_COMMIT,
-          ALTERED_STATE);
+          ALTERED_STATE,
+          UNREADABLE_REMINDERS,
+          WRONG_CLOCK);
     }
   }
 }

@@ -142,6 +142,11 @@ public final class Json {
     }
   }
 
+  /// See [JsonFit#removal].
+  Optional<String> removal(JsonNode storedSchema) {
+    return JsonFit.removal(storedSchema, messages);
+  }
+
   private MalformedException unreadableSchema(MalformedException e) {
     return new MalformedException(
         "The stored schema" + actors + " cannot be read: " + e.getMessage(), e);

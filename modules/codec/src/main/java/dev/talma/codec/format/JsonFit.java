@@ -1,5 +1,6 @@
 package dev.talma.codec.format;
 
+import dev.talma.codec.Removed;
 import dev.talma.codec.format.JavaType.ArrayType;
 import dev.talma.codec.format.JavaType.CollectionType;
 import dev.talma.codec.format.JavaType.ConvertedType;
@@ -25,25 +26,38 @@ import java.util.stream.Collectors;
 /// differences:
 ///
 /// - If a state can contain a class or an enum constant, the class or constant must still exist,
-///   because a stored state may contain it. Messages are stored for a short time only, so a class
-///   or a constant that only messages use may be removed.
+///   because a stored state may contain it. A class or a constant that only messages use may
+///   be removed, because a message that cannot be read is parked. Only [#removal] finds this change.
 /// - The type of a field may change from `T` to `Optional<T>`.
 final class JsonFit {
   private static final String STATE = "The state";
 
   private final Map<String, JsonNode> stored;
-  private final boolean isState;
+  private final Subject subject;
+  private final Set<String> declaredRemoved;
   private final BiConsumer<LocalRecord, Set<String>> records;
   private final Set<Pair> seen = new HashSet<>();
+
+  /// What is compared.
+  private enum Subject {
+    STATE,
+    MESSAGES,
+    /// The messages without their replies, where a removed class or constant counts.
+    REMOVALS
+  }
 
   /// A type of the older schema, and the present type with which it is compared.
   private record Pair(String stored, LocalShape present) {}
 
   private JsonFit(
-      Map<String, JsonNode> stored, boolean isState, BiConsumer<LocalRecord, Set<String>> records) {
+      Map<String, JsonNode> stored,
+      Subject subject,
+      Set<String> declaredRemoved,
+      BiConsumer<LocalRecord, Set<String>> records) {
     this.records = records;
     this.stored = stored;
-    this.isState = isState;
+    this.subject = subject;
+    this.declaredRemoved = declaredRemoved;
   }
 
   /// {@return a sentence that names a class or field that cannot be read; empty if all classes and
@@ -65,11 +79,27 @@ final class JsonFit {
     Optional<String> problem =
         storedState == null || state.isEmpty()
             ? Optional.empty()
-            : new JsonFit(types, true, records).find(storedState, state.get(), STATE);
+            : new JsonFit(types, Subject.STATE, Set.of(), records)
+                .find(storedState, state.get(), STATE);
     return problem.or(
         () ->
-            new JsonFit(types, false, records)
+            new JsonFit(types, Subject.MESSAGES, Set.of(), records)
                 .find(get(all, JsonSchema.MESSAGES), messages, "The type of the messages"));
+  }
+
+  /// {@return a sentence that names a class or enum constant which the messages of an older schema
+  /// can contain, and which is gone without a [Removed] that names it} Call [#problem] first.
+  static Optional<String> removal(JsonNode schema, JavaType messages) {
+    Map<String, JsonNode> all = fields(schema);
+    Set<String> declared =
+        messages instanceof ShapeType(LocalShape protocol) ? removedFrom(protocol) : Set.of();
+    return new JsonFit(fields(get(all, JsonSchema.TYPES)), Subject.REMOVALS, declared, (_, _) -> {})
+        .find(get(all, JsonSchema.MESSAGES), messages, "The type of the messages");
+  }
+
+  private static Set<String> removedFrom(LocalShape shape) {
+    Removed declared = TypeNames.raw(shape.type).getAnnotation(Removed.class);
+    return declared == null ? Set.of() : Set.copyOf(List.of(declared.value()));
   }
 
   private Optional<String> find(JsonNode was, JavaType is, String what) {
@@ -194,16 +224,17 @@ final class JsonFit {
 
   private Optional<String> reply(String name, Map<String, JsonNode> was, LocalRecord record) {
     JsonNode old = was.get(JsonSchema.REPLY);
-    return old == null
+    return old == null || subject == Subject.REMOVALS
         ? Optional.empty()
         : record.reply().flatMap(is -> find(old, is, "The reply to " + simple(name)));
   }
 
   private Optional<String> constants(String name, List<String> was, LocalEnum constants) {
     return was.stream()
-        .filter(each -> isState && !constants.names().contains(each))
-        .findFirst()
-        .map(each -> gone("The constant " + each + " of " + simple(name), each));
+        .filter(each -> !constants.names().contains(each))
+        .flatMap(
+            each -> gone("The constant " + each + " of " + simple(name), each, constants).stream())
+        .findFirst();
   }
 
   private Optional<String> parts(String name, List<String> was, LocalUnion union) {
@@ -215,8 +246,7 @@ final class JsonFit {
       Optional<String> problem =
           part.isPresent()
               ? shape(each, fields(get(stored, each)), part.get(), simple(each))
-              : Optional.of(gone(simple(each) + ", a part of " + simple(name) + ",", simple(each)))
-                  .filter(_ -> isState);
+              : gone(simple(each) + ", a part of " + simple(name) + ",", simple(each), union);
       if (problem.isPresent()) {
         return problem;
       }
@@ -224,12 +254,21 @@ final class JsonFit {
     return Optional.empty();
   }
 
-  private static String gone(String what, String name) {
-    return what
-        + " is not known any more, and a stored state can hold it. Keep it; or, if it was renamed,"
-        + " give it the annotation @KnownAs(\""
-        + name
-        + "\")";
+  private Optional<String> gone(String what, String name, LocalShape owner) {
+    String text =
+        switch (subject) {
+          case STATE ->
+              "%s is not known any more, and a stored state can hold it. Keep it; or, if it was renamed, give it the annotation @KnownAs(\"%s\")";
+          case REMOVALS ->
+              "%s is not known any more, and a stored reminder or message can hold it, which would be parked. If it was renamed, give it the annotation @KnownAs(\"%s\"). Otherwise keep it until none is stored, and then write @Removed(\"%2$s\") before %3$s";
+          case MESSAGES -> "";
+        };
+    boolean isDeclared =
+        subject == Subject.REMOVALS
+            && (declaredRemoved.contains(name) || removedFrom(owner).contains(name));
+    return text.isEmpty() || isDeclared
+        ? Optional.empty()
+        : Optional.of(text.formatted(what, name, simple(owner.name)));
   }
 
   private Optional<String> differ(JsonNode was, JavaType is, String what) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The content of a [dev.talma.codec.SchemaFile]: for each actor type a list of versions, oldest
 /// first. A version has the field `store` with its [JsonSchema], and the field `nodes` with its
@@ -58,6 +59,9 @@ public final class KnownSchemas {
       Json json = new Json(type, new NoReferences());
       present.put(STORE, JsonText.parse(json.schema()));
       problem = storeProblem(json, versions);
+      if (type.companion().isEmpty()) { // the messages of a workflow's actor are not the program's
+        problem = problem.or(() -> removal(json, versions));
+      }
     }
     if (withNodes) {
       NodeSchema schema = NodeSchema.of(type);
@@ -93,6 +97,16 @@ public final class KnownSchemas {
                 ("a store with data of version %d would refuse the classes. %s. If that version was"
                         + " never deployed, delete it from the file")
                     .formatted(numbers.get(it.schema()), it.sentence()));
+  }
+
+  /// Compares new classes with the latest version alone. So a removal is reported once, and classes
+  /// that are in the file already keep passing.
+  private static Optional<String> removal(Json json, List<JsonNode> versions) {
+    List<JsonNode> schemas =
+        versions.stream().flatMap(it -> Stream.ofNullable(JsonFit.fields(it).get(STORE))).toList();
+    return schemas.isEmpty() || schemas.contains(JsonText.parse(json.schema()))
+        ? Optional.empty()
+        : json.removal(schemas.getLast());
   }
 
   private static Optional<String> nodeProblem(NodeSchema present, List<JsonNode> versions) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
+import dev.talma.codec.Removed;
 import dev.talma.codec.SchemaFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,6 +40,49 @@ class SchemaFileTest {
 
   @KnownAs("shop.Get")
   record GetText() implements Request<GetText, String> {}
+
+  interface Full {
+    sealed interface Plan {}
+
+    enum Level {
+      BASIC,
+      GOLD
+    }
+
+    record Upgrade(Level level) implements Plan {}
+
+    record Survey() implements Plan {}
+  }
+
+  interface LessClass {
+    sealed interface Plan {}
+
+    record Upgrade(Full.Level level) implements Plan {}
+  }
+
+  interface LessConstant {
+    sealed interface Plan {}
+
+    enum Level {
+      BASIC
+    }
+
+    record Upgrade(Level level) implements Plan {}
+
+    record Survey() implements Plan {}
+  }
+
+  interface Declared {
+    @Removed("Survey")
+    sealed interface Plan {}
+
+    @Removed("GOLD")
+    enum Level {
+      BASIC
+    }
+
+    record Upgrade(Level level) implements Plan {}
+  }
 
   private final Path file;
 
@@ -102,6 +146,33 @@ class SchemaFileTest {
         "The protocol was shop.Get and is shop.Account now",
         () -> SchemaFile.check(file, type("plain", First.class)));
     SchemaFile.checkStore(file, account(Wide.class));
+  }
+
+  private static ActorType<?> plan(Class<?> protocol) {
+    return type("plan", protocol).withState(Long.class).durable();
+  }
+
+  @Test
+  @Tag("CC-7")
+  void removalFromTheMessagesOfADurableTypeMustBeDeclared() {
+    SchemaFile.checkStore(file, plan(Full.Plan.class));
+    assertFails(
+        AssertionError.class,
+        "write @Removed(\"Survey\") before Plan",
+        () -> SchemaFile.checkStore(file, plan(LessClass.Plan.class)));
+    assertFails(
+        AssertionError.class,
+        "write @Removed(\"GOLD\") before Level",
+        () -> SchemaFile.checkStore(file, plan(LessConstant.Plan.class)));
+    SchemaFile.checkStore(file, plan(Declared.Plan.class));
+  }
+
+  @Test
+  @Tag("CC-7")
+  void classesThatTheFileHasPassAlthoughAnotherVersionHasMoreMessages() {
+    SchemaFile.checkStore(file, plan(LessClass.Plan.class));
+    SchemaFile.checkStore(file, plan(Full.Plan.class));
+    SchemaFile.checkStore(file, plan(LessClass.Plan.class));
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.internal.durable.actor.InitialStates;
+import dev.talma.internal.durable.actor.ReminderProblems;
 import dev.talma.internal.durable.actor.UnsavedTypes;
 import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.delivery.FailedWork;
@@ -37,6 +38,7 @@ public final class DurableSystem {
   final FailedWork failedWork;
   final Outboxes outboxes;
   final UnsavedTypes unsaved;
+  final ReminderProblems reminderProblems;
   private final Map<String, Consumer<Object>> checks = new ConcurrentHashMap<>();
   final InitialStates initialStates = new InitialStates();
   private final Store store;
@@ -54,7 +56,8 @@ public final class DurableSystem {
     this.admission = new Admission(host, writer);
     this.outboxes = new Outboxes(writer, host, log, failedWork, admission);
     this.sql = new SqlPublisher(writer, host, log);
-    this.jobs = new JobScheduler(writer, host, log, outboxes, admission, served);
+    this.reminderProblems = new ReminderProblems(host);
+    this.jobs = new JobScheduler(writer, host, log, outboxes, admission, reminderProblems, served);
   }
 
   /// Tells the store of a type. Refuses a type with settings that the store cannot keep.

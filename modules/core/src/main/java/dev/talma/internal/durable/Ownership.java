@@ -73,7 +73,7 @@ final class Ownership implements Committer.Owner {
     if (loaded != null && loaded.writer().hasUnstoredDefaults()) {
       state.storeBeforeOutput();
     }
-    var reminders = new Reminders(self, retries);
+    var reminders = new Reminders(self, retries, system.reminderProblems);
     Step repairs = new Step();
     reminders.load(data, repairs);
     var handled = new HandledIds(actor, reader);

@@ -7,6 +7,7 @@ import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -236,6 +237,9 @@ public abstract sealed class Work {
   /// The message of a due reminder.
   public abstract static non-sealed class Reminder extends Work {
     public abstract Object message();
+
+    /// {@return why the stored message cannot be read} The program must not get such a reminder.
+    public abstract Optional<RuntimeException> whyUnreadable();
 
     public abstract Instant due();
 

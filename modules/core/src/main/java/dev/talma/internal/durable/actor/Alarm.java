@@ -1,7 +1,6 @@
 package dev.talma.internal.durable.actor;
 
 import dev.talma.Cancellable;
-import dev.talma.internal.durable.io.ActorHost;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.spi.TimeSource;
@@ -14,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: any thread.
 final class Alarm {
   final DueReminder work;
-  private final ActorHost actor;
+  private final LoadedActor actor;
+  private final ReminderProblems problems;
   private final TimeSource time;
 
   @GuardedBy("this")
@@ -26,33 +26,46 @@ final class Alarm {
   @GuardedBy("this")
   private boolean isOver;
 
-  Alarm(DueReminder work, ActorHost actor, TimeSource time) {
+  Alarm(DueReminder work, LoadedActor actor, ReminderProblems problems) {
     this.work = work;
     this.actor = actor;
-    this.time = time;
+    this.problems = problems;
+    this.time = actor.time();
   }
 
   /// Delivers the message if it is due. Otherwise, sets the timer anew.
   void check() {
+    boolean isDue;
     synchronized (this) {
       if (isOver) {
         return;
       }
-      cancel();
-      long begin = time.nanoTime(); // first, so that a move of the clock makes the timer early
-      Duration delay = Duration.between(time.now(), work.entry.time());
-      if (delay.isPositive()) {
-        isOver = false;
-        timer = time.scheduleAt(begin + Nanos.of(delay), this::check);
-        // A virtual clock that has passed this time meanwhile would run the timer only at its next
-        // move.
-        if (time.now().isBefore(work.entry.time())) {
-          return;
-        }
-        cancel();
-      }
+      isDue = !setTimer();
     }
-    actor.deliver(work);
+    if (isDue) {
+      actor.host().deliver(work);
+    } else {
+      problems.look(actor.id(), this);
+    }
+  }
+
+  /// {@return false if the message is due} The alarm then is over.
+  @GuardedBy("this")
+  private boolean setTimer() {
+    cancel();
+    long begin = time.nanoTime(); // first, so that a move of the clock makes the timer early
+    Duration delay = Duration.between(time.now(), work.entry.time());
+    if (delay.isPositive()) {
+      isOver = false;
+      timer = time.scheduleAt(begin + Nanos.of(delay), this::check);
+      // A virtual clock that has passed this time meanwhile would run the timer only at its next
+      // move.
+      if (time.now().isBefore(work.entry.time())) {
+        return true;
+      }
+      cancel();
+    }
+    return false;
   }
 
   /// As [#check()], but the first timer stays: if a test moves its clock during this call, the new
@@ -77,7 +90,11 @@ final class Alarm {
       }
       cancel();
     }
-    actor.deliver(work);
+    actor.host().deliver(work);
+  }
+
+  synchronized boolean isOver() {
+    return isOver;
   }
 
   synchronized void cancel() {

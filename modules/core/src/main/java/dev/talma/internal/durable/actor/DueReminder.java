@@ -3,6 +3,7 @@ package dev.talma.internal.durable.actor;
 import dev.talma.durable.StoredFailure;
 import dev.talma.internal.work.Work;
 import java.time.Instant;
+import java.util.Optional;
 
 /// One attempt of a reminder.
 final class DueReminder extends Work.Reminder {
@@ -15,6 +16,11 @@ final class DueReminder extends Work.Reminder {
   @Override
   public Object message() {
     return entry.message();
+  }
+
+  @Override
+  public Optional<RuntimeException> whyUnreadable() {
+    return entry.message() instanceof Unreadable it ? Optional.of(it.cause()) : Optional.empty();
   }
 
   @Override

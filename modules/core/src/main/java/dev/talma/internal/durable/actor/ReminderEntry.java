@@ -11,7 +11,7 @@ import java.util.Optional;
 /// One due time of a reminder. A change of the reminder makes a new entry.
 ///
 /// @param timer the reminder as the store keeps it
-/// @param message the message of the timer
+/// @param message the message of the timer, or an [Unreadable]
 /// @param failure what the store has on failed attempts; empty if there were none
 /// @param interruptions how many attempts in a row have failed through no fault of the program
 /// @param successor the entry that the start of the actor has set while this entry was due
@@ -44,6 +44,32 @@ record ReminderEntry(
   /// Whether the entry was parked before. The key of such an entry may belong to another reminder.
   boolean isReleased() {
     return failure.isPresent() && failure.get().status() == StoredFailure.Status.RELEASED;
+  }
+
+  boolean isReadable() {
+    return !(message instanceof Unreadable);
+  }
+
+  /// Whether the entry needs a next due time, which this program cannot compute.
+  boolean lacksSchedule() {
+    return successor.isEmpty() && message instanceof Unreadable it && it.lacksSchedule();
+  }
+
+  /// Whether a repeating reminder leaves out one of its times between a moment and its due time.
+  /// For example, it is 9:10, and a reminder for each full hour is due at 12:00. With right clocks,
+  /// that never happens.
+  boolean skipsTimeAfter(Instant moment) {
+    if (!timer.due().isAfter(moment) || isReleased()) {
+      return false;
+    }
+    if (timer.period().isPresent()) {
+      return Duration.between(moment, timer.due()).compareTo(timer.period().get()) > 0;
+    }
+    try {
+      return nextDue(moment).filter(timer.due()::isAfter).isPresent();
+    } catch (RuntimeException _) {
+      return false; // a schedule without a reader fails when it is due
+    }
   }
 
   /// {@return a key that no other present entry of the actor has}

@@ -13,6 +13,7 @@ import dev.talma.internal.durable.io.ErrorTexts;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import java.util.Optional;
 public final class ReminderRetries {
   /// How many failed periods in a row are parked. Further ones count as missed, as in an outage.
   private static final int MOST_PARKED = 3;
+
+  /// How often a due reminder looks for a node that knows its schedule.
+  private static final int WITHOUT_SCHEDULE_SECONDS = 60;
 
   private final ActorId actor;
   private final ActorType<?> type;
@@ -55,10 +59,15 @@ public final class ReminderRetries {
     Instant now = time.now();
     StoredFailure earlier = failureOf(entry);
     int inARow = entry.interruptions() + 1; // never at once, because each attempt is a crash
-    RetryDecision decision =
-        thrown instanceof FinalRefusal
-            ? new RetryDecision.Parked(StoredFailure.Status.PARKED, earlier.attempts() + 1)
-            : FailedWork.decide(cause, earlier.attempts(), inARow, type);
+    RetryDecision decision;
+    if (entry.lacksSchedule()) { // parking would end the reminder for good
+      decision =
+          new RetryDecision.Again(Duration.ofSeconds(WITHOUT_SCHEDULE_SECONDS), earlier.attempts());
+    } else if (thrown instanceof FinalRefusal) {
+      decision = new RetryDecision.Parked(StoredFailure.Status.PARKED, earlier.attempts() + 1);
+    } else {
+      decision = FailedWork.decide(cause, earlier.attempts(), inARow, type);
+    }
     Throwable shown =
         thrown instanceof FinalRefusal ? Objects.requireNonNull(thrown.getCause()) : thrown;
     StoredFailure failure = Failures.after(earlier, decision, now, ErrorTexts.withTrace(shown));

@@ -2,7 +2,6 @@ package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
-import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.delivery.Failures;
 import dev.talma.internal.durable.delivery.RetryDecision;
@@ -15,10 +14,8 @@ import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -41,6 +38,7 @@ public final class Reminders implements StepPart {
 
   private final LoadedActor actor;
   private final ReminderRetries retries;
+  private final ReminderProblems problems;
   private final TimeSource time;
 
   /// All entries, by their slots, with the changes of the present step.
@@ -63,7 +61,8 @@ public final class Reminders implements StepPart {
   /// How many earlier reminders without a delay were set in that microsecond.
   private int sameTime;
 
-  public Reminders(LoadedActor actor, ReminderRetries retries) {
+  public Reminders(LoadedActor actor, ReminderRetries retries, ReminderProblems problems) {
+    this.problems = problems;
     this.actor = actor;
     this.retries = retries;
     this.time = actor.time();
@@ -74,40 +73,11 @@ public final class Reminders implements StepPart {
   /// @param internal gets the reminders that the former actor has left partly done
   public void load(StoreWriter.Data data, Step internal) {
     Instant now = time.now();
-    Map<String, StoredFailure> failing = new HashMap<>();
-    List<ReminderEntry> loaded = new ArrayList<>();
-    for (StoredFailure failure : data.failures()) {
-      if (failure.status() == StoredFailure.Status.BEGUN) {
-        retries.park(retries.partlyDone(failure, failure.error()), internal);
-      } else if (failure.status() == StoredFailure.Status.RELEASED) {
-        loaded.add(
-            ReminderEntry.released(
-                failure,
-                data.translator().readMessage(ScheduledMessages.message(failure.message()))));
-      } else if (failure.reminder().isPresent()) {
-        failing.put(failure.id(), failure);
-      }
-    }
-    for (StoredTimer timer : data.stored().timers()) {
-      var entry = new ReminderEntry(timer, messageOf(timer, data));
-      StoredFailure failure = failing.isEmpty() ? null : failing.remove(retries.of(entry).id());
-      loaded.add(failure == null ? entry : entry.with(failure, 1));
-    }
-    failing.values().forEach(internal::end); // their timers are gone
-    loaded.forEach(entry -> replace(entry.slot(), entry));
+    new StoredReminders(actor, retries)
+        .read(data, internal)
+        .forEach(entry -> replace(entry.slot(), entry));
     for (ReminderEntry entry : byTime.reversed()) {
       arm(entry, !entry.time().isAfter(now));
-    }
-  }
-
-  private Object messageOf(StoredTimer timer, StoreWriter.Data data) {
-    try {
-      return ScheduledMessages.decode(timer.message(), data.translator());
-    } catch (UnreadableStateException e) {
-      throw new UnreadableStateException(
-          "The stored reminder \"%s\" of %s cannot be read. %s"
-              .formatted(timer.key(), actor.id(), e.getMessage()),
-          e);
     }
   }
 
@@ -142,11 +112,12 @@ public final class Reminders implements StepPart {
   }
 
   Optional<ReminderEntry> find(String key) {
-    return Optional.ofNullable(entries.get(ReminderEntry.slotOf(key)));
+    return Optional.ofNullable(entries.get(ReminderEntry.slotOf(key)))
+        .filter(ReminderEntry::isReadable);
   }
 
   List<ReminderEntry> all() {
-    return byTime.stream().filter(entry -> !entry.isReleased()).toList();
+    return byTime.stream().filter(entry -> entry.isReadable() && !entry.isReleased()).toList();
   }
 
   private void change(String slot, @Nullable ReminderEntry entry) {
@@ -233,10 +204,18 @@ public final class Reminders implements StepPart {
     }
   }
 
-  /// Parks a due reminder between two steps.
+  /// Parks a due reminder that the actor has not begun to handle. The other changes of the present
+  /// step stay in that step.
   public void park(Work.Reminder work, FinalRefusal why, Step step) {
-    failed((DueReminder) work, why, false, step);
-    endStep(step);
+    ReminderEntry entry = present((DueReminder) work);
+    if (entry == null) {
+      return;
+    }
+    ReminderEntry next =
+        retries.afterFailure(entry, RetryDecision.Cause.PROGRAM, why, step).orElse(null);
+    before.remove(entry.slot());
+    replace(entry.slot(), next);
+    endStep(entry.slot(), entry, next, step);
     step.wake = wake();
   }
 
@@ -334,7 +313,7 @@ public final class Reminders implements StepPart {
   }
 
   private void arm(ReminderEntry entry, boolean isFirst) {
-    var alarm = new Alarm(new DueReminder(entry), actor.host(), time);
+    var alarm = new Alarm(new DueReminder(entry), actor, problems);
     alarms = Lazy.writable(alarms);
     alarms.put(entry.slot(), alarm);
     if (isFirst) {
@@ -367,6 +346,7 @@ public final class Reminders implements StepPart {
 
   /// Called when the actor ends or loads again. The reminders stay in the store.
   void end() {
+    problems.ended(alarms.values());
     alarms.values().forEach(Alarm::cancel);
     alarms.clear();
   }

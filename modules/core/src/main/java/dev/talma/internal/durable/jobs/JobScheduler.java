@@ -3,6 +3,7 @@ package dev.talma.internal.durable.jobs;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.durable.actor.ReminderProblems;
 import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.admission.BoundGauges;
 import dev.talma.internal.durable.delivery.Outboxes;
@@ -39,6 +40,7 @@ public final class JobScheduler {
   private final SystemHost host;
   private final DurableLog log;
   private final Admission admission;
+  private final ReminderProblems reminderProblems;
   private final Map<String, Job> searches = new ConcurrentHashMap<>();
   private final Map<String, Job> fillers = new ConcurrentHashMap<>();
   private final Map<String, Job> companions = new ConcurrentHashMap<>();
@@ -65,11 +67,13 @@ public final class JobScheduler {
       DurableLog log,
       Outboxes outboxes,
       Admission admission,
+      ReminderProblems reminderProblems,
       Set<String> types) {
     this.writer = writer;
     this.host = host;
     this.log = log;
     this.admission = admission;
+    this.reminderProblems = reminderProblems;
     this.cleanUp = new Job("talma-clean-up", new CleanUp(writer, host, log, outboxes, types)::run);
     this.monitor = new StoreMonitor(writer, host);
     this.check = new Job("talma-checkup", this::check);
@@ -97,6 +101,7 @@ public final class JobScheduler {
 
   private void check() {
     BoundGauges.publish(host.problems(), admission.bounds());
+    reminderProblems.check();
     monitor.run();
   }
 
