@@ -8,7 +8,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
@@ -34,6 +36,7 @@ public final class PoolBypass {
 
   private final DataSource source;
   private final AtomicBoolean isOpening = new AtomicBoolean();
+  private final AtomicBoolean isUrlChecked = new AtomicBoolean();
 
   /// Where the connections of the data source lead; null until one was seen. A wrapper or a
   /// subclass of the pool may choose another schema or role, which a connection beside it would not
@@ -47,12 +50,15 @@ public final class PoolBypass {
     this.source = source;
   }
 
-  /// {@return a connection of the data source itself}
+  /// {@return a connection of the data source itself} The first one gets a [FailoverCheck].
   ///
   /// @throws SQLException if the data source gives none
   public Connection borrow() throws SQLException {
     Connection connection = source.getConnection();
     try {
+      if (!isUrlChecked.getAndSet(true)) {
+        FailoverCheck.warn(connection, driverOptions());
+      }
       if (destination == null && !isPlainPool() && pool().isPresent()) {
         destination = destinationOf(connection);
       }
@@ -93,6 +99,20 @@ public final class PoolBypass {
         ((AutoCloseable) copy).close();
       }
     }
+  }
+
+  /// {@return the options that a pool of HikariCP gives to the driver besides the URL}
+  private Map<String, String> driverOptions() {
+    Map<String, String> options = new HashMap<>();
+    try {
+      Optional<Pool> pool = pool();
+      if (pool.isPresent() && pool.get().get("DataSourceProperties") instanceof Map<?, ?> given) {
+        given.forEach((name, value) -> options.put(String.valueOf(name), String.valueOf(value)));
+      }
+    } catch (ReflectiveOperationException e) {
+      LOG.debug("The pool does not show its options", e);
+    }
+    return options;
   }
 
   private boolean isPlainPool() {

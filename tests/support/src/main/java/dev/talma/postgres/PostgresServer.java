@@ -28,7 +28,7 @@ public final class PostgresServer implements AutoCloseable {
   private static final String STOP_AT_END_OF_INPUT =
       """
       read -r _
-      read -r pid <"$1/postmaster.pid" && kill -QUIT "$pid" && sleep 2
+      read -r pid <"$1/postmaster.pid" && kill -QUIT "$pid" && kill -CONT "$pid" && sleep 2
       rm -rf "$1"
       """;
 
@@ -39,6 +39,9 @@ public final class PostgresServer implements AutoCloseable {
 
   /// Waits for the end of its input. A JVM that is killed, or has no memory left, runs no hook.
   private final Process watchdog;
+
+  /// The processes that were killed or frozen; empty while the server runs.
+  private volatile List<ProcessHandle> halted = List.of();
 
   private PostgresServer(Path programs, String host) throws IOException {
     this.host = host;
@@ -196,12 +199,38 @@ public final class PostgresServer implements AutoCloseable {
   /// Kills all processes of the server at once, so that they cannot clean up. Then starts the
   /// server again with the same data.
   public void restartAfterKill() throws IOException {
+    kill();
+    launch();
+    halted = List.of();
+  }
+
+  /// Kills all processes of the server at once, so that they cannot clean up.
+  public void kill() throws IOException {
+    if (halted.isEmpty()) {
+      freeze(); // so that the server starts no further process
+    }
+    halted.forEach(ProcessHandle::destroyForcibly);
+    halted.forEach(each -> each.onExit().join());
+  }
+
+  /// Stops all processes of the server. The kernel still accepts connections, and nothing answers.
+  public void freeze() throws IOException {
     long main = Long.parseLong(Files.readAllLines(data.resolve("postmaster.pid")).getFirst());
     ProcessHandle handle = ProcessHandle.of(main).orElseThrow();
-    List<ProcessHandle> all = Stream.concat(Stream.of(handle), handle.descendants()).toList();
-    all.forEach(ProcessHandle::destroyForcibly);
-    all.forEach(each -> each.onExit().join());
-    launch();
+    sendStop(List.of(handle));
+    halted = Stream.concat(Stream.of(handle), handle.descendants()).toList();
+    sendStop(halted);
+  }
+
+  private static void sendStop(List<ProcessHandle> processes) throws IOException {
+    var kill = new ProcessBuilder("sh", "-c", "kill -STOP \"$@\"", "freeze");
+    processes.forEach(each -> kill.command().add(Long.toString(each.pid())));
+    var _ = kill.start().onExit().join(); // a process may have ended meanwhile
+  }
+
+  /// {@return the port at which the server listens}
+  public int port() {
+    return port;
   }
 
   /// Stops the server and deletes its data. If another thread is closing the server, waits for it.
@@ -211,6 +240,9 @@ public final class PostgresServer implements AutoCloseable {
       return; // closed before
     }
     try {
+      if (!halted.isEmpty()) {
+        restartAfterKill(); // only a start frees the shared memory of a killed server
+      }
       if (Files.exists(data.resolve("postmaster.pid"))) {
         run("pg_ctl", "stop", "--mode=immediate");
       }
