@@ -1,0 +1,33 @@
+import com.sun.net.httpserver.HttpServer;
+import dev.talma.cluster.Cluster;
+import dev.talma.store.Stores;
+import org.postgresql.ds.PGSimpleDataSource;
+
+void main() throws Exception {
+  var database = new PGSimpleDataSource();
+  database.setUrl(System.getenv("DATABASE_URL")); // jdbc:postgresql://localhost/shop?user=shop
+
+  Cluster node =
+      Cluster.join(
+          c ->
+              c.withNode("shop-1") // register your types with withTypes(...)
+                  .withPostgres(database)
+                  .withSystem(s -> s.withStore(Stores.postgres(database))));
+  Runtime.getRuntime().addShutdownHook(new Thread(node::close)); // runs on SIGTERM and Ctrl-C
+
+  // A free port, for this trial. In a container, listen on "0.0.0.0" and 8080.
+  var web = HttpServer.create(new InetSocketAddress("localhost", 0), 0);
+  web.createContext(
+      "/ready",
+      call -> {
+        call.sendResponseHeaders(node.isReady() ? 200 : 503, -1);
+        call.close();
+      });
+  web.start();
+
+  // A real service would keep running here. This one probes itself, and exits.
+  node.awaitReady(Duration.ofSeconds(30));
+  var probe = URI.create("http://localhost:" + web.getAddress().getPort() + "/ready").toURL();
+  IO.println("GET /ready: " + ((HttpURLConnection) probe.openConnection()).getResponseCode());
+  System.exit(0);
+}
