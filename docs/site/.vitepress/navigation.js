@@ -65,6 +65,7 @@ const PARTS = {
     'Stored data': {
       'Durable actors': 'docs/reference/durable.md',
       Workflows: 'docs/reference/workflows.md',
+      'Workflows that are not strict': 'docs/reference/non-strict-workflows.md',
       'Indexes, transactions, projections': 'docs/reference/data.md',
       'SQL functions and views': 'docs/reference/sql.md',
       Classes: 'docs/reference/classes.md',
@@ -86,6 +87,7 @@ const PARTS = {
     Operations: {
       'Overload: the numbers': 'docs/reference/overload.md',
       Problems: 'docs/reference/problems.md',
+      'Rehearsals and exports': 'docs/reference/rehearsal.md',
       Observer: 'docs/reference/observer.md',
       'Command line': 'docs/reference/cli.md',
       Metrics: 'docs/reference/metrics.md',
@@ -118,6 +120,7 @@ const PARTS = {
       Workflows: 'docs/reference/promises/workflows.md',
       Data: 'docs/reference/promises/data.md',
       'SQL functions': 'docs/reference/promises/sql.md',
+      Overload: 'docs/reference/promises/overload.md',
       'The cluster': 'docs/reference/promises/cluster.md',
       Servers: 'docs/reference/promises/servers.md',
       'State machines': 'docs/reference/promises/machines.md',
