@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Handler;
 import dev.talma.Request;
+import dev.talma.Restart;
 import dev.talma.store.Stores;
 import java.nio.file.Path;
 
@@ -16,7 +17,10 @@ sealed interface Wallet {
 }
 
 final ActorType<Wallet> wallets =
-    ActorType.of("wallet", Wallet.class, () -> Actor.handler(Wallet.class, WalletHandler::new))
+    ActorType.of(
+            "wallet",
+            Wallet.class,
+            () -> Actor.handler(Wallet.class, WalletHandler::new).supervised(Restart.always()))
         .withState(Long.class)
         .durable();
 
