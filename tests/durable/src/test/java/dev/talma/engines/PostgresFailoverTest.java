@@ -156,7 +156,10 @@ class PostgresFailoverTest {
         List<CompletableFuture<Void>> clients = startClients(nodes, url);
         awaitTransfers(clients);
         switch (fault) {
-          case KILLED -> primary.kill();
+          case KILLED -> {
+            primary.kill();
+            first.shut();
+          }
           case FROZEN -> primary.freeze();
           case LOST -> {
             DistantSockets.LOST.add(first.port());
@@ -260,7 +263,7 @@ class PostgresFailoverTest {
           assertEquals(all, sql(server, "select number from receipt order by 1"));
           assertEquals(
               List.of(all.size()),
-              sql(server, "select count(*) from talma_workflows where phase = 'DONE'"));
+              sql(server, "select count(*) from talma_state where label = 'DONE'"));
         });
     assertEquals(
         all,
