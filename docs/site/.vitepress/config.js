@@ -49,7 +49,7 @@ export default {
     checkLinks(outDir, site.base, pages.map((page) => (rewrites.map[page] ?? page).replace(/\.md$/, '.html')))
   },
   vite: {
-    build: { chunkSizeWarningLimit: 1000 }, // the browser loads the search index at the first search
+    build: { chunkSizeWarningLimit: 1500 }, // the browser loads the search index at the first search
     plugins: [
       {
         name: 'vue-for-pages-outside-of-this-folder',
