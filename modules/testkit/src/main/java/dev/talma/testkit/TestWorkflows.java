@@ -33,7 +33,8 @@ public final class TestWorkflows {
   /// {@return a copy of a type whose workflows are killed twice at each step, ask, start and undo}
   /// The first kill comes before the code of the step. The second comes after the code, before its
   /// result is stored. So the function is replayed at each step, and each step runs twice with the
-  /// same key. Code that does not replay gets stuck, which fails the test.
+  /// same key. Code that makes other calls in a replay gets stuck, which fails the test. A step that
+  /// changes a variable of the function only gives a wrong result, so assert the result, too.
   ///
   /// @param type the type; use only the copy in the test, also in `withTypes`
   /// @param <I> the type of the input

@@ -67,7 +67,7 @@ public final class LocalRuns {
   private final Set<Run> runs = new HashSet<>();
 
   /// The steps whose workflows have moved or are moving, until their outcomes are stored.
-  private final Set<CompletableFuture<?>> handoffs = ConcurrentHashMap.newKeySet();
+  private final Map<Object, CompletableFuture<?>> handoffs = new ConcurrentHashMap<>();
 
   @GuardedBy("this")
   private @Nullable Duration drainTimeout;
@@ -211,8 +211,9 @@ public final class LocalRuns {
   }
 
   private void await(CompletableFuture<?> handoff) {
-    handoffs.add(handoff);
-    var _ = handoff.thenRun(() -> handoffs.remove(handoff));
+    var key = new Object();
+    handoffs.put(key, handoff);
+    var _ = handoff.thenRun(() -> handoffs.remove(key));
   }
 
   /// Whether no step may begin any more.
@@ -274,7 +275,9 @@ public final class LocalRuns {
 
   private CompletableFuture<Boolean> handoffs() {
     CompletableFuture<?>[] open =
-        handoffs.stream().filter(it -> !it.isDone()).toArray(CompletableFuture<?>[]::new);
+        handoffs.values().stream()
+            .filter(it -> !it.isDone())
+            .toArray(CompletableFuture<?>[]::new);
     return open.length == 0
         ? CompletableFuture.completedFuture(true)
         : CompletableFuture.allOf(open).thenCompose(_ -> handoffs());
