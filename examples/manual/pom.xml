@@ -21,9 +21,8 @@
          exceptions have no serialVersionUID, and it may open a system only to let it run. -->
     <talma.lint>all,-dangling-doc-comments,-serial,-try</talma.lint>
     <!-- Such a file has no package, and its classes are inner classes. A program also shows calls whose
-         results it does not need, declares more than it uses, and keeps bytes in records.
-         The last three are off in all modules. -->
-    <errorprone.checks>-Xep:ArrayRecordComponent:OFF -Xep:ClassCanBeStatic:OFF -Xep:ArrayRecordComponent:OFF -Xep:DefaultPackage:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF</errorprone.checks>
+         results it does not need, and declares more than it uses. The last three are off in all modules. -->
+    <errorprone.checks>-Xep:ClassCanBeStatic:OFF -Xep:ArrayRecordComponent:OFF -Xep:DefaultPackage:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:UnusedMethod:OFF -Xep:UnusedVariable:OFF -Xep:DoNotCallSuggester:OFF -Xep:ReferenceEquality:OFF -Xep:StringSplitter:OFF</errorprone.checks>
   </properties>
 
   <dependencies>
