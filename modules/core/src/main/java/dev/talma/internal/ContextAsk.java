@@ -28,8 +28,15 @@ final class ContextAsk<R> extends PendingAsk {
 
   private final Cancellable timer;
 
-  /// False if the start code has asked, or the handler of such an ask's outcome, as in a long poll. The
-  /// start code runs again after a move, so no move waits for these asks.
+  /// What the start code has asked: one class of requests to one actor.
+  record StartAsk(AbstractActorRef<?> target, Class<?> request) {}
+
+  /// The ask of the start code whose outcome has caused this one, perhaps through further asks; null if
+  /// there is none.
+  final @Nullable StartAsk root;
+
+  /// False for an ask of the start code, and for its repetitions, as in a long poll. The start code runs
+  /// again after a move, so no move waits for these asks.
   final boolean isOfMessage;
 
   /// Whether a move has ended this ask before its timeout. Only the asker uses this field.
@@ -45,8 +52,12 @@ final class ContextAsk<R> extends PendingAsk {
     super(asker.system, asker, request, target, timeoutNanos);
     this.asker = asker;
     this.origin = Instruments.current(asker.system);
-    this.isOfMessage =
-        asker.moveStage != MoveChecks.STARTING && !(asker.current instanceof Notice.OfStartCode);
+    if (asker.moveStage == MoveChecks.STARTING) {
+      this.root = new StartAsk(target, request.getClass());
+    } else {
+      this.root = asker.current instanceof Notice.OfStartCode outcome ? outcome.root : null;
+    }
+    this.isOfMessage = root == null || !root.equals(new StartAsk(target, request.getClass()));
     this.onReply = onReply;
     this.onFailure = onFailure;
     this.watch = new QueueWatch(target);

@@ -28,7 +28,7 @@ enum Loss {
   DEFERRED_REPLY(
       "a deferred reply",
       "Its ask fails at a move, so let the caller repeat it, or put the request on hold with a Stash",
-      cell -> cell.resources().hasDeferred() && !cell.resources().isAsking()),
+      cell -> cell.resources().hasDeferred() && !cell.resources().hasAskOfMessage()),
   RECEIVE(
       "a receive without a timeout in the middle of a message",
       "A move ends that receive, as a stop does. Give it a timeout, or save in the state what the actor waits for",

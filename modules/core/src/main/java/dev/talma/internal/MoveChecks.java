@@ -87,7 +87,7 @@ final class MoveChecks {
     }
     int unchecked = has.unchecked;
     // A move waits for an ask, whose outcome may give the deferred reply. So look again later.
-    has.unchecked = has.isAsking() ? unchecked & Loss.DEFERRED_REPLY.bit() : 0;
+    has.unchecked = has.hasAskOfMessage() ? unchecked & Loss.DEFERRED_REPLY.bit() : 0;
     for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
       if ((unchecked & LOSSES[i].bit()) != 0) {
         check(cell, LOSSES[i]);

@@ -48,10 +48,18 @@ class Notice extends Envelope {
     }
   }
 
-  /// The outcome of an ask that the start code has caused: see [ContextAsk#isOfMessage].
+  /// The outcome of an ask that has a [ContextAsk#root].
   static final class OfStartCode extends OfRun {
-    OfStartCode(ActorCell<?> receiver, Object message, ActorRef<?> sender, Trace trace) {
+    final ContextAsk.StartAsk root;
+
+    OfStartCode(
+        ActorCell<?> receiver,
+        Object message,
+        ActorRef<?> sender,
+        Trace trace,
+        ContextAsk.StartAsk root) {
       super(receiver, message, sender, trace);
+      this.root = root;
     }
   }
 

@@ -103,9 +103,10 @@ final class Signals {
     try {
       Object message = made(ask.message());
       var sender = (AbstractActorRef<?>) ask.asked;
-      return ask.isOfMessage
+      ContextAsk.StartAsk root = ask.root;
+      return root == null
           ? new Notice.OfRun(cell, message, sender, ask.origin)
-          : new Notice.OfStartCode(cell, message, sender, ask.origin);
+          : new Notice.OfStartCode(cell, message, sender, ask.origin, root);
     } catch (AskException unhandled) {
       if (!ask.isCutOff) {
         throw unhandled;

@@ -53,11 +53,11 @@ public interface Extension {
     return false;
   }
 
-  /// Called when an actor takes its sender as a reference for messages of a class. {@return whether
-  /// this node has registered that class, or one of its subclasses} If not, only a sender that has
-  /// declared its protocol gets these messages on another node.
+  /// Called when an actor takes its sender as a reference for messages of a class. If the class is not
+  /// registered, only a sender that has declared its protocol gets these messages on another node.
   ///
   /// @param protocol the class
+  /// @return whether this node has registered that class, or one of its subclasses
   default boolean repliesWith(Class<?> protocol) {
     return true;
   }

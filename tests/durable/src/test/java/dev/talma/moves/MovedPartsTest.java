@@ -227,6 +227,36 @@ class MovedPartsTest {
 
   @Test
   @Tag("C-17")
+  void moveWaitsForAnotherAskThatTheOutcomeOfAPollCauses() {
+    var bank = bank();
+    Actor<Message> worker =
+        (mailbox, ctx) -> {
+          ActorRef<Message> other = ctx.system().actor(bank, "1");
+          if (notes.isEmpty()) {
+            ctx.ask(other, new Count(), _ -> new Note("job"), _ -> new Note("no job"));
+          }
+          for (Message message : mailbox) {
+            if (message instanceof Note(String text)) {
+              notes.add(text);
+              if (text.equals("job")) {
+                ctx.ask(other, new Begin(), _ -> new Note("paid"), _ -> new Note("not paid"));
+              }
+            }
+          }
+        };
+    var type =
+        ActorType.of("worker", Message.class, () -> worker)
+            .withConstantInitialState()
+            .withRole("worker");
+    cluster = new Deploys(1, List.of(bank, type), c -> c.withLeaveTimeout(Duration.ofSeconds(5)));
+    cluster.caller().actor(type, "1").send(new Count());
+    gate.awaitArrival();
+    cluster.roll();
+    assertEquals(List.of("job", "not paid"), notes); // the move has waited until its limit
+  }
+
+  @Test
+  @Tag("C-17")
   void askThatOutlastsTheLeaveTimeoutFailsAndItsActorMoves() {
     var bank = bank();
     var saga = saga(bank);

@@ -18,9 +18,11 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -195,6 +197,42 @@ class HandoverTest extends Office {
     NAMES.forEach(name -> await(job(name), Phase.CANCELLED, ""));
     assertEquals(Set.of(), interrupted);
     assertEquals(NAMES.size(), effects.size(), effects::toString);
+  }
+
+  @Test
+  @Tag("WF-28")
+  void cancellationThatTheFunctionCatchesReachesAMovedStep() {
+    StepOptions<String> options = StepOptions.<String>retry(PATIENT).interruptible();
+    code =
+        (_, flow) -> {
+          var _ = flow.async("work", String.class, _ -> waitAtGate(flow.name()), options);
+          try {
+            return flow.receive(Note.class).text();
+          } catch (WorkflowCancelledException _) {
+            return flow.receive(Note.class).text();
+          }
+        };
+    startAll();
+    List<String> _ = join();
+    NAMES.forEach(name -> job(name).cancel());
+    advanceUntil("each step is interrupted", () -> interrupted.size() == NAMES.size());
+  }
+
+  /// The second node has the workflows, and the heartbeats of the first one end.
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("WF-19")
+  void stepsOfAKilledNodeDoNotWaitForItsStopTimeout(boolean isParallel) {
+    runLongStepsOnTheFirstNode(isParallel);
+    List<String> moved = join();
+    passSeconds(1);
+    Instant killed = time.now();
+    cluster.crash(cluster.node(0));
+    advanceUntil(
+        "the moved steps run again",
+        () -> moved.stream().allMatch(name -> Collections.frequency(effects, name) == 2));
+    assertTrue(time.now().isAfter(killed.plusSeconds(15)), time.now()::toString);
+    assertTrue(time.now().isBefore(killed.plus(HOUR.dividedBy(2))), time.now()::toString);
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.talma.cluster.internal.agreement;
 
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.transport.Versions;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -107,9 +108,13 @@ final class Shards {
     return unchanged.isEmpty() ? able : unchanged;
   }
 
+  /// Each member may plan. One that does not know drains would move the actors back again and again.
   private boolean drains(NodeId member) {
     Report report = reports.get(member);
-    return report != null && report.drains();
+    return report != null
+        && report.drains()
+        && members.stream()
+            .allMatch(it -> it.isClient() || it.versions().newest() >= Versions.FIRST_WITH_DRAINS);
   }
 
   /// The role of a type changes when all members that know the type, and stay, have the new role.

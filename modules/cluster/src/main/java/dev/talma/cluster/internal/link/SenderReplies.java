@@ -78,7 +78,7 @@ public final class SenderReplies {
       throw new MalformedException(message.getClass().getName() + " is no message of the actor");
     } catch (IllegalArgumentException | MalformedException unreadable) {
       throw new MalformedException(
-          "A message through ctx.sender has a class that is not registered, and that its receiver has not declared. Register the class with withMessages, on all nodes. "
+          "A message through ctx.sender has a class that is not registered, and its receiver has declared no protocol with it whose classes can all be sent. Register the class with withMessages, on all nodes. "
               + unreadable.getMessage());
     }
   }

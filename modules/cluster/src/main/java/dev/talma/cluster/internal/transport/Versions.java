@@ -9,7 +9,10 @@ import dev.talma.cluster.NodeId;
 /// @param newest the newest version
 public record Versions(int oldest, int newest) {
   /// The versions that this release knows.
-  public static final Versions KNOWN = new Versions(4, 5);
+  public static final Versions KNOWN = new Versions(4, 6);
+
+  /// From this version on, a planner takes the actors from a member that drains. No frame has changed.
+  public static final int FIRST_WITH_DRAINS = 6;
 
   /// From this version on, the handshake has the frame [Wire#HEARD].
   static final int FIRST_WITH_HEARD = 5;

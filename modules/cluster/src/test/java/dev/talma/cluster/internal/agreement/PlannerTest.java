@@ -133,6 +133,17 @@ class PlannerTest {
   }
 
   @Test
+  @Tag("WF-19")
+  void drainMovesNothingBesideAMemberOfRelease5() {
+    var old = new Versions(4, 5);
+    join(FRESH, Report.of(new Offer(old, Views.ADDRESS, 1, Set.of(), TYPES, RULES.lease())));
+    say(A, report -> report.withDrains(true));
+    assertEquals(List.of(A, B, C, FRESH), hosts());
+    lose(FRESH);
+    assertEquals(List.of(B, C), hosts());
+  }
+
+  @Test
   @Tag("C-39")
   void silentMemberIsRemovedOnlyAfterWholeLease() {
     living.remove(C);

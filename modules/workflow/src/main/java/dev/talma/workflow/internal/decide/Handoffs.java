@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// Lets a step finish on its node when its workflow moves, so that it does not run twice (law 3).
-final class Handoffs {
+public final class Handoffs {
   /// How long a workflow waits after a heartbeat of such a step.
-  private static final Duration SILENCE = Duration.ofSeconds(10);
+  public static final Duration SILENCE = Duration.ofSeconds(10);
 
-  /// The time for a message of the step to come from its node.
-  private static final Duration TRAVEL = Duration.ofSeconds(2);
+  /// A workflow that notices the end of its wait so late could not take heartbeats, as in an outage.
+  private static final Duration LATE = Duration.ofSeconds(2);
+
+  /// After an outage, a connection pool or a name server can keep a living node away for so long.
+  private static final Duration AFTER_OUTAGE = Duration.ofSeconds(40);
 
   private Handoffs() {}
 
@@ -29,19 +32,22 @@ final class Handoffs {
     return id.map(it -> new Frontier.Finishing(it, state.now().plus(wait), false));
   }
 
-  /// {@return the wait after its time is over; empty if the step has to run again} An outage holds up
-  /// both the reminder and the messages of the step, which should come first.
+  /// {@return the second wait, when the first one is over; empty if the step has to run again} An outage
+  /// may have held up the heartbeats, so this wait counts from a moment when the workflow runs.
   static Optional<Frontier.Finishing> extended(Frontier.Finishing step, Instant now) {
+    Duration wait = now.isAfter(step.until().plus(LATE)) ? AFTER_OUTAGE : SILENCE;
     return step.isExtended()
         ? Optional.empty()
-        : Optional.of(new Frontier.Finishing(step.id(), now.plus(TRAVEL), true));
+        : Optional.of(new Frontier.Finishing(step.id(), now.plus(wait), true));
   }
 
   /// {@return the wait after a heartbeat} It changes only every few seconds, which saves commits.
   static Frontier.Finishing renewed(Frontier.Finishing step, Instant now) {
     Instant until = now.plus(SILENCE);
     boolean isRecent =
-        !step.until().isAfter(until) && step.until().isAfter(until.minus(SILENCE.dividedBy(4)));
+        !step.isExtended()
+            && !step.until().isAfter(until)
+            && step.until().isAfter(until.minus(SILENCE.dividedBy(4)));
     return isRecent ? step : new Frontier.Finishing(step.id(), until, false);
   }
 }

@@ -311,7 +311,9 @@ final class ParallelScheduler {
         if (each.isInterrupted) {
           return Command.StepOrder.INTERRUPT;
         }
-        return state.isCancelDue() ? Command.StepOrder.CANCEL : Command.StepOrder.CONTINUE;
+        return each.owesCancel || state.isCancelDue()
+            ? Command.StepOrder.CANCEL
+            : Command.StepOrder.CONTINUE;
       }
     }
     return Command.StepOrder.KILL;
@@ -335,7 +337,10 @@ final class ParallelScheduler {
   // --- all steps
 
   void cancel() {
-    open.values().forEach(it -> signal(it, Action.Signal.Kind.CANCEL));
+    for (ParallelStep each : open.values()) {
+      signal(each, Action.Signal.Kind.CANCEL);
+      each.owesCancel = each.finishing.isPresent();
+    }
   }
 
   void retry() {

@@ -36,7 +36,7 @@ public record Frontier(
   ///
   /// @param id names the attempt
   /// @param until when the workflow stops waiting, unless a heartbeat of the step comes
-  /// @param isExtended whether the wait was extended after an outage
+  /// @param isExtended whether this is the second wait since the last heartbeat
   public record Finishing(String id, Instant until, boolean isExtended) {}
 
   /// {@return the frontier of a state that has none for this place} The entries of a run are stored

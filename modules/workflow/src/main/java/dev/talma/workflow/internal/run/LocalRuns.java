@@ -275,9 +275,7 @@ public final class LocalRuns {
 
   private CompletableFuture<Boolean> handoffs() {
     CompletableFuture<?>[] open =
-        handoffs.values().stream()
-            .filter(it -> !it.isDone())
-            .toArray(CompletableFuture<?>[]::new);
+        handoffs.values().stream().filter(it -> !it.isDone()).toArray(CompletableFuture<?>[]::new);
     return open.length == 0
         ? CompletableFuture.completedFuture(true)
         : CompletableFuture.allOf(open).thenCompose(_ -> handoffs());

@@ -1,9 +1,13 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.AskTimeoutException;
 import dev.talma.Cancellable;
+import dev.talma.MailboxFullException;
+import dev.talma.NodeLostException;
 import dev.talma.TalmaException;
 import dev.talma.durable.Storage;
 import dev.talma.spi.TimeSource;
+import dev.talma.workflow.internal.decide.Handoffs;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
@@ -11,6 +15,7 @@ import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +31,7 @@ final class MovedStep {
   /// The pause after the workflow has not answered.
   private static final Duration PAUSE = Duration.ofMillis(200);
 
-  /// A node that answers other requests, and rejects one so many times in a row, has an older release.
+  /// A node that answers other requests, and rejects one so many times, has an older release.
   private static final int REJECTIONS = 3;
 
   /// Completes when the workflow has the outcome, or will never get it.
@@ -38,7 +43,9 @@ final class MovedStep {
   private final Storage storage;
   private final TimeSource time;
   private final Executor actors;
-  private final long movedAt;
+
+  /// When an older release, which takes no heartbeats, runs the step again.
+  private volatile long awaitedUntil;
 
   private volatile int rejectedHeartbeats;
   private volatile @Nullable Cancellable timer;
@@ -52,7 +59,8 @@ final class MovedStep {
     this.storage = workflow.codecs().storage();
     this.time = workflow.system().settings().timeSource();
     this.actors = actors;
-    this.movedAt = time.nanoTime();
+    this.awaitedUntil =
+        time.nanoTime() + TimeUnit.NANOSECONDS.convert(workflow.type().stopTimeout());
   }
 
   void start() {
@@ -67,13 +75,11 @@ final class MovedStep {
     try {
       follow(workflow.actor().ask(new Command.StepRuns(id)));
       rejectedHeartbeats = 0;
-    } catch (TalmaException _) {
-      rejectedHeartbeats = answers(workflow) ? rejectedHeartbeats + 1 : 0;
+      awaitedUntil = time.nanoTime() + Handoffs.SILENCE.toNanos();
+    } catch (TalmaException failure) {
+      rejectedHeartbeats = isRejection(failure) ? rejectedHeartbeats + 1 : 0;
     }
-    // An older release waits only for the stop timeout, and then runs the step again.
-    if (rejectedHeartbeats >= REJECTIONS
-        && Duration.ofNanos(time.nanoTime() - movedAt).compareTo(workflow.type().stopTimeout())
-            >= 0) {
+    if (rejectedHeartbeats >= REJECTIONS && time.nanoTime() - awaitedUntil >= 0) {
       run.giveUp();
     } else {
       timer = time.schedule(HEARTBEAT, () -> actors.execute(this::heartbeat));
@@ -116,14 +122,21 @@ final class MovedStep {
         try {
           var _ = workflow.actor().ask(outcome);
           return;
-        } catch (TalmaException _) {
+        } catch (TalmaException failure) {
           LockSupport.parkNanos(PAUSE.toNanos());
-          rejections += answers(workflow) ? 1 : 0;
+          rejections += isRejection(failure) ? 1 : 0;
         }
       }
     } finally {
       delivered.complete(true);
     }
+  }
+
+  private boolean isRejection(TalmaException failure) {
+    return !(failure instanceof AskTimeoutException
+            || failure instanceof MailboxFullException
+            || failure instanceof NodeLostException)
+        && answers(workflow);
   }
 
   /// Whether a workflow answers a request that every release knows.
