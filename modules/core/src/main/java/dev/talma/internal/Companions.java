@@ -88,14 +88,14 @@ public final class Companions {
   }
 
   /// Waits until the companions have finished their work, or the thread is interrupted. A second
-  /// call waits for the first one.
+  /// call waits for the first one. A killed system has no work that could finish.
   ///
   /// @param beforeWait runs if the work has not finished at once
   /// @return how long the system may then wait for its actors. A shutdown timeout that the program
   ///   has set covers both waits
   Duration drain(Runnable beforeWait) {
     Duration timeout = system.settings().shutdownTimeout();
-    if (byType.isEmpty() || Thread.currentThread().isInterrupted()) {
+    if (byType.isEmpty() || Thread.currentThread().isInterrupted() || system.root().isKilled()) {
       return timeout;
     }
     try {

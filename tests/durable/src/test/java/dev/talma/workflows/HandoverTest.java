@@ -120,14 +120,14 @@ class HandoverTest extends Office {
 
   /// Moves the clock no faster than the heartbeats of moved steps travel, which takes real time.
   private void passSeconds(int seconds) {
-    for (int i = 0; i <= seconds; i++) {
+    for (int i = 0; i <= 2 * seconds; i++) {
       Await.until(
           "the heartbeats are answered",
           PATIENCE,
           () ->
               system().snapshot().children().stream()
                   .allMatch(it -> it.path().contains("job") || it.path().contains(":")));
-      time.advance(Duration.ofSeconds(i < seconds ? 1 : 0));
+      time.advance(Duration.ofMillis(i < 2 * seconds ? 500 : 0));
     }
   }
 

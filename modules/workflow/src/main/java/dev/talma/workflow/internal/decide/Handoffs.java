@@ -36,9 +36,7 @@ public final class Handoffs {
   /// may have held up the heartbeats, so this wait counts from a moment when the workflow runs.
   static Optional<Frontier.Finishing> extended(Frontier.Finishing step, Instant now) {
     Duration wait = now.isAfter(step.until().plus(LATE)) ? AFTER_OUTAGE : SILENCE;
-    return step.isExtended()
-        ? Optional.empty()
-        : Optional.of(new Frontier.Finishing(step.id(), now.plus(wait), true));
+    return step.isExtended() ? Optional.empty() : Optional.of(step.waiting(now.plus(wait), true));
   }
 
   /// {@return the wait after a heartbeat} It changes only every few seconds, which saves commits.
@@ -48,6 +46,6 @@ public final class Handoffs {
         !step.isExtended()
             && !step.until().isAfter(until)
             && step.until().isAfter(until.minus(SILENCE.dividedBy(4)));
-    return isRecent ? step : new Frontier.Finishing(step.id(), until, false);
+    return isRecent ? step : step.waiting(until, false);
   }
 }

@@ -10,6 +10,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
+import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Pending;
@@ -311,7 +312,7 @@ final class ParallelScheduler {
         if (each.isInterrupted) {
           return Command.StepOrder.INTERRUPT;
         }
-        return each.owesCancel || state.isCancelDue()
+        return each.finishing.orElseThrow().isCancelled() || state.isCancelDue()
             ? Command.StepOrder.CANCEL
             : Command.StepOrder.CONTINUE;
       }
@@ -339,7 +340,7 @@ final class ParallelScheduler {
   void cancel() {
     for (ParallelStep each : open.values()) {
       signal(each, Action.Signal.Kind.CANCEL);
-      each.owesCancel = each.finishing.isPresent();
+      each.finishing = each.finishing.map(Frontier.Finishing::cancelled);
     }
   }
 

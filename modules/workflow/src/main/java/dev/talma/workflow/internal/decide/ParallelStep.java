@@ -35,10 +35,6 @@ final class ParallelStep {
   /// Whether its cancellation also interrupts an attempt that is not interruptible.
   boolean isInterrupted;
 
-  /// Whether the workflow was cancelled while the attempt ran on the former node. The function may have
-  /// caught that before the next heartbeat.
-  boolean owesCancel;
-
   boolean hasRun;
 
   /// Whether its run may have missed the offer of a permit.
@@ -72,7 +68,6 @@ final class ParallelStep {
   void wake(Instant now) {
     activity = new Activity.Running(Optional.of(pending.toCall()));
     finishing = Optional.empty();
-    owesCancel = false;
     served = wanted.map(it -> new Permit.Queue(pending.key(), it));
     wanted = Optional.empty();
     pending = pending.with(Optional.of(now));

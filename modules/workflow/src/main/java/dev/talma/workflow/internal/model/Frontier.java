@@ -37,7 +37,21 @@ public record Frontier(
   /// @param id names the attempt
   /// @param until when the workflow stops waiting, unless a heartbeat of the step comes
   /// @param isExtended whether this is the second wait since the last heartbeat
-  public record Finishing(String id, Instant until, boolean isExtended) {}
+  /// @param isCancelled whether the workflow was cancelled since the move. Its function may have caught
+  ///   that before the next heartbeat of a parallel step
+  public record Finishing(String id, Instant until, boolean isExtended, boolean isCancelled) {
+    public Finishing(String id, Instant until, boolean isExtended) {
+      this(id, until, isExtended, false);
+    }
+
+    public Finishing waiting(Instant time, boolean isSecondWait) {
+      return new Finishing(id, time, isSecondWait, isCancelled);
+    }
+
+    public Finishing cancelled() {
+      return new Finishing(id, until, isExtended, true);
+    }
+  }
 
   /// {@return the frontier of a state that has none for this place} The entries of a run are stored
   /// when the run reaches its next step or wait, so that call has begun. This does not hold before

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.ActorStoppingException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Cancellable;
 import dev.talma.MailboxFullException;
@@ -21,12 +22,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A step that still runs on this node, although its workflow has moved.
 ///
-/// It sends the workflow a heartbeat each second. So the workflow keeps waiting, and its reply brings a
+/// It sends the workflow a heartbeat twice a second. So the workflow keeps waiting, and its reply brings a
 /// cancellation. At its end, the step sends its outcome.
 ///
 /// *Threading*: one heartbeat at a time, and the outcome beside it.
 final class MovedStep {
-  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+  /// Shorter than the idle timeout of a workflow, so that a heartbeat needs no load.
+  private static final Duration HEARTBEAT = Duration.ofMillis(500);
 
   /// The pause after the workflow has not answered.
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -122,6 +124,8 @@ final class MovedStep {
         try {
           var _ = workflow.actor().ask(outcome);
           return;
+        } catch (ActorStoppingException _) {
+          return; // this node is killed
         } catch (TalmaException failure) {
           LockSupport.parkNanos(PAUSE.toNanos());
           rejections += isRejection(failure) ? 1 : 0;
