@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the check that programs run in their own tests.
+@SuppressWarnings("SameNameButDifferent") // the versions of one protocol have the same names
 class SchemaFileTest {
   private static final String NAME = "shop.Account";
 
