@@ -12,6 +12,8 @@ enum Side {
   DBOS("DBOS"),
   /// DBOS Transact, with 50 connections.
   DBOS_50("DBOS, 50 connections"),
+  /// Another version of Talma, such as the last release.
+  BASELINE("Talma baseline"),
   EVENTS("Talma events"),
   LOOP("Talma loop"),
   BEAM("BEAM"),

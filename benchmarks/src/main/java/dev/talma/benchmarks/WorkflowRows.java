@@ -7,6 +7,7 @@ import static dev.talma.benchmarks.Side.EVENTS;
 import dev.talma.benchmarks.durable.CpuProbe;
 import dev.talma.benchmarks.durable.DistanceProbe;
 import dev.talma.benchmarks.durable.LimitProbe;
+import dev.talma.benchmarks.durable.ShopProbe;
 import dev.talma.benchmarks.durable.WorkflowProbe;
 import dev.talma.benchmarks.durable.WorkflowQueueProbe;
 import dev.talma.benchmarks.durable.WorkflowSizeProbe;
@@ -19,7 +20,7 @@ final class WorkflowRows {
   private WorkflowRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(rates(), cpu(), distance(), sizes(), queue(), limit(), backlog());
+    return Stream.of(rates(), shop(), cpu(), distance(), sizes(), queue(), limit(), backlog());
   }
 
   private static Row rates() {
@@ -48,6 +49,36 @@ final class WorkflowRows {
   private static Line atLeast(double ratio, Line line) {
     return line.target(
         EVENTS, new Target.AtLeastRatio(DBOS, ratio), new Target.AtLeastRatio(DBOS_50, ratio));
+  }
+
+  private static Row shop() {
+    return new Row(
+        "shop",
+        "actors, events and workflows at once, on a local PostgreSQL and 2 ms away; up to 15 minutes",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        Stream.concat(shop("local", 0), shop("distant", 2)).toList());
+  }
+
+  private static Stream<Line> shop(String place, int delay) {
+    var job =
+        new Job.Probe(
+            ShopProbe.class.getName(), List.of("" + delay), List.of(), Duration.ofMinutes(15));
+    return Stream.of(
+        shop(job, place, "visit", "a shop, " + place + " database: visits, 64 callers", "1/s"),
+        shop(job, place, "visit-one", "  a visit of one caller, median", "ms"),
+        shop(job, place, "order", "  only the orders, 64 callers", "1/s")
+            .with(DBOS_50, job, "dbos-50-order"),
+        shop(job, place, "order-one", "  an order of one caller, median", "ms")
+            .with(DBOS_50, job, "dbos-50-order-one"));
+  }
+
+  private static Line shop(Job job, String place, String metric, String title, String unit) {
+    Line line =
+        Line.of("shop-" + place + "-" + metric, title, unit).with(EVENTS, job, "events-" + metric);
+    return System.getenv(ShopProbe.BASELINE) == null
+        ? line
+        : line.with(Side.BASELINE, job, "baseline-" + metric);
   }
 
   private static Row cpu() {

@@ -34,25 +34,33 @@ public final class DbosWorkflows implements WorkflowEngine {
     }
   }
 
-  @SuppressWarnings("removal") // the admin server is to be removed, and must be off until then
   DbosWorkflows(String url, int connections) {
+    schema = schemaOf(connections);
+    dbos = create(pool, url, connections);
+    proxy = dbos.registerProxy(Three.class, new Steps(dbos));
+    dbos.launch();
+  }
+
+  static String schemaOf(int connections) {
+    return "dbos_" + connections;
+  }
+
+  /// {@return an instance that is not launched yet}
+  @SuppressWarnings("removal") // the admin server is to be removed, and must be off until then
+  static DBOS create(HikariDataSource pool, String url, int connections) {
     if (System.getenv().keySet().stream().anyMatch(name -> name.startsWith("DBOS"))) {
       throw new IllegalStateException(
           "Unset the variables DBOS*: they can turn on its admin server and its cloud connection");
     }
-    schema = "dbos_" + connections;
     pool.setJdbcUrl(url);
     pool.setMaximumPoolSize(connections);
-    dbos =
-        new DBOS(
-            DBOSConfig.defaults("bench")
-                .withDataSource(pool)
-                .withDatabaseSchema(schema)
-                .withAppVersion("1")
-                .withAdminServer(false)
-                .withConductorKey(null));
-    proxy = dbos.registerProxy(Three.class, new Steps(dbos));
-    dbos.launch();
+    return new DBOS(
+        DBOSConfig.defaults("bench")
+            .withDataSource(pool)
+            .withDatabaseSchema(schemaOf(connections))
+            .withAppVersion("1")
+            .withAdminServer(false)
+            .withConductorKey(null));
   }
 
   @Override

@@ -50,6 +50,14 @@ public interface Operable {
     return Optional.empty();
   }
 
+  /// {@return the [instance][Before#instance()] that a state belongs to; empty if the text does not
+  /// tell} Does not wait.
+  ///
+  /// @param state a stored state, or its beginning
+  default Optional<String> instanceIn(String state) {
+    return Optional.empty();
+  }
+
   /// Whether the JSON of a stored message is the start of a workflow. Does not wait.
   default boolean isStart(String message) {
     return false;

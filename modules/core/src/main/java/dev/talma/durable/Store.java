@@ -177,6 +177,19 @@ public interface Store extends AutoCloseable {
     return Optional.empty();
   }
 
+  /// {@return a further interface of this store, or of a store that it wraps; empty if there is none}
+  /// This method is like JDBC's `unwrap`. Talma uses it to find what only some stores can do, such as
+  /// protecting the actors of a single replica during a deploy. It must not wait, and not fail.
+  ///
+  /// By default, the result is this store if it has the type. A wrapper forwards the call:
+  /// `return wrapped.feature(type)`.
+  ///
+  /// @param type the interface or class
+  /// @param <T> that type
+  default <T> Optional<T> feature(Class<T> type) {
+    return type.isInstance(this) ? Optional.of(type.cast(this)) : Optional.empty();
+  }
+
   /// {@return which data the store can keep: 1 to 4} The default is 1. The runtime calls the
   /// methods of a format only if the result is at least its number.
   default int format() {

@@ -52,6 +52,7 @@ public final class SystemStorage implements Storage {
   final Eviction eviction;
   final RejectedCommits rejected;
   final Optional<Siblings> siblings;
+  private final Optional<Instances> instances;
 
   /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
   private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
@@ -69,7 +70,13 @@ public final class SystemStorage implements Storage {
     this.transactions = new SystemTransactions(system, store, this, references);
     this.openedAt = system.time().now();
     this.queries = new Queries(system, store, this);
-    this.siblings = Instances.of(store).map(it -> new Siblings(system, this, it));
+    this.instances = Instances.of(store);
+    this.siblings = instances.map(it -> new Siblings(system, this, it));
+  }
+
+  /// {@return the instances of a system's store} Does not call the store, which may be down.
+  public static Optional<Instances> instancesOf(ActorSystem system) {
+    return system.settings().store().flatMap(_ -> ((SystemStorage) of(system)).instances);
   }
 
   /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
@@ -283,7 +290,7 @@ public final class SystemStorage implements Storage {
         && system.extension().isEmpty()
         && durable
             .writer
-            .insist(null, it -> Instances.of(store).orElseThrow().holders(List.of(actor)))
+            .insist(null, it -> instances.orElseThrow().holders(List.of(actor)))
             .join()
             .containsKey(actor);
   }

@@ -5,6 +5,7 @@ import dev.talma.AskTimeoutException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
+import dev.talma.internal.SystemStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +20,6 @@ import java.util.function.Supplier;
 public interface Instances {
   /// What a load returns for a [Pinned] actor that another instance holds. Compare by identity.
   Loaded HELD = new Loaded(0, 0, Optional.empty(), List.of(), List.of());
-
-  /// A store that can tell its instances apart.
-  interface Source {
-    /// {@return the instances; empty if this database knows none}
-    Optional<Instances> instances();
-  }
 
   /// Another living instance that runs one of the types of this one.
   ///
@@ -44,7 +39,7 @@ public interface Instances {
   ///
   /// @param store the store
   static Optional<Instances> of(Store store) {
-    return store instanceof Source source ? source.instances() : Optional.empty();
+    return store.feature(Instances.class);
   }
 
   /// Makes this system an instance, from its first load or search until its store closes. A system
@@ -83,10 +78,7 @@ public interface Instances {
         Duration waited = Duration.ofNanos(System.nanoTime() - begin);
         // An ask ends early at an overloaded actor, or at the deadline of its own caller.
         if (waited.multipliedBy(2).compareTo(system.settings().askTimeout()) < 0
-            || system
-                .settings()
-                .store()
-                .flatMap(Instances::of)
+            || SystemStorage.instancesOf(system)
                 .filter(it -> it.hasSeenSilenceSince(begin))
                 .isEmpty()) {
           throw late;

@@ -2,8 +2,13 @@ package dev.talma.jdbc;
 
 import dev.talma.ActorType;
 
-/// An inbox whose SQL functions check each call against what its type accepts.
-public interface SqlCatalog extends CalledFromSql {
+/// The [feature][dev.talma.durable.Store#feature] of a store with `talma_send` and the other SQL
+/// functions. With them, other programs fill the inbox without a word to this process. The functions
+/// check each call against what its type accepts.
+public interface SqlCatalog {
+  /// {@return whether the database has the functions}
+  boolean hasFunctions();
+
   /// {@return whether the functions accept a call for a type now}
   ///
   /// @param type the name of the type

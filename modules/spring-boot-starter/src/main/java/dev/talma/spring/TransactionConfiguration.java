@@ -50,7 +50,12 @@ class TransactionConfiguration {
         throw new IllegalStateException(
             "Nothing was sent, because no transaction is active. Mark the method with @Transactional, and call it from another bean");
       }
-      return system.get().settings().store().orElse(null) instanceof MemoryStore
+      return system
+              .get()
+              .settings()
+              .store()
+              .flatMap(it -> it.feature(MemoryStore.class))
+              .isPresent()
           ? SendingConnections.inMemory()
           : bound(source.get(), phases, beans);
     };

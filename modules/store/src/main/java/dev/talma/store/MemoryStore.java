@@ -37,6 +37,7 @@ import dev.talma.store.internal.memory.MemoryInbox;
 import dev.talma.store.internal.memory.MemoryIndexes;
 import dev.talma.store.internal.memory.MemoryRowStore;
 import dev.talma.store.internal.memory.MemoryRows;
+import dev.talma.store.internal.sql.ActionOwners;
 import dev.talma.store.internal.sql.Limits;
 import dev.talma.store.internal.sql.Schemas;
 import java.time.Instant;
@@ -83,6 +84,7 @@ public final class MemoryStore implements Store {
   private final MemoryRowStore maps = new MemoryRowStore(this::call, entries, this::compared);
   private final MemoryErasure erasure =
       new MemoryErasure(entries, failures, events, inbox, new MemoryActions(this::call));
+  private final ActionOwners actionOwners = new ActionOwners();
   private long epoch;
   private int commits;
   private int waiting;
@@ -181,6 +183,7 @@ public final class MemoryStore implements Store {
   @Override
   public Translator translator(ActorType<?> type, References references) {
     maps.learn(type);
+    actionOwners.learn(type);
     return compared(type, type.name(), JsonTranslator.of(type, references));
   }
 
@@ -465,7 +468,7 @@ public final class MemoryStore implements Store {
   public boolean clean(Instant repliesBefore, Instant messagesBefore, Instant now) {
     return call(
         () -> {
-          erasure.actions().clean(entries, now);
+          erasure.actions().clean(entries, actionOwners, now);
           for (MemoryRows entry : entries.values()) {
             entry.expire(now);
             entry

@@ -35,6 +35,7 @@ class AgedStoreTest {
           "InboxStore.uncheckedCodec",
           "InboxStore.uncheckedTranslator",
           "Store.close",
+          "Store.feature",
           "Store.format",
           "Store.isForRehearsal",
           "Store.isShared",

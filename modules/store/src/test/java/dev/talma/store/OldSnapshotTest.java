@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.durable.InboxStore.Waiting;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
-import dev.talma.jdbc.Vacuumed;
+import dev.talma.jdbc.StoreDatabase;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -121,7 +121,7 @@ class OldSnapshotTest extends StoreFixture {
 
   @Test
   void snapshotThatKeepsManyRowsIsNamedAndSearchesSkipThem() throws SQLException {
-    Vacuumed watched = (Vacuumed) store;
+    StoreDatabase watched = store.feature(StoreDatabase.class).orElseThrow();
     Sql.run(
         source,
         "insert into talma_state (type, name, epoch, revision, changed, wake) select 'account', n, 1, 1, now(), '2026-01-01' from generate_series(1, 30000) as n");

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The connection of one system to the store of a trial.
@@ -101,6 +100,9 @@ final class FaultyStore implements InvocationHandler {
     if (method.getName().equals("rows")) {
       return real.rows().map(rows -> part(RowStore.class, rows));
     }
+    if (method.getName().equals("feature")) {
+      return call.run(); // a system looks for features during an outage, too
+    }
     if (arguments == null || method.getDeclaringClass() == Object.class) {
       return method.getName().equals("close") && !closesStore ? null : call.run();
     }
@@ -115,21 +117,9 @@ final class FaultyStore implements InvocationHandler {
     return result;
   }
 
-  /// Keeps the further interfaces of a part, such as the one that tells SQL of the types.
   private Object part(Class<?> type, Object part) {
-    Class<?>[] all =
-        Stream.<Class<?>>concat(
-                Stream.of(type),
-                Stream.of(part.getClass().getInterfaces())
-                    .filter(
-                        it ->
-                            it.getPackageName().equals("dev.talma.jdbc")
-                                && it.getModule().isExported(it.getPackageName())))
-            .distinct()
-            .toArray(Class<?>[]::new);
-    return Proxy.newProxyInstance(
-        type.getClassLoader(),
-        all,
+    return Proxies.of(
+        type,
         (proxy, method, arguments) -> {
           if (method.getDeclaringClass() == type) {
             requireUp();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
+import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -44,14 +45,16 @@ abstract class Service {
     systems.forEach(ActorSystem::close);
   }
 
+  Store newStore() {
+    return Stores.postgres(source);
+  }
+
   ActorSystem start(String name, ActorType<?>... types) {
     systems.add(
         ActorSystem.create(
             name,
             s ->
-                settings
-                    .apply(s.withStore(Stores.postgres(source)).withAskTimeout(PATIENCE))
-                    .withTypes(types)));
+                settings.apply(s.withStore(newStore()).withAskTimeout(PATIENCE)).withTypes(types)));
     return systems.getLast();
   }
 

@@ -117,6 +117,51 @@ class PostgresCostsTest {
 
   @Test
   @Tag("DU-42")
+  void deletionInASmallMapReadsNoRowsOfALargeOne() throws SQLException {
+    int rows = 5_000;
+    Rows<Integer> lines = Rows.of("lines", Integer.class);
+    ActorType<Put> book =
+        ActorType.of(
+                "book",
+                Put.class,
+                () ->
+                    Actor.<Put>handler(
+                        () ->
+                            (put, ctx) -> {
+                              switch (put.text()) {
+                                case "remove" -> ctx.rows(lines).remove("1");
+                                case "clear" -> ctx.rows(lines).clear();
+                                case "delete" -> ctx.deleteState();
+                                default -> ctx.rows(lines).put("1", 1);
+                              }
+                              ctx.reply(put, "");
+                            }))
+            .withState(Integer.class)
+            .durable()
+            .withRows(lines);
+    try (var system = open()) {
+      assertEquals("", system.actor(book, "large").ask(new Put("put")));
+      execute(
+          "insert into talma_row select 'book', 'large', 'lines', n, '1' from generate_series(2, %d) as n; analyze"
+              .formatted(rows));
+      for (String how : List.of("remove", "clear", "delete")) {
+        assertEquals("", system.actor(book, how).ask(new Put("put")));
+        assertEquals("", system.actor(book, how).ask(new Put(how)));
+      }
+      assertEquals("", system.actor(book, "erased").ask(new Put("put")));
+      assertTrue(system.erase(book, "erased"));
+    }
+
+    String table = " from pg_stat_user_tables where relid = 'talma_row'::regclass";
+    Await.until("the server has counted", () -> number("select n_tup_del" + table) == 4);
+    long read =
+        number("select seq_tup_read" + table)
+            + number("select pg_stat_get_tuples_returned('talma_row_pkey'::regclass)");
+    assertTrue(read < 100, read + " rows were read");
+  }
+
+  @Test
+  @Tag("DU-42")
   @Tag("long")
   void startReadsFewStatesOfFilledIndexUnlessCodeWithoutItHasRun() throws SQLException {
     int rows = 20_000;

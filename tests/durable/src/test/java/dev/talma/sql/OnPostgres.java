@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
@@ -42,13 +43,16 @@ abstract class OnPostgres {
     }
   }
 
+  Store newStore() {
+    return Stores.postgres(source);
+  }
+
   /// Replaces the system.
   void start(ActorType<?>... types) {
     stop();
     system =
         ActorSystem.create(
-            "shop",
-            s -> s.withStore(Stores.postgres(source)).withTypes(types).withAskTimeout(PATIENCE));
+            "shop", s -> s.withStore(newStore()).withTypes(types).withAskTimeout(PATIENCE));
     awaitKnown(types);
   }
 

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Change;
 import dev.talma.durable.Intervention;
+import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.testkit.Await;
@@ -161,6 +163,44 @@ class ActionLogTest extends Office {
     assertEquals(1, actionsAfterDays(89));
     assertTrue(admin().hasData(JOB));
     assertEquals(0, actionsAfterDays(90));
+  }
+
+  @Test
+  void recordDoesNotStayForALaterWorkflowThatMentionsItsId() {
+    cancelStuckJob();
+    String id = actions().getFirst().instance();
+    boolean _ = store().ended().orElseThrow().deleteUntil("job", time.now());
+    replaceState("{\"result\":{\"id\":\"%s\"},\"id\":\"another\"}".formatted(id));
+    assertEquals(0, actionsAfterDays(91));
+  }
+
+  @Test
+  void recordStaysWhereverItsWorkflowHasTheId() {
+    cancelStuckJob();
+    String id = actions().getFirst().instance();
+    replaceState("{\"long\":\"%s\",\"id\":\"%s\"}".formatted("x".repeat(1_000), id));
+    assertEquals(1, actionsAfterDays(91));
+    replaceState("{\"long\":\"%s\",\"id\":\"another\"}".formatted("x".repeat(1_000)));
+    assertEquals(0, actionsAfterDays(93));
+  }
+
+  private void replaceState(String json) {
+    Loaded loaded = store().load(List.of(JOB), time.now()).getFirst();
+    var change =
+        new Change(
+            JOB,
+            loaded.epoch(),
+            loaded.revision() + 1,
+            new Change.StateChange.Replaced(json),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of());
+    assertEquals(List.of(new Store.Outcome.Stored()), store().commit(List.of(change)));
   }
 
   private int actionsAfterDays(int days) {

@@ -38,10 +38,8 @@ public final class SqlPublisher {
 
   /// Publishes a type that this system runs, in the background.
   public void publish(ActorType<?> type, Optional<Companion> companion) {
-    if ((isRegistered(type) || !type.sqlCalls().isEmpty())
-        && writer.adapter.hasInbox()
-        && writer.adapter.store().inbox() instanceof SqlCatalog catalog
-        && catalog.hasFunctions()) {
+    SqlCatalog catalog = writer.adapter.sqlCatalog().orElse(null);
+    if (catalog != null && (isRegistered(type) || !type.sqlCalls().isEmpty())) {
       var done = new CountDownLatch(1);
       awaited.add(done);
       host.inBackground(

@@ -40,7 +40,7 @@ import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.codec.format.Schema;
 import dev.talma.durable.Store;
-import dev.talma.jdbc.Migrating;
+import dev.talma.jdbc.StoreDatabase;
 import dev.talma.observation.Problem;
 import dev.talma.remote.Gateway;
 import java.io.IOException;
@@ -292,12 +292,14 @@ final class NodeParts {
     var _ = checks.scheduleWithFixedDelay(quorum, 1, 1, TimeUnit.SECONDS);
   }
 
-  /// {@return see [Migrating]} Only durable types make a node use its store.
+  /// {@return see [StoreDatabase#migration()]} Only durable types make a node use its store.
   CompletableFuture<?> migration() {
-    return !isClient()
-            && types.values().stream().anyMatch(ActorType::isDurable)
-            && settings.system().store().orElse(null) instanceof Migrating store
-        ? store.migration().toCompletableFuture()
+    StoreDatabase database =
+        isClient() || types.values().stream().noneMatch(ActorType::isDurable)
+            ? null
+            : settings.system().store().flatMap(it -> it.feature(StoreDatabase.class)).orElse(null);
+    return database != null
+        ? database.migration().toCompletableFuture()
         : CompletableFuture.completedFuture(true);
   }
 

@@ -38,6 +38,11 @@ final class FirstFormatStore implements Store {
   }
 
   @Override
+  public <T> Optional<T> feature(Class<T> type) {
+    return store.feature(type);
+  }
+
+  @Override
   public List<Loaded> load(List<ActorId> actors, Instant now, int mostMessages) {
     return load(actors, now);
   }

@@ -3,10 +3,14 @@ package dev.talma.internal.durable.io;
 import dev.talma.ActorType;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
+import dev.talma.jdbc.DirectReads;
+import dev.talma.jdbc.SqlCatalog;
+import dev.talma.jdbc.StoreDatabase;
 import java.time.Duration;
 import java.util.Optional;
 
-/// Resolves the [format][Store#format()] of a store. No other class knows the number of a format.
+/// Resolves the [format][Store#format()] and the [features][Store#feature] of a store. No other class
+/// knows the number of a format.
 ///
 /// *Threading*: any thread.
 public final class StoreAdapter {
@@ -16,10 +20,35 @@ public final class StoreAdapter {
 
   private final int format;
   private final Store store;
+  private final Optional<StoreDatabase> database;
+  private final Optional<DirectReads> directReads;
+  private final Optional<SqlCatalog> catalog;
 
   public StoreAdapter(Store given) {
     this.format = given.format();
     this.store = isFirst() ? new FirstFormatStore(given) : given;
+    this.database = store.feature(StoreDatabase.class);
+    this.directReads = DirectReads.of(store);
+    this.catalog = store.feature(SqlCatalog.class);
+  }
+
+  public Optional<StoreDatabase> database() {
+    return database;
+  }
+
+  Optional<DirectReads> directReads() {
+    return directReads;
+  }
+
+  /// {@return the catalog of the SQL functions, if the store has them} A wrapper that is older than
+  /// [Store#feature] forwards only the inbox, which leads to the catalog, too.
+  public Optional<SqlCatalog> sqlCatalog() {
+    if (!hasInbox()) {
+      return Optional.empty();
+    }
+    return catalog
+        .or(() -> store.inbox() instanceof SqlCatalog it ? Optional.of(it) : Optional.empty())
+        .filter(SqlCatalog::hasFunctions);
   }
 
   private boolean isFirst() {

@@ -3,7 +3,6 @@ package dev.talma.internal.durable.io;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.jdbc.Replicated;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -39,12 +38,14 @@ public final class StoreHealth {
   @GuardedBy("this")
   private int slowPeriods;
 
-  StoreHealth(Store store, SystemHost host) {
-    this.store = store;
+  StoreHealth(StoreAdapter adapter, SystemHost host) {
+    this.store = adapter.store();
     this.host = host;
-    if (store instanceof Replicated replicated) {
-      replicated.onLostCommits(detail -> host.problems().report(Kind.LOST_COMMITS, "", detail));
-    }
+    adapter
+        .database()
+        .ifPresent(
+            it ->
+                it.onLostCommits(detail -> host.problems().report(Kind.LOST_COMMITS, "", detail)));
   }
 
   /// Called for each failed call of an outage, so the problem has the present cause. Only the first

@@ -77,7 +77,7 @@ public final class StoreWriter {
     this.store = adapter.store();
     this.host = host;
     this.log = log;
-    this.storeHealth = new StoreHealth(store, host);
+    this.storeHealth = new StoreHealth(adapter, host);
     this.outage = new StoreOutage(storeHealth, log);
     this.calls = new StoreCalls(adapter, host, log, outage);
     for (int i = 0; i < store.lanes(); i++) {

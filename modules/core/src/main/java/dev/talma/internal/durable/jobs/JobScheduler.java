@@ -12,7 +12,6 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.GuardedBy;
-import dev.talma.jdbc.CalledFromSql;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -145,9 +144,7 @@ public final class JobScheduler {
   /// run, at once and then regularly.
   public void add(ActorType<?> type) {
     monitor.add(type.name());
-    if (!type.sqlCalls().isEmpty()
-        && writer.adapter.store() instanceof CalledFromSql store
-        && store.hasFunctions()) {
+    if (!type.sqlCalls().isEmpty() && writer.adapter.sqlCatalog().isPresent()) {
       inbox.expectSql();
     }
     var search = new DueSearch(type, writer, host, log, admission.gate(type.name()));

@@ -8,7 +8,7 @@ import dev.talma.durable.StoreException;
 import dev.talma.internal.durable.io.StoreHealth;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
-import dev.talma.jdbc.Vacuumed;
+import dev.talma.jdbc.StoreDatabase;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem.Kind;
 import java.time.Duration;
@@ -122,9 +122,10 @@ final class StoreMonitor {
             .filter(it -> own.contains(it.type()) || operable(it.type()).isPresent())
             .forEach(this::take);
       }
-      if (writer.adapter.store() instanceof Vacuumed store) {
+      StoreDatabase database = writer.adapter.database().orElse(null);
+      if (database != null) {
         writer
-            .attempt(_ -> store.oldSnapshot(now))
+            .attempt(_ -> database.oldSnapshot(now))
             .join()
             .ifPresentOrElse(
                 detail -> host.problems().report(Kind.OLD_SNAPSHOT, "", detail),

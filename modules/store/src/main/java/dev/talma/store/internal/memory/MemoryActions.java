@@ -2,6 +2,7 @@ package dev.talma.store.internal.memory;
 
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
+import dev.talma.store.internal.sql.ActionOwners;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -102,12 +103,15 @@ public final class MemoryActions implements ActionLog {
   }
 
   /// Deletes the old entries, apart from those of stored workflows.
-  public void clean(Map<ActorId, MemoryRows> actors, Instant now) {
+  public void clean(Map<ActorId, MemoryRows> actors, ActionOwners owners, Instant now) {
     Predicate<Entry> hasWorkflow =
         it ->
             !it.instance().isEmpty()
                 && Optional.ofNullable(actors.get(it.actor()))
-                    .filter(rows -> rows.state != null && rows.state.contains(it.instance()))
+                    .map(rows -> rows.state)
+                    .filter(
+                        state ->
+                            owners.isOwner(it.actor().type(), state, it.instance()).orElse(true))
                     .isPresent();
     all.values()
         .removeIf(

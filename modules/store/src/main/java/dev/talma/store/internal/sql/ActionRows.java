@@ -23,9 +23,13 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   private static final String EXPIRED =
       """
       select a.type, a.name, a.id, a.instance,
-        (select substr(cast(s.body as text), 1, 200) from talma_state as s where s.type = a.type and s.name = a.name)
+        (select %s from talma_state as s where s.type = a.type and s.name = a.name)
       from talma_action as a where a.expires <= ? order by a.expires limit ? $skip\
-      """;
+      """
+          .formatted(ActorRows.BEGINNING);
+
+  private static final String STATE =
+      "select body from talma_state where type = ? and name = ? and body is not null";
 
   private static final String POSTPONE =
       """
@@ -144,24 +148,48 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   }
 
   /// Deletes old entries. Those of a stored workflow get another day. {@return whether more are due}
-  static boolean clean(Session session, Instant now) throws SQLException {
-    Rows old = new Rows("type text", "name text", "id text");
-    Rows kept = new Rows("type text", "name text", "id text");
+  static boolean clean(Session session, ActionOwners owners, Instant now) throws SQLException {
+    List<Expired> due = new ArrayList<>();
     session.read(
         EXPIRED,
         row ->
-            (isOfStoredWorkflow(row.getString(4), row.getString(5)) ? kept : old)
-                .add(row.getString(1), row.getString(2), row.getString(3)),
+            due.add(
+                new Expired(
+                    row.getString(1),
+                    row.getString(2),
+                    row.getString(3),
+                    text(row, 4),
+                    row.getString(5))),
         now,
         MOST_CLEANED);
+    Rows old = new Rows("type text", "name text", "id text");
+    Rows kept = new Rows("type text", "name text", "id text");
+    for (Expired each : due) {
+      (isOfStoredWorkflow(session, owners, each) ? kept : old).add(each.type, each.name, each.id);
+    }
     session.write("delete from talma_action where $keys", old);
     session.write(
         POSTPONE, kept.plus("next timestamptz", _ -> Texts.write(now.plus(Duration.ofDays(1)))));
     return old.values.size() + kept.values.size() == MOST_CLEANED;
   }
 
-  /// The state of a workflow begins with its id.
-  private static boolean isOfStoredWorkflow(String instance, @Nullable String state) {
-    return !instance.isEmpty() && state != null && state.contains(instance);
+  /// @param beginning that of the actor's state; null if it has none
+  private record Expired(
+      String type, String name, String id, String instance, @Nullable String beginning) {}
+
+  /// In doubt, an entry stays as long as its name has a state.
+  private static boolean isOfStoredWorkflow(Session session, ActionOwners owners, Expired entry)
+      throws SQLException {
+    if (entry.instance.isEmpty() || entry.beginning == null) {
+      return false;
+    }
+    Optional<Boolean> isOwner = owners.isOwner(entry.type, entry.beginning, entry.instance);
+    if (isOwner.isPresent() || !owners.knows(entry.type)) {
+      return isOwner.orElse(true);
+    }
+    List<String> whole = new ArrayList<>();
+    session.read(STATE, row -> whole.add(row.getString(1)), entry.type, entry.name);
+    return whole.stream()
+        .anyMatch(state -> owners.isOwner(entry.type, state, entry.instance).orElse(true));
   }
 }

@@ -119,13 +119,15 @@ final class Cleaning {
   private record Sweep(String after, Instant next, int rows) {}
 
   private final Sessions sessions;
+  private final ActionOwners actionOwners;
   private final Map<String, Sweep> sweeps = new ConcurrentHashMap<>();
   private final OldRows replies = new OldRows("talma_reply where message is null", "at");
   private final OldRows handled = new OldRows("talma_reply where message is not null", "at");
   private final OldRows expired = new OldRows("talma_state where expires is not null", "expires");
   private final OldRows empty = new OldRows("talma_state where expires is not null", "expires");
 
-  Cleaning(Sessions sessions) {
+  Cleaning(Sessions sessions, ActionOwners actionOwners) {
+    this.actionOwners = actionOwners;
     this.sessions = sessions;
   }
 
@@ -134,7 +136,9 @@ final class Cleaning {
     boolean more = delete("old replies", replies, CLEAN_REPLIES, repliesBefore, types);
     more |= delete("the ids of old messages", handled, CLEAN_HANDLED, messagesBefore, types);
     more |= delete("expired states", expired, CLEAN_STATES, after(now), types);
-    more |= sessions.write("delete old actions", session -> ActionRows.clean(session, now));
+    more |=
+        sessions.write(
+            "delete old actions", session -> ActionRows.clean(session, actionOwners, now));
     return more;
   }
 

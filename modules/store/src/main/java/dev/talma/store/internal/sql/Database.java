@@ -53,6 +53,11 @@ public interface Database extends AutoCloseable {
   /// values}
   String keys(Rows rows);
 
+  /// {@return the SQL that replaces `$matching`: the end of a `delete` whose table is named `t`} It
+  /// deletes the same rows as `where $keys`. The columns must be the first ones of the table's only
+  /// index with them, and begin with `type`. Then no statistics lead to a plan that reads other rows.
+  String matching(Rows rows);
+
   /// {@return whether a statement that contains `$rows` runs only once for a group of rows}
   boolean writesGroupsAtOnce();
 

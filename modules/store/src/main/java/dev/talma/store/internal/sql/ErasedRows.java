@@ -59,7 +59,8 @@ public final class ErasedRows {
   private static final String DROP_FAILURES =
       """
       delete from talma_failure where id in (select r.id from $rows as r join talma_reply as a
-        on a.type = $type and a.name = r.name and a.request = r.request where a.kind = ?)""";
+        on a.type = $type and a.name = r.name and a.request = r.request where a.kind = '%s')"""
+          .formatted(KIND);
 
   private ErasedRows() {}
 
@@ -79,7 +80,7 @@ public final class ErasedRows {
     String type = actor.type();
     String name = Texts.write(actor.name());
     boolean hadRows = MapMarks.erase(session, actor);
-    ActorRows.fence(session, actor, now);
+    LoadRows.fence(session, actor, now);
     boolean hadData = hadRows || hasData(session, actor);
     int _ = session.write(EMPTY_STATE, now.plus(Store.LEASE), type, name);
     int _ = session.write(EMPTY_REPLIES, KIND, type, name);
@@ -89,7 +90,7 @@ public final class ErasedRows {
     }
     int _ = session.write("delete from talma_indexed" + OWN, type, name);
     int _ = session.write("delete from talma_ended" + OWN, type, name);
-    EventRows.erase(session, actor);
+    EventWrites.erase(session, actor);
     ActionRows.erase(session, actor);
     return hadData;
   }
@@ -138,17 +139,20 @@ public final class ErasedRows {
   }
 
   /// Deletes new failures of erased messages. A sender may store a failure after the erasure.
-  static void dropFailures(Session session, List<StoredFailure> written) throws SQLException {
+  static void dropFailures(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
     Rows rows = new Rows("id text", "type text", "name text", "request text");
-    for (StoredFailure each : written) {
-      if (each.reminder().isEmpty()) {
-        rows.add(
-            Texts.write(each.id()),
-            each.receiver().type(),
-            Texts.write(each.receiver().name()),
-            Texts.writeRequest(new MessageId(each.owner(), each.number()).toString()));
+    for (ChangeRows.Entry entry : changes) {
+      for (StoredFailure each : entry.remarks().failures()) {
+        if (each.reminder().isEmpty()) {
+          rows.addFor(
+              entry.change().actor(),
+              Texts.write(each.id()),
+              each.receiver().type(),
+              Texts.write(each.receiver().name()),
+              Texts.writeRequest(new MessageId(each.owner(), each.number()).toString()));
+        }
       }
     }
-    session.write(DROP_FAILURES, rows, KIND);
+    writes.write(DROP_FAILURES, rows);
   }
 }

@@ -21,7 +21,8 @@ final class FailureRows {
         f.message, f.status, f.attempts, f.retries, f.at, f.error
       """;
   private static final String OF_OWNERS =
-      SELECT
+      PostgresSession.BY_KEY
+          + SELECT
           + "from $rows as r join talma_failure as f on f.type = $type and f.name = r.name where not "
           + PARKED;
   private static final String PAGE =
@@ -44,8 +45,8 @@ final class FailureRows {
 
   private FailureRows() {}
 
-  /// Writes the failures of stored changes.
-  static void write(Session session, List<Remarks> changes) throws SQLException {
+  /// Writes the failures of changes.
+  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
     Rows ended = new Rows("id text");
     Rows rows =
         new Rows(
@@ -63,10 +64,13 @@ final class FailureRows {
             "retries bigint",
             "at timestamptz",
             "error text");
-    for (Remarks remarks : changes) {
-      remarks.endedFailures().forEach(id -> ended.add(Texts.write(id)));
+    for (ChangeRows.Entry entry : changes) {
+      ActorId actor = entry.change().actor();
+      Remarks remarks = entry.remarks();
+      remarks.endedFailures().forEach(id -> ended.addFor(actor, Texts.write(id)));
       for (StoredFailure each : remarks.failures()) {
-        rows.add(
+        rows.addFor(
+            actor,
             Texts.write(each.id()),
             each.owner().type(),
             Texts.write(each.owner().name()),
@@ -83,13 +87,12 @@ final class FailureRows {
             Texts.write(each.error()));
       }
     }
-    session.write(END, ended);
-    session.write(PUT, rows);
-    ErasedRows.dropFailures(
-        session, changes.stream().flatMap(each -> each.failures().stream()).toList());
+    writes.write(END, ended);
+    writes.write(PUT, rows);
+    ErasedRows.dropFailures(writes, changes);
   }
 
-  /// See `Store.failures`.
+  /// See `Store.failures`. Inside [Session#together], the list is filled at the end of that call.
   static List<StoredFailure> of(Session session, List<ActorId> owners) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
     session.read(OF_OWNERS, ActorRows.names(owners), row -> found.add(read(session.database, row)));

@@ -246,11 +246,12 @@ final class InboxRows implements InboxStore, SqlCatalog {
         });
   }
 
-  /// Deletes the messages that accepted changes have taken.
-  static void write(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+  /// Deletes the messages that changes have taken.
+  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
     Rows ids = new Rows("id bigint");
-    changes.forEach(each -> each.remarks().taken().forEach(id -> ids.add(id)));
-    session.write(DELETE, ids);
+    changes.forEach(
+        each -> each.remarks().taken().forEach(id -> ids.addFor(each.change().actor(), id)));
+    writes.write(DELETE, ids);
   }
 
   @Override

@@ -237,7 +237,7 @@ final class IndexRows implements IndexStore {
         replacement.add(actor, index, each.getValue(), read.epoch(), read.revision());
       }
     }
-    replacement.write(session);
+    replacement.write(session::write);
     return locked;
   }
 
@@ -278,8 +278,8 @@ final class IndexRows implements IndexStore {
     }
   }
 
-  /// Writes the keys of actors whose changes the store has accepted.
-  static void write(Session session, List<ChangeRows.Entry> changes) throws SQLException {
+  /// Writes the keys of changes.
+  static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
     if (changes.stream().allMatch(each -> each.remarks().keys().isEmpty())) {
       return;
     }
@@ -291,7 +291,7 @@ final class IndexRows implements IndexStore {
           .forEach(
               (index, keys) -> replacement.add(change.actor(), index, keys, change.epoch(), null));
     }
-    replacement.write(session);
+    replacement.write(writes);
   }
 
   /// Deletes the keys of those actors whose rows are deleted.
@@ -315,10 +315,10 @@ final class IndexRows implements IndexStore {
       marks.add(actor.type(), name, index, epoch, revision);
     }
 
-    void write(Session session) throws SQLException {
-      session.write(DELETE_KEYS, former);
-      session.write(ADD_KEYS, keys);
-      session.write(MARK, marks);
+    void write(Writes writes) throws SQLException {
+      writes.write(DELETE_KEYS, former);
+      writes.write(ADD_KEYS, keys);
+      writes.write(MARK, marks);
     }
   }
 }

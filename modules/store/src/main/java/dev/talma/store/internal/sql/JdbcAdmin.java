@@ -115,7 +115,7 @@ public final class JdbcAdmin implements StoreAdmin {
 
   @Override
   public Optional<Loaded> read(ActorId actor) {
-    return show("read an actor", Optional.empty(), session -> ActorRows.read(session, actor));
+    return show("read an actor", Optional.empty(), session -> LoadRows.read(session, actor));
   }
 
   @Override

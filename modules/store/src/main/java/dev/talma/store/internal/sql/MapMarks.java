@@ -38,10 +38,13 @@ final class MapMarks {
       "update talma_state set rows_epoch = epoch, rows_expire = body is not null"
           + OF_ROWS
           + " and (rows_expire is null or rows_expire <> (body is not null))";
+
+  /// With `not exists`, the statistics of one large map could make the server read all of its rows.
   private static final String UNMARK =
-      "update talma_state set rows_epoch = null, rows_expire = null"
+      PostgresSession.BY_KEY
+          + "update talma_state set rows_epoch = null, rows_expire = null"
           + OF_ROWS
-          + " and rows_epoch is not null and not exists (select 1 from talma_row as m where m.type = talma_state.type and m.name = talma_state.name)";
+          + " and rows_epoch is not null and (select 1 from talma_row as m where m.type = talma_state.type and m.name = talma_state.name limit 1) is null";
 
   /// An owner that has missed the end of its lease must not go on with a part of its rows.
   private static final String FENCE_EXPIRED =
@@ -50,8 +53,7 @@ final class MapMarks {
           + " and rows_expire and (body is null or expires <= r.ended) returning talma_state.type, talma_state.name";
 
   private static final String DELETE =
-      PostgresSession.PLANNED
-          + "delete from talma_row where (type, name) in (select r.type, r.name from $rows as r)";
+      PostgresSession.BY_KEY + "delete from talma_row as t $matching /* whole actors */";
   private static final String DELETE_SOME =
       PostgresSession.PLANNED
           + """
@@ -144,8 +146,8 @@ final class MapMarks {
   }
 
   /// Takes the mark from the actors that have no rows left.
-  static void unmark(Session session, List<ActorId> actors) throws SQLException {
-    session.write(UNMARK, ActorRows.names(actors));
+  static void unmark(Writes writes, List<ActorId> actors) throws SQLException {
+    writes.write(UNMARK, ActorRows.names(actors));
   }
 
   /// Locks an actor, and deletes its rows. {@return whether it had any}
@@ -158,7 +160,7 @@ final class MapMarks {
 
   private static void deleteRows(Session session, List<ActorId> actors) throws SQLException {
     session.write(DELETE, ActorRows.names(actors));
-    unmark(session, actors);
+    unmark(session::write, actors);
   }
 
   /// Deletes some rows of expired states. {@return whether more may be left}
@@ -172,7 +174,7 @@ final class MapMarks {
     session.read(FENCE_EXPIRED, names, row -> expired.add(ActorRows.actor(row)));
     int[] deleted = {0};
     session.read(DELETE_SOME, ActorRows.names(expired), _ -> deleted[0]++);
-    unmark(session, expired);
+    unmark(session::write, expired);
     return deleted[0] >= OldRows.MOST;
   }
 

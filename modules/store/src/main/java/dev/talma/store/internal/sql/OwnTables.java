@@ -81,7 +81,7 @@ final class OwnTables {
     }
   }
 
-  /// See [dev.talma.jdbc.Migrating#migration()].
+  /// See [dev.talma.jdbc.StoreDatabase#migration()].
   CompletionStage<?> migration() {
     return migration;
   }

@@ -27,8 +27,8 @@ record PostgresSettings(
     Duration idle,
     OptionalLong lineage,
     boolean prefersLz4) {
-  /// The number of statements in an [#opening].
-  static final int OPENING_STATEMENTS = 2;
+  /// Begins a transaction. The [#opening] follows.
+  static final String BEGIN = "begin isolation level read committed";
 
   /// How long a write waits for a lock. All actors of its group wait as long.
   private static final Duration LOCK = Duration.ofMillis(250);
@@ -79,14 +79,14 @@ record PostgresSettings(
     return statement.isZero() ? limit : statement;
   }
 
-  /// {@return the statements that begin a transaction} The last one is a `select` of settings, to
-  /// which the caller may add. Its first column is [Standby#IS_AWAITED]. A shorter limit of the user stays.
+  /// {@return the first statement of a transaction} It is a `select` of settings, to which the caller
+  /// may add. Its first column is [Standby#IS_AWAITED]. A shorter limit of the user stays.
   ///
   /// @param limit how long a statement may take, and how long the server waits for the next one
   /// @param schema an SQL literal with the schema of the tables; empty for the first one in the
   ///   path
   String opening(boolean writes, Duration limit, Optional<String> schema) {
-    StringBuilder sql = new StringBuilder("begin isolation level read committed; select ");
+    StringBuilder sql = new StringBuilder("select ");
     sql.append(Standby.IS_AWAITED).append(", ");
     sql.append(FOLLOW_INDEXES);
     sql.append(set("statement_timeout", statementLimit(limit)));

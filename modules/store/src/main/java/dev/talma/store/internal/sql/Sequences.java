@@ -56,7 +56,23 @@ final class Sequences {
       insert into talma_batch (id, type, size, at) overriding system value
       select coalesce(max(id), 0) + ?, ?, ?, ? from talma_batch on conflict do nothing returning id""";
 
+  private static final String BEHIND = "The sequence of talma_batch is behind its table";
+
+  /// SQL for the id of the new batch in the table `batch`, which has the type of the event `r`. SQL has
+  /// no other way than a failing cast to end the transaction if that id is too low.
+  static final String CHECKED_BATCH =
+      """
+      coalesce((select b.id from batch as b where b.type = r.type
+          and b.id >= coalesce((select id from talma_batch order by id desc limit 1), 0)),
+        cast('%s, so Talma repeats this commit ' || r.position as bigint))"""
+          .formatted(BEHIND);
+
   private Sequences() {}
+
+  /// {@return whether [#CHECKED_BATCH] has ended a commit} Then [#addBatch] finds a correct id.
+  static boolean isBehind(Sessions.FailedException failure) {
+    return String.valueOf(failure.getMessage()).contains(BEHIND);
+  }
 
   /// Moves each sequence past the numbers in its table, if the role has the right.
   static void advance(Sessions sessions, Database database) {

@@ -118,6 +118,7 @@ public final class Sqlite implements Database {
       case "type" -> "r.type";
       case "batch" -> "r.id";
       case "oldKeys" -> "$keys";
+      case "earlierEvents" -> "where type = ? and name = ? and number < ?";
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "brief", "statesFirst", "writable" ->
           "select 1"; // only one transaction writes at a time
@@ -156,6 +157,11 @@ public final class Sqlite implements Database {
     return rows.columns.stream()
         .map(column -> column.name() + " = ?")
         .collect(Collectors.joining(" and "));
+  }
+
+  @Override
+  public String matching(Rows rows) {
+    return "where " + keys(rows);
   }
 
   @Override

@@ -23,6 +23,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Phases;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.StepInProgress;
+import dev.talma.workflow.internal.model.StoredId;
 import dev.talma.workflow.internal.type.LiveType;
 import dev.talma.workflow.internal.type.OpenChildren;
 import java.time.Duration;
@@ -222,6 +223,11 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
     String[] parts = workflow.split(":", 2);
     return (ActorRef<Command>)
         Storage.of(system).references().refer(new ActorId(parts[0], parts[1]));
+  }
+
+  @Override
+  public Optional<String> instanceIn(String state) {
+    return StoredId.in(state);
   }
 
   /// As `talma_start` writes it, or as Java does.

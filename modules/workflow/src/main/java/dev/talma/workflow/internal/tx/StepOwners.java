@@ -3,8 +3,8 @@ package dev.talma.workflow.internal.tx;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
-import dev.talma.jdbc.StateSearch;
-import dev.talma.jdbc.StateSearch.Mention;
+import dev.talma.jdbc.DirectReads;
+import dev.talma.workflow.internal.model.StoredId;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +33,9 @@ final class StepOwners {
   private static final String FORK = "fork/";
   private static final String PLACE = "place/";
   private static final String TABLES = "tables/";
+
+  /// The workflow that a row names.
+  private record Owner(ActorId workflow, String id) {}
 
   private final Store store;
   private final String type;
@@ -96,20 +99,20 @@ final class StepOwners {
 
   /// {@return the rows of this type and store whose workflows are gone, with all their forks}
   Map<String, String> unused(Map<String, String> rows) {
-    Map<String, Mention> own = new HashMap<>();
+    Map<String, Owner> own = new HashMap<>();
     rows.forEach(
         (key, owner) -> {
           String[] parts = owner.split(" ", -1);
           if (parts.length == 3 && signs.contains(parts[0])) {
             own.put(
                 key,
-                new Mention(
+                new Owner(
                     new ActorId(type, URLDecoder.decode(parts[2], StandardCharsets.UTF_8)),
                     parts[1]));
           }
         });
     if (!own.isEmpty()) {
-      own.values().removeAll(present(Set.copyOf(own.values())));
+      own.values().removeAll(stored(Set.copyOf(own.values())));
     }
     // A fork has its mark before its origin can go, so the forks are read after the origins.
     Set<String> seen = new HashSet<>();
@@ -121,7 +124,7 @@ final class StepOwners {
       for (String fork : forks) {
         stateOf(fork)
             .ifPresentOrElse(
-                state -> own.values().removeIf(it -> state.contains(it.text())),
+                state -> own.values().removeIf(it -> StoredId.mayBelongTo(state, it.id)),
                 () -> write(FORK, Set.of(fork), 0));
       }
     }
@@ -130,12 +133,29 @@ final class StepOwners {
     return unused;
   }
 
-  private Set<Mention> present(Set<Mention> wanted) {
-    return store instanceof StateSearch search
-        ? search.present(wanted)
-        : wanted.stream()
-            .filter(it -> stateOf(it.actor().name()).orElse("").contains(it.text()))
-            .collect(Collectors.toSet());
+  /// {@return the owners that the store still has} The beginnings of the states come in one call.
+  private Set<Owner> stored(Set<Owner> owners) {
+    List<ActorId> workflows = owners.stream().map(Owner::workflow).distinct().toList();
+    Optional<Map<ActorId, String>> beginnings =
+        DirectReads.of(store).map(it -> it.beginnings(workflows));
+    return owners.stream()
+        .filter(
+            owner ->
+                beginnings
+                    .flatMap(all -> isStoredByBeginning(owner, all.get(owner.workflow)))
+                    .orElseGet(() -> isStored(owner)))
+        .collect(Collectors.toSet());
+  }
+
+  /// {@return empty if only the whole state can tell}
+  private static Optional<Boolean> isStoredByBeginning(Owner owner, @Nullable String beginning) {
+    return beginning == null ? Optional.of(false) : StoredId.in(beginning).map(owner.id::equals);
+  }
+
+  private boolean isStored(Owner owner) {
+    return stateOf(owner.workflow.name())
+        .filter(it -> StoredId.mayBelongTo(it, owner.id))
+        .isPresent();
   }
 
   private Optional<String> stateOf(String name) {

@@ -2,7 +2,7 @@ package dev.talma.workflow.internal.tx;
 
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
-import dev.talma.jdbc.StateSearch;
+import dev.talma.jdbc.StoreDatabase;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.Collections;
@@ -156,8 +156,11 @@ public final class StepSweep {
     }
     try {
       StepOwners.Used used = owners.share(places.keySet(), written);
-      if (!places.keySet().containsAll(used.places()) && store instanceof StateSearch search) {
-        search.dataSource().ifPresent(this::addIfItHasTable);
+      if (!places.keySet().containsAll(used.places())) {
+        store
+            .feature(StoreDatabase.class)
+            .flatMap(StoreDatabase::dataSource)
+            .ifPresent(this::addIfItHasTable);
       }
       places.forEach(this::sweep);
       if (hasErased || System.nanoTime() - opened > UNREACHED.toNanos()) {

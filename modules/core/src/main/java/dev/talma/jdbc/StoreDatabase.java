@@ -1,0 +1,32 @@
+package dev.talma.jdbc;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+
+/// The [feature][dev.talma.durable.Store#feature] of a store in an SQL database: where that database
+/// is, and how healthy it is.
+public interface StoreDatabase {
+  /// A store changes its tables at its first use. Another session can keep it from doing so for hours.
+  /// A node must not take over actors meanwhile, because they work on the older nodes.
+  ///
+  /// @return completes when the tables are ready, or when the store has failed for another reason
+  ///   than a lock
+  CompletionStage<?> migration();
+
+  /// Sets the listener for confirmed commits that are lost, as when a standby that lags is promoted.
+  ///
+  /// @param listener gets a sentence about each loss; it must not block
+  void onLostCommits(Consumer<String> listener);
+
+  /// {@return a sentence about a snapshot that makes the tables grow; empty if there is none} The
+  /// store compares with earlier calls, so one thread calls this method regularly.
+  ///
+  /// @param now the current time
+  Optional<String> oldSnapshot(Instant now);
+
+  /// {@return the data source that the program has given to the store; empty for a file}
+  Optional<DataSource> dataSource();
+}

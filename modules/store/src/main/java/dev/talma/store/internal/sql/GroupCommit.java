@@ -1,0 +1,142 @@
+package dev.talma.store.internal.sql;
+
+import dev.talma.store.internal.sql.PostgresForms.Guard;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/// Sends a group of changes to PostgreSQL in one round trip. See docs/adr/0220.
+///
+/// The *fence* writes the states, and accepts only the changes with the current epoch and the next
+/// revision. The other statements are sent before its answer is known, so each of them has a *guard*
+/// that lets only the rows of accepted changes pass. A stale or repeated change thus writes nothing,
+/// and causes no error.
+///
+/// For example, an order stores its state and a reply, ends the reminder "late", and sets it again:
+///
+/// ```sql
+/// with changed as (update talma_state ... returning type, name),
+///   part0 as (insert into talma_reply ... where <the actor is in changed>)
+/// select type, name from changed ... set_config('talma.changed', <these actors>, true);
+/// delete from talma_timer ... where <the actor is in talma.changed>;
+/// insert into talma_timer ... where <the actor is in talma.changed>;
+/// commit
+/// ```
+///
+/// An insert joins the statement of the fence, which saves the server some work. All other parts need
+/// statements of their own, for two reasons. The parts of one statement run in no defined order. And
+/// the fence may wait for the lock of a state, so a delete with the fence's snapshot would miss the
+/// rows that the holder of that lock has written.
+final class GroupCommit implements Writes {
+  private static final String ACCEPTED = " select type, name from changed";
+
+  /// Runs once, also if no change is accepted, and adds no row.
+  private static final String TELL_LATER_STATEMENTS =
+      " union all select null, null from changed having set_config('%s', coalesce(json_agg(changed), '[]')::text, true) is null"
+          .formatted(PostgresForms.CHANGED);
+
+  private record Part(String sql, Rows rows) {}
+
+  private final PostgresSession session;
+  private final int actors;
+  private final List<Part> before = new ArrayList<>();
+  private final List<Part> fences = new ArrayList<>();
+  private final List<Part> joined = new ArrayList<>();
+  private final List<Part> later = new ArrayList<>();
+  private final Set<String> tables = new HashSet<>();
+
+  /// @param actors the number of changes
+  GroupCommit(PostgresSession session, int actors) {
+    this.session = session;
+    this.actors = actors;
+  }
+
+  /// Adds a statement that runs before the fence, for all changes.
+  void beforeFence(String sql, Rows rows) {
+    add(before, sql, rows);
+  }
+
+  /// Adds a statement that writes states, and returns `type` and `name` of the accepted changes.
+  void fence(String sql, Rows rows) {
+    add(fences, sql, rows);
+  }
+
+  @Override
+  public void write(String sql, Rows rows) {
+    if (!rows.values.isEmpty()) {
+      boolean isFirstOfTable = tables.add(tableOf(sql));
+      add(isFirstOfTable && isInsert(sql) ? joined : later, sql, rows);
+    }
+  }
+
+  private static void add(List<Part> parts, String sql, Rows rows) {
+    if (!rows.values.isEmpty()) {
+      parts.add(new Part(sql, rows));
+    }
+  }
+
+  private static boolean isInsert(String sql) {
+    return sql.startsWith("insert");
+  }
+
+  private static String tableOf(String sql) {
+    int begin = sql.indexOf("talma_");
+    int end = begin;
+    while (Character.isJavaIdentifierPart(sql.charAt(end))) {
+      end++;
+    }
+    return sql.substring(begin, end);
+  }
+
+  /// Runs all statements.
+  ///
+  /// @param accepted gets the type and the name of each accepted change
+  void send(Session.RowReader accepted) throws SQLException {
+    session.together(
+        actors,
+        () -> {
+          for (Part part : before) {
+            run(part, Guard.NONE);
+          }
+          List<@Nullable Object> parameters = new ArrayList<>();
+          String sql = PostgresSession.BY_KEY + fenceWithInserts(parameters);
+          int _ = session.run(sql, parameters.toArray(), accepted);
+          for (Part part : later) {
+            run(part, Guard.AFTER_FENCE);
+          }
+        });
+  }
+
+  private void run(Part part, Guard guard) throws SQLException {
+    List<@Nullable Object> parameters = new ArrayList<>();
+    String sql = expand(part, guard, parameters);
+    String planning = isInsert(sql) ? PostgresSession.BY_KEY : ""; // an insert searches no table
+    int _ = session.run(planning + sql, parameters.toArray(), null);
+  }
+
+  private String fenceWithInserts(List<@Nullable Object> parameters) throws SQLException {
+    if (fences.size() == 1 && joined.isEmpty() && later.isEmpty()) {
+      return expand(fences.getFirst(), Guard.NONE, parameters);
+    }
+    var sql = new StringJoiner(",\n", "with ", ACCEPTED);
+    var changed = new StringJoiner(" union all ", "changed as not materialized (", ")");
+    for (int i = 0; i < fences.size(); i++) {
+      sql.add("fence" + i + " as (" + expand(fences.get(i), Guard.NONE, parameters) + ")");
+      changed.add("select * from fence" + i);
+    }
+    sql.add(changed.toString());
+    for (int i = 0; i < joined.size(); i++) {
+      sql.add("part" + i + " as (" + expand(joined.get(i), Guard.WITH_FENCE, parameters) + ")");
+    }
+    return later.isEmpty() ? sql.toString() : sql + TELL_LATER_STATEMENTS;
+  }
+
+  private String expand(Part part, Guard guard, List<@Nullable Object> parameters)
+      throws SQLException {
+    return session.expand(part.sql, List.of(part.rows), guard, parameters);
+  }
+}

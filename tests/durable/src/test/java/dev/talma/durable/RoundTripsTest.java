@@ -1,0 +1,229 @@
+package dev.talma.durable;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.Actor;
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.Request;
+import dev.talma.store.Stores;
+import dev.talma.support.TestPostgres;
+import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowType;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+
+/// Counts the round trips to PostgreSQL, at the socket of the driver.
+@Tag("DU-46")
+class RoundTripsTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /// The calls that an actor waits for. Heartbeats and searches do not count.
+  private static final Set<String> OF_ACTORS =
+      Set.of(
+          "StoreCalls.load",
+          "StoreCalls.save",
+          "StoreCalls.find",
+          "StoreCalls.check",
+          "JdbcStore.entries");
+
+  record Add(boolean withParts) implements Request<Add, Integer> {}
+
+  private static final Add ADD = new Add(false);
+  private static final Rows<Integer> HISTORY = Rows.of("history", Integer.class);
+
+  private static final ActorType<Add> COUNTER = counter("counter");
+  private static final ActorType<Add> RICH =
+      counter("rich")
+          .withEvents(Integer.class)
+          .withRows(HISTORY)
+          .withIndex(Index.of("count", Integer.class, count -> Set.of("" + count)));
+
+  private static final WorkflowType<String, String> STEPS =
+      WorkflowType.of(
+          "steps",
+          String.class,
+          String.class,
+          (input, flow) -> {
+            List.of("a", "b", "c").forEach(step -> flow.run(step, _ -> {}));
+            return input;
+          });
+  private static final WorkflowType<String, String> ASKS =
+      WorkflowType.of(
+          "asks",
+          String.class,
+          String.class,
+          (input, flow) -> {
+            List.of("a", "b", "c").forEach(step -> flow.ask(step, COUNTER, "loaded", ADD));
+            return input;
+          });
+  private static final WorkflowType<String, String> PARENT =
+      WorkflowType.of(
+          "parent",
+          String.class,
+          String.class,
+          (input, flow) -> flow.child(STEPS, "child of " + flow.name(), input).get());
+  private static final WorkflowType<String, String> WAITS =
+      WorkflowType.of(
+              "waits",
+              String.class,
+              String.class,
+              (_, flow) -> {
+                flow.run("a", _ -> {});
+                String signal = flow.receive(String.class);
+                flow.run("b", _ -> {});
+                return signal;
+              })
+          .withMessages(String.class);
+
+  private PGSimpleDataSource source;
+  private List<List<String>> trips;
+  private ActorSystem system;
+
+  private static ActorType<Add> counter(String name) {
+    return ActorType.of(
+            name,
+            Add.class,
+            () ->
+                Actor.<Add, Integer>stateful(
+                    () -> 0,
+                    (count, add, ctx) -> {
+                      if (add.withParts) {
+                        ctx.emit(count);
+                        ctx.rows(HISTORY).put("" + count, count);
+                        ctx.rows(HISTORY).remove("" + (count - 1));
+                        ctx.remind("" + count, Duration.ofDays(1), add);
+                        ctx.cancelReminder("" + (count - 1));
+                      }
+                      ctx.reply(add, count + 1);
+                      return count + 1;
+                    }))
+        .withState(Integer.class)
+        .durable();
+  }
+
+  @BeforeEach
+  void watchSockets() throws SQLException {
+    source = TestPostgres.newSchema();
+    trips = CountingSockets.watch(source);
+  }
+
+  private void start() {
+    system =
+        ActorSystem.create(
+            "shop",
+            s ->
+                s.withStore(Stores.postgres(source))
+                    .withAskTimeout(PATIENCE)
+                    .withTypes(
+                        COUNTER,
+                        RICH,
+                        STEPS.actors(),
+                        ASKS.actors(),
+                        PARENT.actors(),
+                        WAITS.actors()));
+  }
+
+  @AfterEach
+  void close() {
+    if (system != null) {
+      system.close();
+    }
+  }
+
+  /// {@return the round trips of statements} Opening and checking a connection does not count.
+  private List<List<String>> statements() {
+    return trips.stream()
+        .filter(it -> it.stream().anyMatch(frame -> frame.startsWith("PostgresSession.")))
+        .filter(it -> !it.contains("Connections.take") && !it.contains("PostgresSession.close"))
+        .toList();
+  }
+
+  /// {@return the round trips of an operation, after its type was used once}
+  private long tripsOf(Consumer<String> operation) {
+    operation.accept("first");
+    trips.clear();
+    operation.accept("second");
+    return statements().stream().filter(it -> !Collections.disjoint(it, OF_ACTORS)).count();
+  }
+
+  @Test
+  void eachCommitOfAnActorTakesOneRoundTrip() {
+    start();
+    assertEquals(1, tripsOf(_ -> system.actor(COUNTER, "loaded").ask(ADD)), "a loaded actor");
+    assertEquals(2, tripsOf(name -> system.actor(COUNTER, name).ask(ADD)), "a new actor");
+    assertEquals(2, tripsOf(id -> system.actor(COUNTER, "loaded").askOnce(id, ADD)), "askOnce");
+    assertEquals(1, tripsOf(_ -> system.actor(RICH, "loaded").ask(new Add(true))), "many parts");
+  }
+
+  @Test
+  void workflowsTakeOneRoundTripForEachCommit() {
+    start();
+    assertEquals(5, tripsOf(name -> STEPS.on(system, name).start("in").result(PATIENCE)));
+    assertEquals(11, tripsOf(name -> ASKS.on(system, name).start("in").result(PATIENCE)));
+    long ofParent = tripsOf(name -> PARENT.on(system, name).start("in").result(PATIENCE));
+    assertTrue(ofParent <= 13, ofParent + " round trips");
+  }
+
+  @Test
+  @Tag("long")
+  void signalToAPassivatedWorkflowTakesSixRoundTrips() {
+    start();
+    List.of("first", "second").forEach(name -> WAITS.on(system, name).start("in"));
+    Await.until("the workflows are passivated", PATIENCE, () -> system.counters().live() == 0);
+    long ofSignal =
+        tripsOf(
+            name -> {
+              WAITS.on(system, name).deliver("1", "paid");
+              assertEquals("paid", WAITS.on(system, name).result(PATIENCE));
+            });
+    assertEquals(6, ofSignal);
+  }
+
+  /// After an error of the server, the store would also send a rollback.
+  @Test
+  void staleAndRepeatedChangesCostOneReadAndCauseNoError() {
+    List<ActorId> actors = List.of(new ActorId("counter", "a"), new ActorId("counter", "b"));
+    try (Store store = Stores.postgres(source)) {
+      List<Loaded> loaded = store.load(actors, Instant.now());
+      var _ = store.load(actors.subList(1, 2), Instant.now());
+      List<Change> group =
+          List.of(change(actors.get(0), loaded.get(0)), change(actors.get(1), loaded.get(1)));
+      var outcomes = List.of(new Store.Outcome.Stored(), new Store.Outcome.NotOwner());
+      for (int attempt = 1; attempt <= 2; attempt++) {
+        trips.clear();
+        assertEquals(outcomes, store.commit(group));
+        assertEquals(2, statements().size(), "attempt " + attempt);
+      }
+    }
+  }
+
+  private static Change change(ActorId actor, Loaded loaded) {
+    Instant now = Instant.now();
+    return new Change(
+        actor,
+        loaded.epoch(),
+        1,
+        new Change.StateChange.Replaced("1"),
+        Optional.empty(),
+        Optional.empty(),
+        List.of(new StoredTimer("new", now, Optional.empty(), "1")),
+        List.of("old"),
+        List.of(new StoredMessage(2, actor, now, "1")),
+        List.of(1L),
+        List.of(new StoredReply("id", "1", now)),
+        List.of());
+  }
+}
