@@ -236,6 +236,9 @@ final class Asks {
       boolean _ = ask.complete(new AskFailure.TimedOut());
       return;
     }
+    if (ask.isRepetition() && asker.move() != null) {
+      return; // the next actor polls again, and this one would not stay for the answer
+    }
     try {
       target.requestFrom(asker, envelope(request, asker, ask));
     } catch (TalmaException notSent) {

@@ -68,6 +68,11 @@ final class ContextAsk<R> extends PendingAsk {
             .schedule(Duration.ofNanos(timeoutNanos), () -> complete(new AskFailure.TimedOut()));
   }
 
+  /// Whether a message repeats an ask of the start code. Only the asker calls this.
+  boolean isRepetition() {
+    return !isOfMessage && asker.moveStage == MoveChecks.RUNNING;
+  }
+
   /// Called when the asker restarts or ends. After this call, the asker gets no message about this
   /// ask.
   void cancel() {

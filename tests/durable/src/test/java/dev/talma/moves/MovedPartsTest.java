@@ -255,6 +255,35 @@ class MovedPartsTest {
     assertEquals(List.of("job", "not paid"), notes); // the move has waited until its limit
   }
 
+  /// Each answer of the poll causes a payment. If the poll went on, the move would never be without one.
+  @Test
+  @Tag("C-17")
+  void pollEndsWhileAMoveWaitsForOtherAsks() {
+    var bank = type("bank", _ -> {}, _ -> {}).withRole("caller");
+    Actor<Message> worker =
+        (mailbox, ctx) -> {
+          ActorRef<Message> other = ctx.system().actor(bank, "1");
+          ctx.ask(other, new Count(), _ -> new Note("job"), _ -> new Note("no job"));
+          for (Message message : mailbox) {
+            if (message.equals(new Note("job"))) {
+              ctx.ask(other, new Count(), _ -> new Note("job"), _ -> new Note("no job"));
+              ctx.ask(other, new Begin(), _ -> new Note("paid"), _ -> new Note("not paid"));
+            } else if (message instanceof Note(String text) && !notes.contains(text)) {
+              notes.add(text);
+            }
+          }
+        };
+    var type =
+        ActorType.of("worker", Message.class, () -> worker)
+            .withConstantInitialState()
+            .withRole("worker");
+    cluster = new Deploys(1, List.of(bank, type));
+    cluster.caller().actor(type, "1").send(new Count());
+    Await.until("the first payment", PATIENCE, () -> notes.contains("paid"));
+    cluster.roll();
+    assertEquals(List.of("paid"), notes);
+  }
+
   @Test
   @Tag("C-17")
   void askThatOutlastsTheLeaveTimeoutFailsAndItsActorMoves() {
