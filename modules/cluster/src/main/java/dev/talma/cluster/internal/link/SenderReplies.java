@@ -19,10 +19,10 @@ import java.util.concurrent.ConcurrentHashMap;
 /// receiving actor has declared. So no node loads a class that another node names.
 ///
 /// *Threading*: any thread.
+@SuppressWarnings("ArrayRecordComponent") // Packed only carries bytes over one link
 public final class SenderReplies {
   /// A message with its table of types. Release 5 does not know this class, so it gets none.
   @KnownAs("dev.talma.cluster.SenderReply")
-  @SuppressWarnings("ArrayRecordComponent") // it only carries the bytes over one link
   public record Packed(byte[] table, byte[] value) {}
 
   private record Writer(byte[] table, Peer codec) {}
