@@ -32,7 +32,7 @@ public interface DirectReads {
   /// @param store the store
   @SuppressWarnings("ReferenceEquality") // a proxy may forward equals
   static Optional<DirectReads> of(Store store) {
-    return store.feature(DirectReads.class).filter(it -> (Object) it == store);
+    return StoreFeatures.of(store, DirectReads.class).filter(it -> (Object) it == store);
   }
 
   /// {@return what [Store#load(List, Instant, int)] returns, and the further data of the actors}

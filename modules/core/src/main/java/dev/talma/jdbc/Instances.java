@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 ///
 /// *Threading*: any thread. Methods that call the database can throw a `StoreException`.
 public interface Instances {
-  /// What a load returns for a [Pinned] actor that another instance holds. Compare by identity.
-  Loaded HELD = new Loaded(0, 0, Optional.empty(), List.of(), List.of());
+  /// What a load returns for a [Pinned] actor that another instance holds. Compare the epoch, because a
+  /// wrapper may copy the record.
+  Loaded HELD = new Loaded(Long.MIN_VALUE, 0, Optional.empty(), List.of(), List.of());
 
   /// Another living instance that runs one of the types of this one.
   ///
@@ -39,7 +40,7 @@ public interface Instances {
   ///
   /// @param store the store
   static Optional<Instances> of(Store store) {
-    return store.feature(Instances.class);
+    return StoreFeatures.of(store, Instances.class);
   }
 
   /// Makes this system an instance, from its first load or search until its store closes. A system

@@ -41,6 +41,7 @@ import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.codec.format.Schema;
 import dev.talma.durable.Store;
 import dev.talma.jdbc.StoreDatabase;
+import dev.talma.jdbc.StoreFeatures;
 import dev.talma.observation.Problem;
 import dev.talma.remote.Gateway;
 import java.io.IOException;
@@ -297,7 +298,11 @@ final class NodeParts {
     StoreDatabase database =
         isClient() || types.values().stream().noneMatch(ActorType::isDurable)
             ? null
-            : settings.system().store().flatMap(it -> it.feature(StoreDatabase.class)).orElse(null);
+            : settings
+                .system()
+                .store()
+                .flatMap(it -> StoreFeatures.of(it, StoreDatabase.class))
+                .orElse(null);
     return database != null
         ? database.migration().toCompletableFuture()
         : CompletableFuture.completedFuture(true);

@@ -113,7 +113,8 @@ public final class Committer {
             .whenComplete(
                 (data, failure) -> {
                   loaded = data;
-                  isHeldElsewhere = failure == null && data.stored() == Instances.HELD;
+                  isHeldElsewhere =
+                      failure == null && data.stored().epoch() == Instances.HELD.epoch();
                   report(
                       new CommitEvent.Loaded(
                           isHeldElsewhere

@@ -6,6 +6,7 @@ import dev.talma.durable.StoredMessage;
 import dev.talma.jdbc.DirectReads;
 import dev.talma.jdbc.SqlCatalog;
 import dev.talma.jdbc.StoreDatabase;
+import dev.talma.jdbc.StoreFeatures;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,9 +28,9 @@ public final class StoreAdapter {
   public StoreAdapter(Store given) {
     this.format = given.format();
     this.store = isFirst() ? new FirstFormatStore(given) : given;
-    this.database = store.feature(StoreDatabase.class);
+    this.database = StoreFeatures.of(store, StoreDatabase.class);
     this.directReads = DirectReads.of(store);
-    this.catalog = store.feature(SqlCatalog.class);
+    this.catalog = StoreFeatures.of(store, SqlCatalog.class);
   }
 
   public Optional<StoreDatabase> database() {

@@ -49,7 +49,9 @@ final class Waits {
     if (!calls.self.type().messageClass(call.name()).equals(Optional.of(type))) {
       throw context.fault(
           new IllegalArgumentException(
-              "It receives " + type.getName() + ", which withMessages does not name"));
+              "It receives "
+                  + type.getName()
+                  + ", which withMessages does not name. Receive a class that it names, and not one of its subtypes"));
     }
     return call;
   }
