@@ -24,8 +24,8 @@ public interface Lease extends AutoCloseable {
   /// {@return whether this node still has the lease} The result becomes false when the lease is
   /// closed, and when this node has not reached a majority of the voters for too long: see
   /// [Timing#lease()]. For the task of a leader, the result also becomes false when the node begins
-  /// to leave. If two clusters merge, each lease ends whose token is not higher than all tokens of
-  /// the other cluster.
+  /// to leave. If two clusters merge, the leases of the younger cluster end. In the older cluster, a
+  /// lock keeps its lease, and a leader loses it if the younger cluster has reached its token.
   boolean isHeld();
 
   /// Gives the lease back, so that another node or thread can get it. If the lease was lost, or is

@@ -69,6 +69,29 @@ class TwoClustersTest {
 
   @Test
   @Tag("C-41")
+  void lockOfTheOlderClusterOutlastsTheMergeAndItsNextHolderHasAHigherToken() throws Exception {
+    try (Cluster older = join("older")) {
+      Lease export = older.lock("export", LONG).orElseThrow();
+      try (Cluster younger = join("younger")) {
+        long foreign = younger.lock("metrics", LONG).orElseThrow().token();
+        assertTrue(foreign > export.token());
+        try (Cluster third =
+            join("third", older.address().toString(), younger.address().toString())) {
+          for (Cluster node : List.of(older, younger, third)) {
+            assertTrue(node.awaitMembers(3, LONG));
+          }
+          // A node that gets this lease has seen the view with the raised tokens.
+          assertTrue(older.lock("probe", LONG).orElseThrow().token() > foreign);
+          assertTrue(export.isHeld());
+          export.close();
+          assertTrue(third.lock("export", LONG).orElseThrow().token() > foreign);
+        }
+      }
+    }
+  }
+
+  @Test
+  @Tag("C-41")
   void leaderAfterTheMergeHasAHigherTokenThanBothFormerLeaders() throws Exception {
     List<Lease> leases = new CopyOnWriteArrayList<>();
     LeaderTask task =

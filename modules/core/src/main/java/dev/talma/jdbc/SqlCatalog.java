@@ -19,8 +19,14 @@ public interface SqlCatalog {
   /// @param type the type, whose classes the store has accepted
   void publish(ActorType<?> type);
 
-  /// As [#publish], for a type that is not in `withTypes`. Does nothing if [#publish] was ever called
-  /// for the type, in any process.
+  /// Notes that a system has a type in `withTypes`, as [#publish] does, but changes no calls.
+  ///
+  /// @param type the name of the type
+  /// @return false if the connection may not write the note
+  boolean register(String type);
+
+  /// As [#publish], for a type that is not in `withTypes`. Does nothing if [#publish] or [#register]
+  /// was ever called for the type, in any process.
   ///
   /// @param type the type, whose classes the store has accepted
   void offer(ActorType<?> type);

@@ -12,6 +12,7 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.StringUtils;
 
 /// Keeps Spring from taking the variables of Kubernetes' services for properties of Talma.
 ///
@@ -24,9 +25,6 @@ final class ServiceLinks
   private static final String VARIABLES =
       StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
 
-  /// An application can give all its variables a prefix.
-  private static final Pattern OF_TALMA = Pattern.compile("(\\w+_)?TALMA_\\w+");
-
   private static final Pattern LINK =
       Pattern.compile(
           "\\w+_(SERVICE_HOST|SERVICE_PORT(_\\w+)?|PORT_\\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?)");
@@ -34,6 +32,9 @@ final class ServiceLinks
 
   @Override
   public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
+    if (StringUtils.hasText(event.getSpringApplication().getEnvironmentPrefix())) {
+      return; // Spring then binds only the variables with that prefix
+    }
     MutablePropertySources sources = event.getEnvironment().getPropertySources();
     if (!(sources.get(VARIABLES) instanceof SystemEnvironmentPropertySource variables)) {
       return;
@@ -50,7 +51,7 @@ final class ServiceLinks
   }
 
   private static boolean isLink(String name, Object value) {
-    return OF_TALMA.matcher(name).matches()
+    return name.startsWith("TALMA_")
         && (LINK.matcher(name).matches() || (name.endsWith("_PORT") && isAddress(value)));
   }
 

@@ -38,12 +38,16 @@ class ServiceLinksTest {
   }
 
   private static void start(Map<String, Object> variables, Consumer<Environment> check) {
+    start(new SpringApplication(Object.class), variables, check);
+  }
+
+  private static void start(
+      SpringApplication application, Map<String, Object> variables, Consumer<Environment> check) {
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
     var environment = new StandardEnvironment();
     environment
         .getPropertySources()
         .replace(name, new SystemEnvironmentPropertySource(name, variables));
-    var application = new SpringApplication(Object.class);
     application.setEnvironment(environment);
     application.setWebApplicationType(WebApplicationType.NONE);
     application.setBannerMode(Banner.Mode.OFF);
@@ -94,6 +98,23 @@ class ServiceLinksTest {
                     environment.resolveRequiredPlaceholders(
                         "${TALMA_DB_SERVICE_HOST} ${talma.db.service.port} ${TALMA_DB_PORT}"))
                 .isEqualTo("127.0.0.1 80 tcp://127.0.0.1:80"));
+  }
+
+  @Test
+  void applicationWithAPrefixBindsOnlyTheVariablesWithThatPrefix() {
+    Map<String, Object> variables = linksOf("TALMA_OBSERVER");
+    variables.putAll(linksOf("TALMA_DB"));
+    variables.put("SHOP_TALMA_DB_SERVICE_HOST", "own");
+    var application = new SpringApplication(Object.class);
+    application.setEnvironmentPrefix("shop");
+    start(
+        application,
+        variables,
+        environment -> {
+          assertThat(port(environment)).isEqualTo(8081);
+          assertThat(Binder.get(environment).bind("talma.db.service.host", String.class).get())
+              .isEqualTo("own");
+        });
   }
 
   @Test

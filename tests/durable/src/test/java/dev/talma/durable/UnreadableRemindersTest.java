@@ -279,6 +279,22 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  void startCodeReplacesTheMessageOfAPeriodicReminderThatIsDueAlready() {
+    atStart = ctx -> ctx.remindEvery("daily", DAY, new With.Renew());
+    deployWith();
+    run(_ -> {});
+    Instant due = store.read(ANN).orElseThrow().timers().getFirst().due();
+    close();
+    time.advance(DAY.plusHours(1));
+    atStart = ctx -> ctx.remindEvery("daily", DAY, new Without.Greet());
+    deployWithout();
+    eventually(() -> assertEquals(List.of("Greet"), handled));
+    run(_ -> {});
+    assertEquals(due.plus(DAY), store.read(ANN).orElseThrow().timers().getFirst().due());
+    assertEquals(0, system.parkedWork().count());
+  }
+
+  @Test
   void dueReminderWithAnUnknownScheduleStaysStored() {
     deployWith();
     run(ctx -> ctx.remindOn("daily", new Daily("moon"), new With.Greet()));

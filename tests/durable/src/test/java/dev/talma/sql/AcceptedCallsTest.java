@@ -1,6 +1,7 @@
 package dev.talma.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.Actor;
@@ -9,6 +10,7 @@ import dev.talma.ActorType;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.Transactions;
+import dev.talma.jdbc.SqlCatalog;
 import dev.talma.otp.GenServer;
 import dev.talma.otp.InitResult;
 import dev.talma.store.Stores;
@@ -19,6 +21,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
 
 /// What the functions accept after a start, and what becomes of a call that the classes do not fit.
 class AcceptedCallsTest extends OnPostgres {
@@ -173,6 +176,41 @@ class AcceptedCallsTest extends OnPostgres {
     system.close();
     sendFromJob(open);
     assertEquals(List.of(), sql("select type from talma_examples"));
+  }
+
+  @Test
+  @Tag("SQ-6")
+  void jobAddsNoCallsToARegisteredTypeThatNeverHadSqlSettings() throws SQLException {
+    create(till()).close();
+    sendFromJob(till().withSqlMessages(Bill.class));
+    assertEquals(List.of(), sql("select type from talma_examples"));
+  }
+
+  @Test
+  @Tag("SQ-6")
+  void typeThatNoSystemRegistersIsWithdrawnByADeployWithoutItsSettings() {
+    ActorType<Bill> open = till().withSqlMessages(Bill.class);
+    system = ActorSystem.create("shop", s -> s.withStore(Stores.postgres(source)));
+    system.actor(open, "ann").send(new Bill(1));
+    awaitKnown(open);
+    system.close();
+
+    system = ActorSystem.create("shop", s -> s.withStore(Stores.postgres(source)));
+    system.actor(till(), "ann").send(new Bill(1));
+    awaitRows("select count(*) from talma_examples", "0");
+  }
+
+  @Test
+  @Tag("SQ-6")
+  void readOnlyConnectionRegistersNothingAndDoesNotFail() throws SQLException {
+    create(billing(Bill.class)).close();
+    var readOnly = new PGSimpleDataSource();
+    readOnly.setUrl(source.getUrl());
+    readOnly.setOptions("-c default_transaction_read_only=on");
+    try (var store = Stores.postgres(readOnly)) {
+      assertFalse(store.feature(SqlCatalog.class).orElseThrow().register("till"));
+    }
+    assertEquals(List.of("bill"), sql("select type from talma_mark where kind = 'calls'"));
   }
 
   @Test

@@ -39,7 +39,7 @@ public final class SqlPublisher {
   /// Publishes a type that this system runs, in the background.
   public void publish(ActorType<?> type, Optional<Companion> companion) {
     SqlCatalog catalog = writer.adapter.sqlCatalog().orElse(null);
-    if (catalog != null && (isRegistered(type) || !type.sqlCalls().isEmpty())) {
+    if (catalog != null) {
       var done = new CountDownLatch(1);
       awaited.add(done);
       host.inBackground(
@@ -66,6 +66,9 @@ public final class SqlPublisher {
     if (writer.translator(type).handle((_, refusal) -> refusal != null).join()) {
       return; // the search for due actors reports it
     }
+    if (type.sqlCalls().isEmpty() && isRegistered(type)) {
+      register(catalog, type);
+    }
     if (type.sqlCalls().isEmpty()
         && !writer.insist(null, _ -> catalog.hasCalls(type.name())).join()) {
       return;
@@ -87,6 +90,12 @@ public final class SqlPublisher {
                   return true;
                 })
             .join();
+  }
+
+  /// A program without SQL settings may have a store that it cannot write to. So a failure is
+  /// neither repeated nor reported, and the next start tries again.
+  private void register(SqlCatalog catalog, ActorType<?> type) {
+    boolean _ = writer.attempt(_ -> catalog.register(type.name())).exceptionally(_ -> false).join();
   }
 
   /// Waits until the types so far are published or refused, unless the store is down.

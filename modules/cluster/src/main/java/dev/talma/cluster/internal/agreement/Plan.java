@@ -131,7 +131,8 @@ final class Plan {
   ///
   /// After a merge, external systems may have seen the token 900 of the other cluster, and would
   /// reject the token 500 of a lease in this one for ever. So that lease gets the token 901, which
-  /// tells its holder to give it up. A direct grant to the next node would make two holders.
+  /// tells a leader to give it up; the holder of a lock keeps its lease until it closes it. A direct
+  /// grant to the next node would make two holders.
   private Map<String, Grant> leases(LeaseQueue queue, long wallClock) {
     Map<String, Grant> leases = new HashMap<>(now.leases());
     leases.entrySet().removeIf(each -> !isKept(each.getKey(), each.getValue()));

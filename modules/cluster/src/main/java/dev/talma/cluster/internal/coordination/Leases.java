@@ -67,6 +67,10 @@ public final class Leases {
   private final class Wish implements Lease {
     final String name;
     final long ticket;
+
+    /// A leader can start again with a higher token. The holder of a lock cannot.
+    final boolean isLeader;
+
     long token;
 
     /// Whether the lease was given back or lost.
@@ -80,9 +84,18 @@ public final class Leases {
     /// Keeps the actor that has taken the lock from being evicted.
     volatile Cancellable holder = () -> {};
 
-    Wish(String name, long ticket) {
+    Wish(String name, long ticket, boolean isLeader) {
       this.name = name;
       this.ticket = ticket;
+      this.isLeader = isLeader;
+    }
+
+    /// A merge of two clusters raises the token of a grant. That restarts a leader, while a lock
+    /// keeps its lease and its token: nothing would tell its thread to leave the guarded code.
+    boolean isGrantedBy(Grant grant) {
+      return grant.holder().equals(self)
+          && grant.ticket() == ticket
+          && (!isLeader || token == 0 || token == grant.token());
     }
 
     @Override
@@ -139,14 +152,14 @@ public final class Leases {
   private synchronized @Nullable Wish await(String name, long nanos, @Nullable Thread worker)
       throws InterruptedException {
     long end = System.nanoTime() + nanos;
-    Wish wish = begin(name);
+    Wish wish = begin(name, worker != null);
     boolean has = false;
     try {
       for (long left = nanos; !has && left > 0; left = end - System.nanoTime()) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
         requireOpen();
         if (wish.over) { // the lease was lost before this thread woke up
-          wish = begin(name);
+          wish = begin(name, worker != null);
         }
         has = wish.token > 0;
       }
@@ -159,9 +172,9 @@ public final class Leases {
     }
   }
 
-  private Wish begin(String name) {
+  private Wish begin(String name, boolean isLeader) {
     requireOpen();
-    Wish wish = new Wish(name, ++tickets);
+    Wish wish = new Wish(name, ++tickets, isLeader);
     all.computeIfAbsent(name, _ -> new ArrayDeque<>()).add(wish);
     tell();
     return wish;
@@ -282,10 +295,7 @@ public final class Leases {
     for (Deque<Wish> waiting : List.copyOf(all.values())) {
       Wish first = waiting.element();
       Grant grant = grants.get(first.name);
-      if (grant != null
-          && grant.holder().equals(self)
-          && grant.ticket() == first.ticket
-          && (first.token == 0 || first.token == grant.token())) { // a merge changes the token
+      if (grant != null && first.isGrantedBy(grant)) {
         if (first.token == 0 && isValid.getAsBoolean()) {
           first.token = grant.token();
           notifyAll();

@@ -120,8 +120,7 @@ class LeasesTest {
     assertTrue(wishes.isEmpty());
   }
 
-  @Test
-  void lockIsNotHeldAfterOtherNodeGotLease() throws Exception {
+  private Lease lockWithToken1() throws InterruptedException {
     Thread voters =
         Thread.ofVirtual()
             .start(
@@ -134,6 +133,23 @@ class LeasesTest {
                 });
     Lease lease = leases.lock("work", Duration.ofSeconds(30)).orElseThrow();
     voters.join();
+    return lease;
+  }
+
+  @Test
+  void lockWhoseTokenAMergeHasRaisedIsHeldUntilItIsClosed() throws Exception {
+    Lease lease = lockWithToken1();
+    grant(SELF, 1, 901);
+    assertTrue(lease.isHeld());
+    assertEquals(1, lease.token());
+    assertTrue(wishes.isEmpty());
+    lease.close();
+    assertEquals(Map.of(), next(wishes));
+  }
+
+  @Test
+  void lockIsNotHeldAfterOtherNodeGotLease() throws Exception {
+    Lease lease = lockWithToken1();
     assertTrue(lease.isHeld());
     grant(OTHER, 1, 2);
     assertFalse(lease.isHeld());

@@ -137,7 +137,11 @@ record ReminderEntry(
       return this;
     }
     Instant soon = now.plus(WakeUpTimes.AFTER_CRASH);
-    if (!timer.due().isAfter(now) || (!timer.due().isAfter(soon) && asked.due().isAfter(soon))) {
+    boolean comesFirst =
+        !timer.due().isAfter(now) || (!timer.due().isAfter(soon) && asked.due().isAfter(soon));
+    // An unreadable message would only be parked, so the new message takes over its due time.
+    boolean isReplaced = samePeriod && !isReadable() && !lacksSchedule();
+    if (comesFirst && !isReplaced) {
       return new ReminderEntry(timer, message, failure, interruptions, Optional.of(wanted));
     }
     return samePeriod

@@ -282,6 +282,12 @@ final class InboxRows implements InboxStore, SqlCatalog {
   }
 
   @Override
+  public boolean register(String type) {
+    return sessions.write(
+        "register the type " + type, session -> SqlFunctions.register(session, type));
+  }
+
+  @Override
   public void offer(ActorType<?> type) {
     publish(type, false);
   }

@@ -22,7 +22,7 @@ public enum Marks {
   NOTE,
   /// The position and the stamp of the last batch that the retention has deleted.
   DELETED,
-  /// A system with the type in `withTypes` has told the SQL functions what the type accepts.
+  /// A system has had the type in `withTypes`, so only such systems change its SQL calls.
   CALLS,
   /// See [dev.talma.durable.CrashMarks].
   CRASH;

@@ -20,6 +20,11 @@ import java.util.Objects;
 final class SqlFunctions {
   private static final String MAY_CHANGE =
       "select 1 where has_table_privilege('talma_call', 'delete')";
+  private static final String MAY_MARK =
+      """
+      select 1 where current_setting('transaction_read_only') = 'off'
+      and has_table_privilege('talma_mark', 'select') and has_table_privilege('talma_mark', 'insert')
+      and has_table_privilege('talma_mark', 'update')""";
   private static final String FORGET = "delete from talma_call where type = ?";
   private static final String ADD =
       """
@@ -44,6 +49,13 @@ final class SqlFunctions {
   static boolean hasCalls(Session session, String type) throws SQLException {
     return session.finds(MAY_CHANGE)
         && session.finds("select 1 from talma_call where type = ?", type);
+  }
+
+  /// See [dev.talma.jdbc.SqlCatalog#register]. Only the first start of a type writes.
+  static boolean register(Session session, String type) throws SQLException {
+    return session.finds(MAY_MARK)
+        && (Marks.CALLS.read(session, type, "").isPresent()
+            || Marks.CALLS.write(session, type, "", 1) > 0);
   }
 
   /// See [dev.talma.jdbc.SqlCatalog#publish] and [dev.talma.jdbc.SqlCatalog#offer].
