@@ -181,7 +181,9 @@ class AcceptedCallsTest extends OnPostgres {
   @Test
   @Tag("SQ-6")
   void jobAddsNoCallsToARegisteredTypeThatNeverHadSqlSettings() throws SQLException {
-    create(till()).close();
+    start(till()); // without SQL settings, the start does not wait for the database
+    awaitRows("select type from talma_mark where kind = 'calls'", "till");
+    system.close();
     sendFromJob(till().withSqlMessages(Bill.class));
     assertEquals(List.of(), sql("select type from talma_examples"));
   }
@@ -204,8 +206,7 @@ class AcceptedCallsTest extends OnPostgres {
   @Tag("SQ-6")
   void readOnlyConnectionRegistersNothingAndDoesNotFail() throws SQLException {
     create(billing(Bill.class)).close();
-    var readOnly = new PGSimpleDataSource();
-    readOnly.setUrl(source.getUrl());
+    PGSimpleDataSource readOnly = as(source.getUser());
     readOnly.setOptions("-c default_transaction_read_only=on");
     try (var store = Stores.postgres(readOnly)) {
       assertFalse(store.feature(SqlCatalog.class).orElseThrow().register("till"));
