@@ -20,7 +20,8 @@ import java.util.function.Function;
 public final class Converters {
   private Converters() {}
 
-  /// Registers the converter for fields, elements and keys whose declared class is `type`. A later
+  /// Registers the converter for fields, elements and keys whose declared class is `type`. It does
+  /// not apply where a subclass is declared, so register each class that the program declares. A later
   /// call for the same class replaces the functions, for systems that start after that call.
   ///
   /// @param type the class to convert. For a generic class, the converter applies to all type

@@ -2,6 +2,7 @@ package dev.talma.codec.format;
 
 import dev.talma.ActorRef;
 import java.lang.reflect.Type;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -123,6 +124,13 @@ public final class Conversion {
     return registered != null ? registered : JdkValues.of(type);
   }
 
+  /// {@return a superclass or an interface of a class for which the program has registered a converter}
+  static Optional<Class<?>> registeredSupertype(Class<?> type) {
+    return REGISTERED.keySet().stream()
+        .filter(it -> it != type && it.isAssignableFrom(type))
+        .min(Comparator.comparing(Class::getName));
+  }
+
   /// {@return the name of the class in schemas and tables of types}
   String name() {
     return TypeNames.simple(TypeNames.name(type)) + (isJson ? " (Jackson)" : "");
@@ -134,7 +142,8 @@ public final class Conversion {
     try {
       result = write.apply(value);
     } catch (RuntimeException e) {
-      throw new UnwritableException(failure("has thrown " + e), e);
+      String text = failure("has thrown " + e);
+      throw new UnwritableException(isJson ? text + Refusal.insteadOfJackson(type) : text, e);
     }
     if (result == null) {
       throw new UnwritableException(failure("has returned null"));

@@ -100,9 +100,14 @@ final class JacksonProbe {
   }
 
   private IllegalArgumentException refusal(String path, String why) {
+    String advice =
+        Refusal.converterOfSupertype(conversion.type)
+            .orElse(
+                "Give the class getters, and a constructor without parameters or a @JsonCreator. "
+                    + Refusal.REGISTER);
     return Refusal.of(
-        "is of type %s, and Jackson cannot convert %s: %s. Give the class getters, and a constructor without parameters or a @JsonCreator; or call Converters.register"
-            .formatted(conversion.type.getName(), path, why),
+        "is of type %s, and Jackson cannot convert %s: %s. %s"
+            .formatted(conversion.type.getName(), path, why, advice),
         where);
   }
 }

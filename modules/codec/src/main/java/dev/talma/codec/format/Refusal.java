@@ -3,12 +3,16 @@ package dev.talma.codec.format;
 import dev.talma.ReplyTo;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 
 /// Creates the exceptions for types that can neither be sent nor stored. Each message says where
 /// the type was found, and what to do.
 final class Refusal {
   private static final String OR_JACKSON =
       ". To let Jackson convert it, call Converters.useJackson(), or set talma.jackson=true in Spring";
+
+  static final String REGISTER =
+      "For a class of a library, call Converters.register, for example with the library's own JSON as a String";
 
   private Refusal() {}
 
@@ -65,6 +69,10 @@ final class Refusal {
         || java.util.Calendar.class.isAssignableFrom(type)) {
       return is + ", which can be changed. Use java.time.Instant";
     }
+    Optional<String> inherited = converterOfSupertype(type);
+    if (inherited.isPresent()) {
+      return is + ", which has no converter. " + inherited.get();
+    }
     if (type.isInterface()) {
       return is
           + ", which is not sealed, so its subtypes are not known. Make it a sealed interface of"
@@ -75,10 +83,26 @@ final class Refusal {
           + ", which is open, or consists of more than its properties. Make it a data class or a sealed class, or call Converters.register"
           + OR_JACKSON;
     }
+    boolean lacksGetters =
+        Jackson.isBean(type) && Reflection.fields(type).stream().anyMatch(JacksonProbe::isHidden);
     return is
-        + ", which is no record. Make it a record, an enum, or a sealed interface of these, or call"
-        + " Converters.register"
-        + OR_JACKSON;
+        + ", which is no record. Make it a record, an enum, or a sealed interface of these. "
+        + REGISTER
+        + (lacksGetters ? "" : OR_JACKSON);
+  }
+
+  /// {@return further sentences for a value that Jackson has failed to write}
+  static String insteadOfJackson(Class<?> type) {
+    return ". That converter is Jackson. " + converterOfSupertype(type).orElse(REGISTER);
+  }
+
+  /// {@return the advice for a class whose superclass or interface has a converter of the program}
+  static Optional<String> converterOfSupertype(Class<?> type) {
+    return Conversion.registeredSupertype(type)
+        .map(
+            it ->
+                "The converter of %1$s applies only where the declared type is %1$s, and not to its subclasses. Declare the type %1$s, or call Converters.register for %2$s, too"
+                    .formatted(it.getSimpleName(), type.getSimpleName()));
   }
 
   /// Creates the exception for a class that a sealed type permits, but that is no record or enum.
