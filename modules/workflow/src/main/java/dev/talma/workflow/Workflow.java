@@ -426,7 +426,8 @@ public interface Workflow {
 
   /// Publishes how far the workflow has come, for [WorkflowHandle#progress]. The value replaces the
   /// former one, and is no entry of the journal. It is stored with the next step or wait; inside a
-  /// step, at once.
+  /// step, at once. Only the thread of the function or of a step may call this method. A call from
+  /// another thread, such as a library's callback, leaves the workflow stuck.
   ///
   /// @param value an object of the class of [WorkflowType#withProgress]
   void progress(Object value);

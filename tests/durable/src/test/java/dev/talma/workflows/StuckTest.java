@@ -202,6 +202,22 @@ class StuckTest extends Office {
 
   @Test
   @Tag("WF-17")
+  void progressInCallbackIsStuckWithAdviceAboutThreads() {
+    Workflow.Body<String, String> streaming =
+        (_, flow) -> {
+          flow.run("model", _ -> CompletableFuture.runAsync(() -> flow.progress("token")).join());
+          return "answer";
+        };
+    var chats =
+        WorkflowType.of("chat", String.class, String.class, streaming).withProgress(String.class);
+    otherTypes.add(chats.actors());
+    var chat = chats.on(system(), "1").start("in");
+    await(chat, Phase.STUCK, "flow.progress of the workflow chat:1 is called by another thread");
+    await(chat, Phase.STUCK, "Pass the value to the thread of the step");
+  }
+
+  @Test
+  @Tag("WF-17")
   void badInputIsRefusedAndStoresNothing() {
     var bad =
         WorkflowType.of("bad", String.class, Unstorable.class, (_, _) -> new Unstorable(null));

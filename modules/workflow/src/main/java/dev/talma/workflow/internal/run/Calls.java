@@ -212,12 +212,24 @@ final class Calls {
               "The %s is called inside the parallel %s. Steps cannot be nested: for steps in a row beside the function, use flow.child"
                   .formatted(call, outer.call())));
     }
-    var foreign =
-        new Misuse(
-            "The %s of the workflow %s is called by another thread than that of its function. Use flow.async for parallel work, and call no step inside another"
-                .formatted(call, self));
-    Unwind _ = context.fault(foreign);
-    throw foreign;
+    throw misuse(
+        "The %s of the workflow %s is called by another thread than that of its function. Use flow.async for parallel work, and call no step inside another"
+            .formatted(call, self));
+  }
+
+  /// Makes the workflow stuck if a thread of the program, outside of any attempt, publishes progress.
+  void requireThreadForProgress() {
+    if (!isOwnThread()) {
+      throw misuse(
+          "flow.progress of the workflow %s is called by another thread than that of its function or step, for example in a callback. Pass the value to the thread of the step, and call flow.progress there. Each such call waits for a commit, so send frequent values, such as the tokens of a model, to an actor instead"
+              .formatted(self));
+    }
+  }
+
+  private Misuse misuse(String advice) {
+    var misuse = new Misuse(advice);
+    Unwind _ = context.fault(misuse);
+    return misuse;
   }
 
   Unwind mismatch(String journal, String code) {
