@@ -80,6 +80,8 @@ final class Main {
           new Example("pub-sub", "otp.PubSub", "topics and their readers"),
           new Example("supervision-tree", "otp.SupervisionTree", "a tree that heals, drawn"));
 
+  private static final String AGENT = "[--once]: an AI agent with a chat page, on LangChain4j";
+
   private static final List<String> HELP = List.of("help", "-h", "--help");
 
   private Main() {}
@@ -109,7 +111,8 @@ final class Main {
       }
       list.append("  %-20s %s%n".formatted(example.name(), example.summary()));
     }
-    return list.toString();
+    // The script starts this example, because it is a project of its own.
+    return list.append("%nSpring Boot%n  %-20s %s%n".formatted("agent", AGENT)).toString();
   }
 
   /// An example.

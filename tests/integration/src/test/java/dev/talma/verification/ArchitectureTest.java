@@ -307,6 +307,7 @@ class ArchitectureTest {
     int sealed = 0;
     for (JavaClass each : MAIN) {
       if (each.getPackageName().startsWith("dev.talma.benchmarks")
+          || each.getPackageName().startsWith("dev.talma.agent")
           || each.getPackageName().startsWith("dev.talma.cli")
           || each.getPackageName().startsWith("dev.talma.examples.kafka")
           || each.getName().startsWith("dev.talma.workflow.internal.tx.Spring")

@@ -45,6 +45,7 @@ final class Modules {
                   "opentelemetry",
                   "workflow")),
           entry("spring.test", Set.of("core", "spring", "store", "testkit")),
+          entry("agent", Set.of("core", "codec", "spring", "workflow")),
           entry("sample", Set.of("core", "spring", "cron")),
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),
           entry(
