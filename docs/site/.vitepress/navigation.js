@@ -51,6 +51,7 @@ const PARTS = {
     Performance: 'docs/manual/performance.md',
   },
   Guides: {
+    'AI agents': 'docs/manual/agents.md',
     Payments: 'docs/manual/payments.md',
     Kafka: 'docs/manual/kafka.md',
     'Call Talma from SQL': 'docs/manual/sql.md',
