@@ -87,10 +87,11 @@ record ChatController(ActorRefs<Session> sessions, WorkflowRefs<Turn.Input, Done
                   out.send(SseEmitter.event().comment("")); // fails if the browser has left
                 }
               });
-    } catch (IOException | IllegalStateException | TalmaException _) {
-      // the browser has left, or connects again with its last id
-    } finally {
       out.complete();
+    } catch (TalmaException _) {
+      out.complete(); // the browser connects again, with its last id
+    } catch (IOException | IllegalStateException _) {
+      // the connection has ended
     }
   }
 

@@ -33,8 +33,8 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
     List<Entry> history = session.ask(new Session.Read(from, Integer.MAX_VALUE));
     var tokens = new TokenFeed.Writer(session, from + history.size());
     var answer = new CompletableFuture<AiMessage>();
-    provider.chat(
-        ChatRequest.builder().messages(prompt(history)).toolSpecifications(Shop.TOOLS).build(),
+    var request = ChatRequest.builder().messages(prompt(history)).toolSpecifications(Shop.TOOLS);
+    var handler =
         new StreamingChatResponseHandler() {
           @Override
           public void onPartialResponse(PartialResponse token, PartialResponseContext context) {
@@ -54,7 +54,12 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
             boolean isFinal = e instanceof NonRetriableException; // such as a wrong key
             answer.completeExceptionally(isFinal ? new WorkflowFailedException(e.toString()) : e);
           }
-        });
+        };
+    // If the response begins at once, chat reads all of it on the calling thread.
+    CompletableFuture<Boolean> _ =
+        CompletableFuture.runAsync(
+                () -> provider.chat(request.build(), handler), Thread::startVirtualThread)
+            .handle((_, thrown) -> thrown != null && answer.completeExceptionally(thrown));
     return tokens.publishUntil(answer);
   }
 

@@ -18,7 +18,9 @@ interface TokenFeed {
 
   /// Publishes the tokens of one attempt of a step.
   final class Writer {
+    @SuppressWarnings("JdkObsolete") // several threads use it
     private final StringBuffer text = new StringBuffer();
+
     private final ActorRef<Session> session;
     private final int entries;
 
