@@ -34,13 +34,14 @@ interface TokenFeed {
       text.append(token);
     }
 
-    /// Waits for the result on the thread of the step, and publishes new text every 50 ms.
+    /// Waits for the result on the thread of the step, and publishes new text every 50 ms. It
+    /// repeats the draft each second, because a session that moves forgets it.
     <T> T publishUntil(Future<T> result) throws Exception {
       String attempt = UUID.randomUUID().toString(); // Attempt.number() can repeat after a crash
       try {
-        for (int sent = -1; ; ) {
+        for (int tick = 0, sent = 0; ; tick++) {
           String now = text.toString();
-          if (now.length() > sent) {
+          if (now.length() > sent || tick % 20 == 0) {
             session.send(new Draft(entries, attempt, now));
             sent = now.length();
           }
