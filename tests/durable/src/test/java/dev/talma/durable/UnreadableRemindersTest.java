@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ParameterizedClass
 @EnumSource
 @Tag("DU-44")
+@SuppressWarnings("SameNameButDifferent") // the versions of one protocol have the same names
 class UnreadableRemindersTest {
   private static final Duration DAY = Duration.ofDays(1);
   private static final ActorId ANN = new ActorId("member", "ann");

@@ -494,9 +494,10 @@ class MovedPartsTest {
           int _ = ctx.system().actor(host, "1").ask(new Begin());
           greeted.complete(mailbox.take());
         };
+    Actor<Welcome> declared = (mailbox, ctx) -> guest.run(mailbox, ctx); // code of another class
     var _ =
         (isRemote ? cluster.caller() : cluster.oldest())
-            .spawn(isDeclared ? Actor.of(Welcome.class, guest::run) : guest);
+            .spawn(isDeclared ? Actor.of(Welcome.class, declared) : guest);
     return greeted.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
