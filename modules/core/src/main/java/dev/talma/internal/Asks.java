@@ -236,9 +236,7 @@ final class Asks {
       boolean _ = ask.complete(new AskFailure.TimedOut());
       return;
     }
-    if (ask.isRepetition() && asker.move() != null) {
-      return; // the next actor polls again, and this one would not stay for the answer
-    }
+    ask.isLastPoll = ask.isRepetition() && asker.move() != null;
     try {
       target.requestFrom(asker, envelope(request, asker, ask));
     } catch (TalmaException notSent) {

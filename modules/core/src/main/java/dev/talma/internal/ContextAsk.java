@@ -42,6 +42,10 @@ final class ContextAsk<R> extends PendingAsk {
   /// Whether a move has ended this ask before its timeout. Only the asker uses this field.
   boolean isCutOff;
 
+  /// Whether this repetition began during a move. Its request may carry data, so it is sent. But its
+  /// outcome is dropped, or the poll would bring work without an end. Only the asker uses this field.
+  boolean isLastPoll;
+
   ContextAsk(
       ActorRuntime<?> asker,
       Object request,

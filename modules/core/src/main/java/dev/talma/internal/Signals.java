@@ -27,7 +27,9 @@ final class Signals {
           cell.relations().unlink(exit.from) ? linkExit(cell, exit) : null;
       case SystemSignal.WatchDown down -> down.watch.over ? null : watchDown(cell, down);
       case SystemSignal.AskEnded ended ->
-          cell.resources().settled(ended.ask) ? askEnded(cell, ended.ask) : null;
+          cell.resources().settled(ended.ask) && !ended.ask.isLastPoll
+              ? askEnded(cell, ended.ask)
+              : null;
       case SystemSignal.Escalation escalation -> {
         cell.escalated(escalation.child, escalation.cause);
         yield null;

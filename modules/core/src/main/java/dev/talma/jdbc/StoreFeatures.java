@@ -1,7 +1,6 @@
 package dev.talma.jdbc;
 
 import dev.talma.durable.Store;
-import dev.talma.durable.StoreException;
 import java.util.Optional;
 
 /// Asks a store for a [feature][Store#feature].
@@ -9,7 +8,7 @@ public final class StoreFeatures {
   private StoreFeatures() {}
 
   /// {@return the feature; empty if the store lacks it} A test's proxy may answer each call with an
-  /// outage, also this one. A system has to start behind it all the same.
+  /// exception, also this one. A system has to start behind it all the same.
   ///
   /// @param store the store
   /// @param type the interface of the feature
@@ -17,7 +16,7 @@ public final class StoreFeatures {
   public static <T> Optional<T> of(Store store, Class<T> type) {
     try {
       return store.feature(type);
-    } catch (StoreException _) {
+    } catch (RuntimeException _) {
       return Optional.empty();
     }
   }

@@ -255,6 +255,46 @@ class MovedPartsTest {
     assertEquals(List.of("job", "not paid"), notes); // the move has waited until its limit
   }
 
+  /// A repetition can carry the result of the last job. Release 5 sent it, too.
+  @Test
+  @Tag("C-17")
+  void pollThatBeginsDuringAMoveIsSent() {
+    var polls = new AtomicInteger();
+    var queue = type("queue", _ -> {}, _ -> polls.incrementAndGet()).withRole("caller");
+    Actor<Message> worker =
+        (mailbox, ctx) -> {
+          ActorRef<Message> other = ctx.system().actor(queue, "1");
+          if (polls.get() == 0) {
+            ctx.ask(other, new Begin(), _ -> new Note("job"));
+          }
+          for (Message message : mailbox) {
+            if (message instanceof Note) {
+              gate.pass();
+              ctx.ask(other, new Begin(), _ -> new Count());
+            }
+          }
+        };
+    var type =
+        ActorType.of("worker", Message.class, () -> worker)
+            .withConstantInitialState()
+            .withRole("worker");
+    var neighbour = type("neighbour", _ -> {}, _ -> {});
+    cluster = new Deploys(1, List.of(queue, type, neighbour));
+    cluster.caller().actor(type, "1").send(new Count());
+    gate.awaitArrival();
+    Cluster old = cluster.oldest();
+    Cluster next = cluster.join();
+    var leaving = CompletableFuture.runAsync(() -> cluster.leave(old), Thread::startVirtualThread);
+    Await.until(
+        "the new node owns the worker",
+        PATIENCE,
+        () -> next.owner(type, "1").filter(it -> it.id().equals(next.id())).isPresent());
+    int _ = begin(neighbour).ask(new Count()); // the old node has begun its moves
+    gate.open();
+    leaving.join();
+    Await.untilPasses(PATIENCE, () -> assertEquals(2, polls.get()));
+  }
+
   /// Each answer of the poll causes a payment. If the poll went on, the move would never be without one.
   @Test
   @Tag("C-17")

@@ -90,12 +90,22 @@ public final class Leases {
       this.isLeader = isLeader;
     }
 
-    /// A merge of two clusters raises the token of a grant. That restarts a leader, while a lock
-    /// keeps its lease and its token: nothing would tell its thread to leave the guarded code.
     boolean isGrantedBy(Grant grant) {
-      return grant.holder().equals(self)
-          && grant.ticket() == ticket
-          && (!isLeader || token == 0 || token == grant.token());
+      return grant.holder().equals(self) && grant.ticket() == ticket;
+    }
+
+    /// A merge of two clusters raises the token of a grant. That restarts a leader, while a lock
+    /// keeps its lease and its token: nothing would tell its thread to leave the guarded code. As at a
+    /// leave, the task keeps its lease until it has ended, so that no other leader runs beside it.
+    void followToken(Grant grant) {
+      if (isLeader && token > 0 && token != grant.token() && !lost) {
+        lost = true;
+        if (worker == null) {
+          end(this);
+        } else {
+          worker.interrupt();
+        }
+      }
     }
 
     @Override
@@ -112,7 +122,7 @@ public final class Leases {
     public boolean isHeld() {
       synchronized (Leases.this) {
         // A leaving node keeps the lease of a leader, but the task has to notice that it must end.
-        boolean mustEnd = resigned && worker != null;
+        boolean mustEnd = lost || (resigned && worker != null);
         return token > 0 && !over && !mustEnd && isValid.getAsBoolean();
       }
     }
@@ -300,6 +310,7 @@ public final class Leases {
           first.token = grant.token();
           notifyAll();
         }
+        first.followToken(grant);
       } else if (first.token > 0) {
         first.lost = true;
         end(first);

@@ -70,6 +70,28 @@ class LeasesTest {
   }
 
   @Test
+  void leaderKeepsItsLeaseAfterAMergeUntilItsTaskHasEnded() throws Exception {
+    var batch = new CountDownLatch(1);
+    Cancellable candidature =
+        leases.lead(
+            "work",
+            lease -> {
+              leadUntilInterrupted(lease);
+              batch.await();
+            });
+    long first = nextTicket();
+    grant(SELF, first, 1);
+    assertEquals("leads with 1", next(said));
+    grant(SELF, first, 901);
+    assertEquals("interrupted, held: false", next(said));
+    grant(SELF, first, 901);
+    assertTrue(wishes.isEmpty());
+    batch.countDown();
+    assertEquals(Map.of(), next(wishes));
+    candidature.cancel();
+  }
+
+  @Test
   void leaderThatHasLostItsLeaseIsInterruptedAndLeadsAgainLater() throws Exception {
     Cancellable candidature = leases.lead("work", this::leadUntilInterrupted);
     grant(SELF, nextTicket(), 1);

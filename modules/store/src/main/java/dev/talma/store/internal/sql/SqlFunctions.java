@@ -66,7 +66,7 @@ final class SqlFunctions {
     session.read("$impatient", _ -> {});
     session.read("$lock", _ -> {});
     if (isRegistered) {
-      int _ = Marks.CALLS.write(session, type.name(), "", 1);
+      boolean _ = register(session, type.name());
     } else if (Marks.CALLS.read(session, type.name(), "").isPresent()) {
       return;
     }
