@@ -36,7 +36,8 @@ record ChatController(ActorRefs<Session> sessions, WorkflowRefs<Turn.Input, Done
   void say(@PathVariable String name, @PathVariable UUID turn, @RequestBody String text) {
     require(!text.isBlank() && text.length() <= 20_000, BAD_REQUEST, "Send 1 to 20,000 characters");
     boolean hasStarted = sessions.get(name).askOnce(turn.toString(), new Session.Say(turn, text));
-    require(hasStarted, CONFLICT, "Another turn is open. Wait for its end, or stop it");
+    String advice = "Wait for its end or stop it, and then send the question with a new turn id";
+    require(hasStarted, CONFLICT, "Another turn was open. " + advice); // askOnce repeats its reply
   }
 
   @PutMapping("/turns/{turn}/approval")

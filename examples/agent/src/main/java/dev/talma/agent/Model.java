@@ -11,10 +11,13 @@ import dev.langchain4j.model.chat.request.ChatRequest;
 import dev.langchain4j.model.chat.response.ChatResponse;
 import dev.langchain4j.model.chat.response.PartialResponse;
 import dev.langchain4j.model.chat.response.PartialResponseContext;
+import dev.langchain4j.model.chat.response.PartialToolCall;
+import dev.langchain4j.model.chat.response.PartialToolCallContext;
 import dev.langchain4j.model.chat.response.StreamingChatResponseHandler;
 import dev.talma.agent.Session.Entry;
 import dev.talma.spring.ActorRefs;
 import dev.talma.workflow.WorkflowFailedException;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,8 +48,18 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
           }
 
           @Override
+          public void onPartialToolCall(PartialToolCall part, PartialToolCallContext context) {
+            if (answer.isCancelled()) {
+              context.streamingHandle().cancel();
+            }
+          }
+
+          @Override
           public void onCompleteResponse(ChatResponse response) {
-            answer.complete(response.aiMessage());
+            if (response.finishReason() == null) { // for example, a proxy has ended the stream
+              answer.completeExceptionally(new IOException("No known finish_reason has come"));
+            }
+            answer.complete(response.aiMessage()); // has no effect after a failure
           }
 
           @Override
@@ -64,7 +77,8 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
   }
 
   /// Providers reject a result without its tool call, so the prompt begins at a question. They also
-  /// reject a tool call without a result, which a stopped turn leaves behind.
+  /// reject a tool call without a result, which a stopped turn leaves behind, and an answer that has
+  /// neither text nor a tool call.
   private static List<ChatMessage> prompt(List<Entry> history) {
     var prompt = new ArrayList<ChatMessage>(List.of(SystemMessage.from(Shop.INSTRUCTIONS)));
     var open = new ArrayDeque<ToolExecutionRequest>();
@@ -77,7 +91,8 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
       while (entry.kind().equals("end") && !open.isEmpty()) {
         prompt.add(ToolExecutionResultMessage.from(open.remove(), "No result: the turn ended."));
       }
-      if (entry.message() != null) {
+      boolean lacksText = entry.message() instanceof AiMessage && entry.text().isBlank();
+      if (entry.message() != null && (!lacksText || !open.isEmpty())) {
         prompt.add(entry.message());
       }
     }

@@ -64,8 +64,7 @@ sealed interface Session {
             add(ctx, append.entry());
             ctx.reply(append);
           }
-          case Ended(var outcome) ->
-              add(ctx, new Entry("end", "", outcome.status().toString(), null));
+          case Ended(var end) -> add(ctx, new Entry("end", "", end.status().toString(), null));
           case Read read -> {
             var page = ctx.rows(ENTRIES).after(key(read.from()), read.limit());
             ctx.reply(read, List.copyOf(page.values()));

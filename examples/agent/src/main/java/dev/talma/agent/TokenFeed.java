@@ -73,9 +73,8 @@ interface TokenFeed {
     Position advance(Draft draft, ActorRef<Session> session, SseEmitter out) throws IOException {
       Position at = this;
       while (at.entries < draft.entries()) {
-        for (Entry entry : session.ask(new Session.Read(at.entries, 100))) {
-          at =
-              new Position(at.entries + 1, "", 0).send(out, entry.kind(), entry.id(), entry.text());
+        for (Entry next : session.ask(new Session.Read(at.entries, 100))) {
+          at = new Position(at.entries + 1, "", 0).send(out, next.kind(), next.id(), next.text());
         }
       }
       if (at.entries > draft.entries() || draft.attempt().isEmpty()) {

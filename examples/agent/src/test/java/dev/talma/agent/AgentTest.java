@@ -164,7 +164,7 @@ class AgentTest {
     awaitDrafts(List.of(chat), hold);
     chat.stop();
     assertTrue(chat.await("end", 1).text().startsWith("CANCELLED"));
-    Await.until("the provider sees the end", () -> isClosed(hold.open.get(chat.question)));
+    Await.until("the provider sees the end", hold.open.get(chat.question)::isClosed);
     hold.release();
 
     chat.say("Refund order 3002");
@@ -354,15 +354,6 @@ class AgentTest {
         .flatMap(it -> it.log().stream())
         .filter(it -> it.contains(line))
         .count();
-  }
-
-  private static boolean isClosed(Provider.Open call) {
-    try {
-      call.out().write("more ");
-      return false;
-    } catch (IOException _) {
-      return true;
-    }
   }
 
   private long number(String query) throws SQLException {

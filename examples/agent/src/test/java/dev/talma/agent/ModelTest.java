@@ -7,6 +7,7 @@ import dev.langchain4j.model.chat.StreamingChatModel;
 import dev.langchain4j.model.chat.request.ChatRequest;
 import dev.langchain4j.model.chat.response.ChatResponse;
 import dev.langchain4j.model.chat.response.StreamingChatResponseHandler;
+import dev.langchain4j.model.output.FinishReason;
 import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
@@ -30,7 +31,10 @@ class ModelTest {
           public void doChat(ChatRequest request, StreamingChatResponseHandler handler) {
             Await.until("the session has a draft", hasDraft::get);
             handler.onCompleteResponse(
-                ChatResponse.builder().aiMessage(AiMessage.from("Hello")).build());
+                ChatResponse.builder()
+                    .aiMessage(AiMessage.from("Hello"))
+                    .finishReason(FinishReason.STOP)
+                    .build());
           }
         };
     Actor<Session> session =

@@ -14,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 final class Provider implements ScriptedModel.Speaker {
   private final List<Call> calls = new CopyOnWriteArrayList<>();
   private final List<Hold> holds = new CopyOnWriteArrayList<>();
+  private final List<Hold> argumentHolds = new CopyOnWriteArrayList<>();
 
   /// Calls that have written one token, and wait. The token differs for each caller.
   static final class Hold {
@@ -34,12 +35,29 @@ final class Provider implements ScriptedModel.Speaker {
     }
   }
 
-  record Open(String replica, String token, Tokens out) {}
+  record Open(String replica, String token, Tokens out) {
+    /// Writes a token. {@return whether the caller has closed the connection}
+    boolean isClosed() {
+      try {
+        out.write("more ");
+        return false;
+      } catch (IOException _) {
+        return true;
+      }
+    }
+  }
 
   /// Holds the calls whose question has this prefix, after this many tool results.
   Hold hold(String prefix, int round) {
     var hold = new Hold(prefix, round);
     holds.add(hold);
+    return hold;
+  }
+
+  /// Holds the first call of each question with this prefix, in the arguments of its tool call.
+  Hold holdArguments(String prefix) {
+    var hold = new Hold(prefix, 0);
+    argumentHolds.add(hold);
     return hold;
   }
 
@@ -49,6 +67,7 @@ final class Provider implements ScriptedModel.Speaker {
 
   void releaseAll() {
     holds.forEach(Hold::release);
+    argumentHolds.forEach(Hold::release);
   }
 
   /// The first call for the question "Status 429" gets that status.
@@ -65,6 +84,31 @@ final class Provider implements ScriptedModel.Speaker {
       out.write("Half an answer");
       throw new IOException("the connection breaks");
     }
+    if (call.question().equals("Say nothing") || call.question().startsWith("Silently")) {
+      return;
+    }
+    awaitRelease(holds, call, out);
+    int repeats = call.question().startsWith("Long") ? 4 : 1;
+    for (String word : text.repeat(repeats).split("(?<= )")) {
+      out.write(word);
+    }
+  }
+
+  @Override
+  public void writeArguments(Call call, String json, Tokens out)
+      throws IOException, InterruptedException {
+    awaitRelease(argumentHolds, call, out);
+    out.write(json);
+  }
+
+  /// The first stream for the question "Cut" ends early.
+  @Override
+  public boolean finishes(Call call) {
+    return !call.question().equals("Cut") || calls("Cut").size() > 1;
+  }
+
+  private static void awaitRelease(List<Hold> holds, Call call, Tokens out)
+      throws IOException, InterruptedException {
     for (Hold hold : holds) {
       if (call.question().startsWith(hold.prefix) && call.round() == hold.round) {
         String token = "[" + call.key() + "] ";
@@ -72,10 +116,6 @@ final class Provider implements ScriptedModel.Speaker {
         hold.open.put(call.question(), new Open(call.key(), token, out));
         hold.released.await();
       }
-    }
-    int repeats = call.question().startsWith("Long") ? 4 : 1;
-    for (String word : text.repeat(repeats).split("(?<= )")) {
-      out.write(word);
     }
   }
 }

@@ -10,15 +10,13 @@ import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Stands in for a provider, on the loopback interface. It speaks the streaming protocol of OpenAI's
-/// chat completions. It looks up an order that the question names, and refunds it if asked to.
+/// chat completions. It looks up the orders that the question names, and refunds them if asked to.
 public final class ScriptedModel implements AutoCloseable {
   private static final JsonMapper JSON = JsonMapper.builder().build();
   private static final Pattern ORDER = Pattern.compile("(?i)order (\\d+)");
@@ -42,6 +40,17 @@ public final class ScriptedModel implements AutoCloseable {
     default int status(Call call) {
       return 200;
     }
+
+    /// Writes the arguments of one tool call.
+    default void writeArguments(Call call, String json, Tokens out)
+        throws IOException, InterruptedException {
+      out.write(json);
+    }
+
+    /// {@return whether the stream gets its `finish_reason`} Otherwise it ends without an error.
+    default boolean finishes(Call call) {
+      return true;
+    }
   }
 
   /// The connection to the caller.
@@ -49,7 +58,8 @@ public final class ScriptedModel implements AutoCloseable {
     void write(String token) throws IOException;
   }
 
-  private record Answer(String text, Optional<String> tool, String order) {}
+  /// The answer calls the tool once for each order.
+  private record Answer(String text, String tool, List<String> orders) {}
 
   public ScriptedModel(Speaker speaker) throws IOException {
     this.speaker = speaker;
@@ -74,7 +84,9 @@ public final class ScriptedModel implements AutoCloseable {
             messages.get(messages.size() - results.size() - 1).get("content").asString(),
             (int) results.stream().filter(it -> is(it, "tool")).count(),
             messages.size());
-    int status = hasResultForEachToolCall(messages) ? speaker.status(call) : 400; // as providers do
+    boolean isValid =
+        hasResultForEachToolCall(messages) && messages.stream().noneMatch(ScriptedModel::isEmpty);
+    int status = isValid ? speaker.status(call) : 400; // as providers do
     if (status != 200) {
       exchange.sendResponseHeaders(status, -1);
       exchange.close();
@@ -85,37 +97,41 @@ public final class ScriptedModel implements AutoCloseable {
     exchange.sendResponseHeaders(200, 0);
     try {
       speaker.speak(call, answer.text, token -> send(exchange, delta("content", token)));
+      for (int i = 0; i < answer.orders.size(); i++) {
+        int index = i;
+        var function = Map.of("name", answer.tool, "arguments", "");
+        var tool = Map.of("index", i, "id", "call_" + i, "type", "function", "function", function);
+        send(exchange, delta("tool_calls", List.of(tool)));
+        String json = JSON.writeValueAsString(Map.of("order", answer.orders.get(i)));
+        speaker.writeArguments(call, json, token -> send(exchange, arguments(index, token)));
+      }
     } catch (InterruptedException e) {
       throw new IOException(e); // the server breaks the connection
     }
-    if (answer.tool.isPresent()) {
-      String arguments = JSON.writeValueAsString(Map.of("order", answer.order));
-      var function = Map.of("name", answer.tool.get(), "arguments", arguments);
-      var tool = Map.of("index", 0, "id", "call_0", "type", "function", "function", function);
-      send(exchange, delta("tool_calls", List.of(tool)));
+    if (speaker.finishes(call)) {
+      String reason = answer.orders.isEmpty() ? "stop" : "tool_calls";
+      send(exchange, Map.of("delta", Map.of(), "finish_reason", reason));
+      exchange.getResponseBody().write("data: [DONE]\n\n".getBytes(UTF_8));
     }
-    String reason = answer.tool.isPresent() ? "tool_calls" : "stop";
-    send(exchange, Map.of("delta", Map.of(), "finish_reason", reason));
-    exchange.getResponseBody().write("data: [DONE]\n\n".getBytes(UTF_8));
     exchange.close();
   }
 
   private static Answer answer(Call call, String lastMessage) {
-    Matcher order = ORDER.matcher(call.question);
-    if (!order.find()) {
+    List<String> orders = ORDER.matcher(call.question).results().map(it -> it.group(1)).toList();
+    if (orders.isEmpty()) {
       String help =
           "I am a scripted model, so I know only two things: I can look up an order, and I can refund"
               + " one if you approve. Ask me \"Where is order 4711?\" or \"Please refund order 4711\"."
               + " You can also reload this page or kill the service while I write.";
-      return new Answer(help, Optional.empty(), "");
+      return new Answer(help, "", List.of());
     }
     if (call.round == 0) {
-      return new Answer("Let me look up that order.", Optional.of("find_order"), order.group(1));
+      return new Answer("Let me look up that order.", "find_order", orders);
     }
-    if (call.round == 1 && call.question.matches("(?is).*refund.*")) {
-      return new Answer("A refund needs your approval.", Optional.of("refund"), order.group(1));
+    if (call.round == orders.size() && call.question.matches("(?is).*refund.*")) {
+      return new Answer("A refund needs your approval.", "refund", orders);
     }
-    return new Answer(lastMessage + " Can I help with anything else?", Optional.empty(), "");
+    return new Answer(lastMessage + " Can I help with anything else?", "", List.of());
   }
 
   private static boolean hasResultForEachToolCall(List<JsonNode> messages) {
@@ -129,6 +145,15 @@ public final class ScriptedModel implements AutoCloseable {
       message.path("tool_calls").forEach(call -> open.add(call.get("id").asString()));
     }
     return open.isEmpty();
+  }
+
+  private static boolean isEmpty(JsonNode message) {
+    return !message.hasNonNull("content") && message.path("tool_calls").isEmpty();
+  }
+
+  private static Map<String, ?> arguments(int index, String token) {
+    var part = Map.of("index", index, "function", Map.of("arguments", token));
+    return delta("tool_calls", List.of(part));
   }
 
   private static boolean is(JsonNode message, String role) {
