@@ -80,6 +80,9 @@ public final class Companions {
 
   private Duration timeoutOf(Companion companion) {
     Duration own = companion.stopTimeout();
+    if (system.root().isKilled()) {
+      return shorter(own, LAST_COMMITS); // no step can deliver its outcome any more
+    }
     return isTimeoutSet() ? shorter(own, system.settings().shutdownTimeout()) : own;
   }
 
@@ -88,14 +91,14 @@ public final class Companions {
   }
 
   /// Waits until the companions have finished their work, or the thread is interrupted. A second
-  /// call waits for the first one. A killed system has no work that could finish.
+  /// call waits for the first one.
   ///
   /// @param beforeWait runs if the work has not finished at once
   /// @return how long the system may then wait for its actors. A shutdown timeout that the program
   ///   has set covers both waits
   Duration drain(Runnable beforeWait) {
     Duration timeout = system.settings().shutdownTimeout();
-    if (byType.isEmpty() || Thread.currentThread().isInterrupted() || system.root().isKilled()) {
+    if (byType.isEmpty() || Thread.currentThread().isInterrupted()) {
       return timeout;
     }
     try {
