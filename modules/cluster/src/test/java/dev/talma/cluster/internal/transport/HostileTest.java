@@ -102,7 +102,7 @@ final class HostileTest {
       var answer = raw.read();
       assertEquals(Refusal.VERSION.code(), answer.payload()[0]);
       assertEquals(
-          "%s knows the protocol between nodes up to version 5, and x#1 needs at least version 7, so %s is too old for x#1. To upgrade, stop all nodes, then start the new ones. To upgrade without a stop, give all nodes each release in between"
+          "%s knows the protocol between nodes up to version 6, and x#1 needs at least version 7, so %s is too old for x#1. To upgrade, stop all nodes, then start the new ones. To upgrade without a stop, give all nodes each release in between"
               .formatted(a.id(), a.id()),
           answer.sentence());
     }
