@@ -54,7 +54,7 @@ record ReminderLanes(DurableSystem system, ActorType<?> type, ActorId id, Remind
     for (String each : lanes().invited(id.name())) {
       if (reminders.ring(each)) {
         hasRung = true;
-      } else {
+      } else if (type.companion().isEmpty()) { // a workflow has tickets for its steps, too
         lanes().withdraw(id.name(), each);
       }
     }
