@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Counts the round trips to PostgreSQL, at the socket of the driver.
-@Tag("DU-46")
 class RoundTripsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -160,6 +159,7 @@ class RoundTripsTest {
   }
 
   @Test
+  @Tag("DU-46")
   void eachCommitOfAnActorTakesOneRoundTrip() {
     start();
     assertEquals(1, tripsOf(_ -> system.actor(COUNTER, "loaded").ask(ADD)), "a loaded actor");
@@ -169,6 +169,7 @@ class RoundTripsTest {
   }
 
   @Test
+  @Tag("DU-46")
   void workflowsTakeOneRoundTripForEachCommit() {
     start();
     assertEquals(5, tripsOf(name -> STEPS.on(system, name).start("in").result(PATIENCE)));
@@ -178,6 +179,7 @@ class RoundTripsTest {
   }
 
   @Test
+  @Tag("DU-46")
   @Tag("long")
   void signalToAPassivatedWorkflowTakesSixRoundTrips() {
     start();
@@ -194,6 +196,7 @@ class RoundTripsTest {
 
   /// After an error of the server, the store would also send a rollback.
   @Test
+  @Tag("DU-46")
   void staleAndRepeatedChangesCostOneReadAndCauseNoError() {
     List<ActorId> actors = List.of(new ActorId("counter", "a"), new ActorId("counter", "b"));
     try (Store store = Stores.postgres(source)) {

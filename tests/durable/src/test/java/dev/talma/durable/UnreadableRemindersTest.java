@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// One version of a program has the message `Renew`, and another version lacks it.
 @ParameterizedClass
 @EnumSource
-@Tag("DU-44")
 @SuppressWarnings("SameNameButDifferent") // the versions of one protocol have the same names
 class UnreadableRemindersTest {
   private static final Duration DAY = Duration.ofDays(1);
@@ -190,6 +189,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void actorRunsAndTheReminderStaysForAVersionThatKnowsIt() {
     setRenewalAndRemoveItsClass();
     run(ctx -> ctx.remind("greet", Duration.ofHours(1), new Without.Greet()));
@@ -212,6 +212,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void actorCanCancelTheReminderWhichEndsTheProblem() {
     setRenewalAndRemoveItsClass();
     run(_ -> {});
@@ -222,6 +223,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void dueReminderIsParkedAndAVersionThatKnowsItCanRetryIt() {
     setRenewalAndRemoveItsClass();
     time.advance(DAY);
@@ -238,6 +240,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void retriedItemThatCannotBeReadIsParkedAgain() {
     setRenewalAndRemoveItsClass();
     time.advance(DAY);
@@ -253,6 +256,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void periodicReminderParksItsPeriodAndContinues() {
     deployWith();
     run(ctx -> ctx.remindEvery("renew", DAY, new With.Renew()));
@@ -266,6 +270,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void startCodeReplacesTheMessageOfAPeriodicReminder() {
     atStart = ctx -> ctx.remindEvery("daily", DAY, new With.Renew());
     deployWith();
@@ -280,6 +285,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void startCodeReplacesTheMessageOfAPeriodicReminderThatIsDueAlready() {
     atStart = ctx -> ctx.remindEvery("daily", DAY, new With.Renew());
     deployWith();
@@ -296,6 +302,7 @@ class UnreadableRemindersTest {
   }
 
   @Test
+  @Tag("DU-44")
   void dueReminderWithAnUnknownScheduleStaysStored() {
     deployWith();
     run(ctx -> ctx.remindOn("daily", new Daily("moon"), new With.Greet()));

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /// Tests the warning about a URL with several servers.
-@Tag("DU-45")
 class FailoverUrlTest {
   static final String OPTIONS =
       "targetServerType=primary&loadBalanceHosts=true&hostRecheckSeconds=3600&connectTimeout=2&socketTimeout=20";
@@ -56,6 +55,7 @@ class FailoverUrlTest {
   }
 
   @ParameterizedTest
+  @Tag("DU-45")
   @CsvSource({
     "targetServerType=primary&socketTimeout=20, without loadBalanceHosts=true",
     "loadBalanceHosts=true&socketTimeout=20, without targetServerType=primary",
@@ -71,6 +71,7 @@ class FailoverUrlTest {
   }
 
   @Test
+  @Tag("DU-45")
   void clusterWithoutAStoreWarnsToo() throws Exception {
     DataSource source = source(url(FreePort.find(), "targetServerType=primary"));
     try (var log = new LoggedErrors(Level.WARN);
@@ -80,6 +81,7 @@ class FailoverUrlTest {
   }
 
   @Test
+  @Tag("DU-45")
   void oneServerAndTheOptionsOfTheManualGetNoWarning() throws Exception {
     assertEquals(List.of(), warnings(TestPostgres.newSchema()));
     assertEquals(List.of(), warnings(source(url(FreePort.find(), OPTIONS))));
@@ -87,6 +89,7 @@ class FailoverUrlTest {
   }
 
   @Test
+  @Tag("DU-45")
   void optionsOfThePoolCount() throws Exception {
     try (var pool = new HikariDataSource()) {
       pool.setJdbcUrl(url(FreePort.find(), ""));
@@ -100,6 +103,7 @@ class FailoverUrlTest {
 
   /// If this test fails, the driver is fixed, and the warning needs an upper limit for its version.
   @Test
+  @Tag("DU-45")
   @Tag("long")
   void driverNeverReachesTheSecondServerBehindASilentFirstOne() throws IOException, SQLException {
     int lost = FreePort.find();

@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// The test prints the *stall*: the longest time that a client has waited for one transfer
 /// after the promotion.
 @Tag("long")
-@Tag("DU-45")
 @Timeout(300)
 class PostgresFailoverTest {
   private static final int CLIENTS = 8;
@@ -130,6 +129,7 @@ class PostgresFailoverTest {
   }
 
   @ParameterizedTest
+  @Tag("DU-45")
   @EnumSource
   void booksAddUpAfterThePromotionOfTheStandby(Fault fault) throws Exception {
     try (PostgresServer primary = TestPostgres.start();

@@ -17,7 +17,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("DU-47")
 class StoreFeaturesTest extends OnPostgres {
   private static final String INSTANCES = "select count(*) from talma_instance where id > 0";
 
@@ -29,6 +28,7 @@ class StoreFeaturesTest extends OnPostgres {
   }
 
   @Test
+  @Tag("DU-47")
   void storeIsItsOwnFeatureAndAWrapperLeadsToIt() {
     var memory = new MemoryStore();
     assertSame(memory, Spy.on(memory, wrapper).feature(MemoryStore.class).orElseThrow());
@@ -36,6 +36,7 @@ class StoreFeaturesTest extends OnPostgres {
   }
 
   @Test
+  @Tag("DU-47")
   void wrapperKeepsTheInstanceAndStillSeesEachLoad() throws SQLException {
     Set<String> seen = ConcurrentHashMap.newKeySet();
     wrapper =
@@ -51,6 +52,7 @@ class StoreFeaturesTest extends OnPostgres {
 
   /// A class that was written before `Store.feature` inherits the default, which finds nothing.
   @Test
+  @Tag("DU-47")
   void wrapperWithoutFeaturesStillPublishesItsSqlCalls() throws SQLException {
     wrapper = (method, _, call) -> method.equals("feature") ? Optional.empty() : call.run();
     start(Shop.ACCOUNT);
@@ -59,6 +61,7 @@ class StoreFeaturesTest extends OnPostgres {
   }
 
   @Test
+  @Tag("DU-47")
   void systemOfASimulationIsAnInstance() {
     try (Store store = Stores.postgres(source)) {
       Simulation.defaults()
