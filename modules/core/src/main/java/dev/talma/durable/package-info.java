@@ -8,9 +8,11 @@
 /// |---|---|
 /// | set how often a failed message or reminder is retried | [Retries], [RetryLanes] |
 /// | list, retry or discard messages that have failed too often | [ParkedWork] |
+/// | retry, cancel or restart stored work from an admin page, and record who did it | [Intervention] |
 /// | find actors by their state | [Index] |
 /// | read the events that an actor has emitted | [Event] |
 /// | keep a large collection in rows, outside of the state | [Rows], [StoredMap] |
+/// | append entries to a log that belongs to one actor | [Journal], [JournalEntry] |
 /// | send a message in a JDBC transaction | [Transactions] |
 /// | name a generic type, such as `List<Room>` | [ValueType] |
 /// | identify a durable actor | [ActorId] |
@@ -24,8 +26,8 @@
 ///
 /// | for | types |
 /// |---|---|
-/// | libraries on top of durable actors, such as workflows | [Journal], [JournalEntry], [Storage], [Companion], [ValueCodec], [OwnTransaction], [SqlCall] |
-/// | tools for operators | [StoreAdmin], [Intervention], [ActionLog] |
+/// | libraries on top of durable actors, such as workflows | [Storage], [Companion], [ValueCodec], [OwnTransaction], [SqlCall] |
+/// | tools for operators | [StoreAdmin], [ActionLog] |
 /// | authors of stores | the methods of [Store], and all other types |
 @NullMarked
 package dev.talma.durable;

@@ -1,6 +1,17 @@
 /// Tools to test actors without sleeping. The tools work with every test framework. For JUnit, the
 /// module `dev.talma.testkit.junit` has an extension.
 ///
+/// | to | use |
+/// |---|---|
+/// | start actors in a test, on real or virtual time | [TestSystem] |
+/// | check the messages that an actor sends | [Probe] |
+/// | run workflows on virtual time, and crash them | [TestWorkflows] |
+/// | test on one machine whether actors survive what a cluster and a store do to them | [TestActors] |
+/// | run a test many times, each time with other faults | [Simulation] |
+/// | run a workflow or a parked message from production in a test | [ExportedWork] |
+///
+/// ## An example
+///
 /// A test checks the messages and the replies that an actor sends. The test starts the actor in a
 /// [TestSystem][dev.talma.testkit.TestSystem]. [Probes][dev.talma.testkit.Probe] take the place of
 /// the actors with which the tested actor communicates, and the test says which messages each probe
