@@ -34,10 +34,13 @@ import org.jspecify.annotations.Nullable;
 final class GroupCommit implements Writes {
   private static final String ACCEPTED = " select type, name from changed";
 
-  /// Runs once, also if no change is accepted, and adds no row.
+  /// Runs once, also if no change is accepted, and adds no row. Its parameter is the number of changes.
   private static final String TELL_LATER_STATEMENTS =
-      " union all select null, null from changed having set_config('%s', coalesce(json_agg(changed), '[]')::text, true) is null"
-          .formatted(PostgresForms.CHANGED);
+      """
+       union all select null, null from changed having set_config('%s', case when count(*) = ? then %s
+        else (select coalesce(json_agg(changed), '[]')::text from changed) end, true) is null\
+      """
+          .formatted(PostgresForms.CHANGED, PostgresForms.ALL);
 
   private record Part(String sql, Rows rows) {}
 
@@ -132,7 +135,11 @@ final class GroupCommit implements Writes {
     for (int i = 0; i < joined.size(); i++) {
       sql.add("part" + i + " as (" + expand(joined.get(i), Guard.WITH_FENCE, parameters) + ")");
     }
-    return later.isEmpty() ? sql.toString() : sql + TELL_LATER_STATEMENTS;
+    if (later.isEmpty()) {
+      return sql.toString();
+    }
+    parameters.add((long) actors);
+    return sql + TELL_LATER_STATEMENTS;
   }
 
   private String expand(Part part, Guard guard, List<@Nullable Object> parameters)

@@ -13,6 +13,10 @@ final class PostgresForms {
   /// The setting in which a [GroupCommit] names the accepted changes, until its transaction ends.
   static final String CHANGED = "talma.changed";
 
+  /// The value of that setting if all changes are accepted, as an SQL literal. This is the usual case,
+  /// and saves the server from writing and parsing a list of actors.
+  static final String ALL = "'all'";
+
   /// Which rows of its table a statement gets to see.
   enum Guard {
     NONE,
@@ -78,15 +82,15 @@ final class PostgresForms {
   /// With "is true", the server hashes the names, instead of comparing each pair.
   private static String isAccepted(Form form, String actor) {
     String setting = "current_setting('" + CHANGED + "')";
-    boolean isWithFence = form.guard == Guard.WITH_FENCE;
-    if (form.isScalar) {
-      return isWithFence ? "exists (select from changed)" : setting + " like '[{%'";
+    String isIn = "((" + actor + ") in (select type, name from %s)) is true";
+    if (form.guard == Guard.WITH_FENCE) {
+      return form.isScalar ? "exists (select from changed)" : isIn.formatted("changed");
     }
-    String changed =
-        isWithFence
-            ? "changed"
-            : "json_to_recordset(" + setting + "::json) as c(type text, name text)";
-    return "((%s) in (select type, name from %s)) is true".formatted(actor, changed);
+    String areAll = setting + " = " + ALL;
+    String listed =
+        "json_to_recordset(nullif(%s, %s)::json) as c(type text, name text)"
+            .formatted(setting, ALL);
+    return form.isScalar ? areAll : "(select %s) or %s".formatted(areAll, isIn.formatted(listed));
   }
 
   private static String row(Rows table) {
