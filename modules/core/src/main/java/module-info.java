@@ -24,6 +24,7 @@ module dev.talma {
       dev.talma.workflow;
   exports dev.talma.jdbc to
       dev.talma.cluster,
+      dev.talma.spring,
       dev.talma.store,
       dev.talma.workflow;
   exports dev.talma.remote to

@@ -1,6 +1,7 @@
 package dev.talma.spring;
 
 import dev.talma.ActorSystem;
+import dev.talma.jdbc.StoreFeatures;
 import dev.talma.store.MemoryStore;
 import java.sql.Connection;
 import java.util.Map;
@@ -54,7 +55,7 @@ class TransactionConfiguration {
               .get()
               .settings()
               .store()
-              .flatMap(it -> it.feature(MemoryStore.class))
+              .flatMap(it -> StoreFeatures.of(it, MemoryStore.class))
               .isPresent()
           ? SendingConnections.inMemory()
           : bound(source.get(), phases, beans);

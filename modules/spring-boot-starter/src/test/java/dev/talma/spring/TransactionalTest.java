@@ -8,8 +8,10 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.durable.Store;
 import dev.talma.durable.Transactions;
 import dev.talma.store.MemoryStore;
+import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import jakarta.persistence.Entity;
@@ -17,6 +19,8 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import jakarta.persistence.PersistenceContext;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.Map;
@@ -141,13 +145,17 @@ class TransactionalTest {
 
   private static ApplicationContextRunner runner(
       String manager, boolean isInMemory, DataSource source) {
+    return runner(
+        manager, source, settings -> isInMemory ? settings.withStore(new MemoryStore()) : settings);
+  }
+
+  private static ApplicationContextRunner runner(
+      String manager, DataSource source, SystemSettingsCustomizer customizer) {
     return new ApplicationContextRunner()
         .withConfiguration(AutoConfigurations.of(TalmaAutoConfiguration.class))
         .withUserConfiguration(Application.class)
         .withBean(DataSource.class, () -> source)
-        .withBean(
-            SystemSettingsCustomizer.class,
-            () -> settings -> isInMemory ? settings.withStore(new MemoryStore()) : settings)
+        .withBean(SystemSettingsCustomizer.class, () -> customizer)
         .withPropertyValues("manager=" + manager);
   }
 
@@ -250,6 +258,33 @@ class TransactionalTest {
                                       new InEachPhase(shop))))
                   .hasMessageContaining("may have ended");
               Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("1 2 "));
+            });
+  }
+
+  /// A test's proxy throws for the methods that it does not know.
+  @Test
+  @Tag("DA-4")
+  void sendWorksBehindAProxyThatRejectsTheQuestionForFeatures() throws SQLException {
+    DataSource source = TestPostgres.newSchema();
+    Store real = Stores.postgres(source);
+    InvocationHandler forward =
+        (_, method, arguments) -> {
+          if (method.getName().equals("feature")) {
+            throw new UnsupportedOperationException();
+          }
+          return method.invoke(real, arguments);
+        };
+    var proxy =
+        (Store)
+            Proxy.newProxyInstance(
+                Store.class.getClassLoader(), new Class<?>[] {Store.class}, forward);
+    runner("jdbc", source, settings -> settings.withStore(proxy))
+        .run(
+            context -> {
+              Shop shop = context.getBean(Shop.class);
+              assertThat(shop.read()).isEmpty();
+              shop.sell("tea");
+              Await.untilPasses(() -> assertThat(shop.read()).isEqualTo("tea "));
             });
   }
 

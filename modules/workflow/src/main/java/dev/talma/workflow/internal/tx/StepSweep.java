@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.tx;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.jdbc.StoreDatabase;
+import dev.talma.jdbc.StoreFeatures;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.Collections;
@@ -157,8 +158,7 @@ public final class StepSweep {
     try {
       StepOwners.Used used = owners.share(places.keySet(), written);
       if (!places.keySet().containsAll(used.places())) {
-        store
-            .feature(StoreDatabase.class)
+        StoreFeatures.of(store, StoreDatabase.class)
             .flatMap(StoreDatabase::dataSource)
             .ifPresent(this::addIfItHasTable);
       }
