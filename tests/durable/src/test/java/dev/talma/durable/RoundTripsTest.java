@@ -10,6 +10,7 @@ import dev.talma.Request;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,9 +45,13 @@ class RoundTripsTest {
   private static final Add ADD = new Add(false);
   private static final Rows<Integer> HISTORY = Rows.of("history", Integer.class);
 
-  private static final ActorType<Add> COUNTER = counter("counter");
+  /// The thread of the test.
+  private static volatile Thread caller;
+
+  private static final ActorType<Add> COUNTER = counter("counter", () -> {});
+  private static final ActorType<Add> ASKED = counter("asked", RoundTripsTest::awaitCaller);
   private static final ActorType<Add> RICH =
-      counter("rich")
+      counter("rich", () -> {})
           .withEvents(Integer.class)
           .withRows(HISTORY)
           .withIndex(Index.of("count", Integer.class, count -> Set.of("" + count)));
@@ -56,7 +62,7 @@ class RoundTripsTest {
           String.class,
           String.class,
           (input, flow) -> {
-            List.of("a", "b", "c").forEach(step -> flow.run(step, _ -> {}));
+            List.of("a", "b", "c").forEach(step -> flow.run(step, _ -> awaitCaller()));
             return input;
           });
   private static final WorkflowType<String, String> ASKS =
@@ -65,7 +71,7 @@ class RoundTripsTest {
           String.class,
           String.class,
           (input, flow) -> {
-            List.of("a", "b", "c").forEach(step -> flow.ask(step, COUNTER, "loaded", ADD));
+            List.of("a", "b", "c").forEach(step -> flow.ask(step, ASKED, "loaded", ADD));
             return input;
           });
   private static final WorkflowType<String, String> PARENT =
@@ -82,7 +88,7 @@ class RoundTripsTest {
               (_, flow) -> {
                 flow.run("a", _ -> {});
                 String signal = flow.receive(String.class);
-                flow.run("b", _ -> {});
+                flow.run("b", _ -> awaitCaller());
                 return signal;
               })
           .withMessages(String.class);
@@ -91,7 +97,22 @@ class RoundTripsTest {
   private List<List<String>> trips;
   private ActorSystem system;
 
-  private static ActorType<Add> counter(String name) {
+  /// The counts are those of a caller who waits for the result. A caller who asks only after the
+  /// workflow has ended reads its state, and each read costs a check of the owner.
+  private static void awaitCaller() {
+    Await.until(
+        "the caller waits for the result",
+        PATIENCE,
+        () -> isInResult(caller) && caller.getState() == Thread.State.TIMED_WAITING);
+  }
+
+  private static boolean isInResult(Thread thread) {
+    return Stream.of(thread.getStackTrace())
+        .filter(frame -> frame.getClassName().equals(WorkflowHandle.class.getName()))
+        .anyMatch(frame -> frame.getMethodName().equals("result"));
+  }
+
+  private static ActorType<Add> counter(String name, Runnable beforeEach) {
     return ActorType.of(
             name,
             Add.class,
@@ -99,6 +120,7 @@ class RoundTripsTest {
                 Actor.<Add, Integer>stateful(
                     () -> 0,
                     (count, add, ctx) -> {
+                      beforeEach.run();
                       if (add.withParts) {
                         ctx.emit(count);
                         ctx.rows(HISTORY).put("" + count, count);
@@ -120,6 +142,7 @@ class RoundTripsTest {
   }
 
   private void start() {
+    caller = Thread.currentThread();
     system =
         ActorSystem.create(
             "shop",
@@ -128,6 +151,7 @@ class RoundTripsTest {
                     .withAskTimeout(PATIENCE)
                     .withTypes(
                         COUNTER,
+                        ASKED,
                         RICH,
                         STEPS.actors(),
                         ASKS.actors(),
