@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Holds the figures of the README equal to those of the page about performance.
+/// Holds the figures of the README equal to those of the page about performance. Each row of DBOS has
+/// the faster one of its two settings.
 class ReadmeFiguresTest {
   private final List<List<List<String>>> measured = tables("docs/manual/performance.md");
 
@@ -27,12 +28,12 @@ class ReadmeFiguresTest {
             List.of(figure(ask, "Talma"), "Pekko: " + figure(ask, "Pekko")),
             List.of(
                 figure(changes, "Talma"),
-                "Pekko: %s, as events %s"
+                "Pekko: %s, with event sourcing %s"
                     .formatted(figure(changes, "Pekko, states"), figure(changes, "Pekko, events"))),
             List.of(figure(flows, "Talma"), "DBOS: " + figure(flows, "DBOS, 50 connections")),
             List.of(
                 figure("one caller", "Talma"),
-                "DBOS: " + figure("one caller", "DBOS, 50 connections")));
+                "DBOS: " + figure("one caller", "DBOS, 10 connections")));
 
     assertEquals(
         expected,
