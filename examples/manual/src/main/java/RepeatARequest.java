@@ -32,7 +32,7 @@ long deposit(ActorRef<Deposit> wallet, String id, long cents) throws Interrupted
     try {
       return wallet.askOnce(id, new Deposit(cents), Duration.ofSeconds(10));
     } catch (RequestFailedException e) {
-      throw e; // the actor has rejected the request, and that is final
+      throw e; // final: a repetition with this id fails again
     } catch (AskException e) {
       if (attempt == 3) {
         throw e; // the outcome is unknown: keep the id, and try again later

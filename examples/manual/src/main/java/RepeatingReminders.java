@@ -8,36 +8,34 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 
-record Bill() {}
+record CleanUp() {}
 
-Actor<Bill> subscription() {
+Actor<CleanUp> archive() {
   return Actor.stateful(
-      Bill.class,
+      CleanUp.class,
       ctx -> { // runs at each start, and returns the initial state
-        ctx.remindEvery("bill", Duration.ofDays(30), new Bill());
+        ctx.remindEvery("clean-up", Duration.ofDays(30), new CleanUp());
         return 0;
       },
-      (bills, bill, ctx) -> bills + 1);
+      (runs, message, ctx) -> runs + 1);
 }
 
-Actor<Bill> monthly() {
+Actor<CleanUp> monthly() {
   return Actor.stateful(
-      Bill.class,
+      CleanUp.class,
       ctx -> {
-        ctx.remindOn("bill", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new Bill());
-        IO.println("Has a reminder: " + ctx.reminder("bill").isPresent());
+        ctx.remindOn("clean-up", Cron.of("0 9 1 * *", ZoneId.of("Europe/Berlin")), new CleanUp());
+        IO.println("Has a reminder: " + ctx.reminder("clean-up").isPresent());
         return 0;
       },
-      (bills, bill, ctx) -> bills + 1);
+      (runs, message, ctx) -> runs + 1);
 }
 
 void main() {
-  var subscriptions =
-      ActorType.of("subscription", Bill.class, () -> subscription())
-          .withState(Integer.class)
-          .durable();
+  var archives =
+      ActorType.of("archive", CleanUp.class, () -> archive()).withState(Integer.class).durable();
   var monthlies =
-      ActorType.of("monthly", Bill.class, () -> monthly()).withState(Integer.class).durable();
+      ActorType.of("monthly", CleanUp.class, () -> monthly()).withState(Integer.class).durable();
 
   ActorType<?> report =
       Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")) // each night at 02:30
@@ -45,10 +43,9 @@ void main() {
 
   var store = Stores.sqlite(Path.of("jobs.db"));
   try (var system =
-      ActorSystem.create(
-          "app", s -> s.withStore(store).withTypes(report, subscriptions, monthlies))) {
-    system.actor(subscriptions, "ada").send(new Bill());
-    system.actor(monthlies, "ada").send(new Bill());
+      ActorSystem.create("app", s -> s.withStore(store).withTypes(report, archives, monthlies))) {
+    system.actor(archives, "ada").send(new CleanUp());
+    system.actor(monthlies, "ada").send(new CleanUp());
   }
 }
 
