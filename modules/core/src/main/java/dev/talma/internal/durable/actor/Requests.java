@@ -158,7 +158,7 @@ public final class Requests implements StepPart {
 
   private AskFailure refusal(Work.Request again, String why, @Nullable Throwable cause) {
     String text =
-        "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id"
+        "%s has handled another request with the id \"%s\" before: %s. This %s was not handled. Use another id only for a new request. A repetition must equal the earlier request, which may have succeeded"
             .formatted(actor.host(), again.id(), why, again.request.getClass().getName())
             .transform(PlainText::of);
     return new AskFailure.Failed(
