@@ -6,6 +6,7 @@ import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 /// - a retry, if a step or an undo has used up its attempts at an external service;
 /// - a refund by hand, if a compensated child has failed past its own pivot.
 final class StrictClerk {
+  private static final String REPEAT = "the new name could not be reserved";
   private static final Pattern OUTAGE =
       Pattern.compile(
           "the (step|undo) \"[^\"]+\" (waits for help|keeps failing): java\\.[\\w.]+(IO|Timeout|Connect|Socket)Exception");
@@ -167,23 +169,34 @@ final class StrictClerk {
     return (workflow.contains(".") ? market.parts : market.orders).on(system, workflow);
   }
 
-  /// {@return false if the workflow has rejected the request}
+  /// {@return false if the workflow has rejected the request} Repeats the request if the rejection
+  /// says so, as an operator would.
   private boolean ask(
       String workflow, String what, Consumer<WorkflowHandle<Integer, String>> request) {
-    boolean isAccepted =
-        market.trial.request(
-            system -> {
-              try {
-                request.accept(handle(system, workflow));
-                return true;
-              } catch (IllegalStateException rejected) {
-                if (String.valueOf(rejected.getMessage()).startsWith("The workflow ")) {
-                  return false;
-                }
-                throw rejected;
-              }
-            });
-    seen.add(workflow + (isAccepted ? " " : " rejects ") + what);
-    return isAccepted;
+    Optional<String> rejection = send(workflow, request);
+    for (int i = 0; i < MAX_LOOKS && rejection.filter(it -> it.contains(REPEAT)).isPresent(); i++) {
+      market.trial.sleep(LOOK);
+      rejection = send(workflow, request);
+    }
+    seen.add(workflow + rejection.map(why -> " rejects " + what + ": " + why).orElse(" " + what));
+    return rejection.isEmpty();
+  }
+
+  /// {@return why the workflow has rejected the request}
+  private Optional<String> send(
+      String workflow, Consumer<WorkflowHandle<Integer, String>> request) {
+    return market.trial.request(
+        system -> {
+          try {
+            request.accept(handle(system, workflow));
+            return Optional.empty();
+          } catch (IllegalStateException rejected) {
+            String why = String.valueOf(rejected.getMessage());
+            if (why.startsWith("The workflow ")) {
+              return Optional.of(why);
+            }
+            throw rejected;
+          }
+        });
   }
 }

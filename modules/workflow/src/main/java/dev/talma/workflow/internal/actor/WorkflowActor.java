@@ -331,7 +331,11 @@ public final class WorkflowActor {
         companion.runs.steps.forked(fork);
       }
       return refusal;
-    } catch (AskException | StoreException | IllegalArgumentException failure) {
+    } catch (AskException | StoreException failure) {
+      return Optional.of(
+          "the new name could not be reserved. Repeat the request with the same name. "
+              + failure.getMessage());
+    } catch (IllegalArgumentException failure) {
       return Optional.of(String.valueOf(failure.getMessage()));
     }
   }
