@@ -67,6 +67,8 @@
     <talma.patience>PT15S</talma.patience>
     <!-- Options for the JVMs of the tests. -->
     <talma.jvm/>
+    <!-- Further options, which ./talma chooses for the machine. -->
+    <talma.jvm.local/>
 
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -350,7 +352,7 @@
           <version>3.6.1</version>
           <configuration>
             <!-- @{…} is read when the tests start, after JaCoCo has put its agent there. -->
-            <argLine>@{argLine} ${talma.jvm} -Dtalma.seed=${talma.seed} -Dtalma.patience=${talma.patience} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
+            <argLine>@{argLine} ${talma.jvm} ${talma.jvm.local} -Dtalma.seed=${talma.seed} -Dtalma.patience=${talma.patience} -Xshare:auto -Djava.awt.headless=true --enable-native-access=ALL-UNNAMED</argLine>
             <forkCount>${talma.forks}</forkCount>
             <runOrder>${talma.order}</runOrder>
             <trimStackTrace>false</trimStackTrace>
@@ -429,6 +431,7 @@
             <id>site</id>
             <inherited>false</inherited>
             <configuration>
+              <outputDirectory>${project.basedir}/target/run/reports</outputDirectory>
               <legacyMode>true</legacyMode>
               <skippedModules>talma-tests-support</skippedModules>
               <!-- what the modules do not export -->
@@ -484,6 +487,53 @@
       </activation>
       <properties>
         <talma.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
+      </properties>
+    </profile>
+
+    <!-- -Dtalma.shard=N: compiles and copies nothing, and runs the test classes that the file
+         target/shard-N of each module lists. tests/run.sh starts several such builds at once. -->
+    <profile>
+      <id>shard</id>
+      <activation>
+        <property>
+          <name>talma.shard</name>
+        </property>
+      </activation>
+      <properties>
+        <enforcer.skip>true</enforcer.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <skip>false</skip> <!-- maven.test.skip is meant for the compilers only -->
+                <includesFile>${project.basedir}/target/shard-${talma.shard}</includesFile>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <id>outside-shard</id>
+      <activation>
+        <property>
+          <name>talma.shard</name>
+        </property>
+        <file>
+          <missing>${basedir}/target/shard-${talma.shard}</missing>
+        </file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
       </properties>
     </profile>
 

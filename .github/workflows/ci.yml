@@ -3,7 +3,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  workflow_call: # release.yml runs the same checks
 
 permissions:
   contents: read
@@ -14,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [lint, tests, docs, examples, projects, long, soak] # the stages of .ci/run
+        stage: [lint, tests, docs, examples, projects, long, soak] # the default stages of .ci/run
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -26,4 +25,9 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - if: matrix.stage == 'long'
+        uses: actions/cache@v4
+        with:
+          path: ~/.cache/talma # the compiled classes of old releases
+          key: releases-${{ hashFiles('pom.xml', '**/ReleasedCode.java') }}
       - run: .ci/run ${{ matrix.stage }}

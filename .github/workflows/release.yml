@@ -9,7 +9,7 @@ permissions:
 
 jobs:
   checks:
-    uses: ./.github/workflows/ci.yml
+    uses: ./.github/workflows/all.yml
 
   publish:
     needs: checks

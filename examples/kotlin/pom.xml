@@ -91,4 +91,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A shard compiles nothing, but Kotlin's plugin ignores maven.main.skip. -->
+    <profile>
+      <id>shard</id>
+      <activation>
+        <property>
+          <name>talma.shard</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>kotlin-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile</id>
+                <phase>none</phase>
+              </execution>
+              <execution>
+                <id>test-compile</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -1,5 +1,7 @@
 package dev.talma.support;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.DirectoryStream;
@@ -10,7 +12,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -18,11 +24,16 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/// Sums up the reports of Surefire at the end of `./talma test` and `./talma soak`: the slowest
-/// classes, the skipped tests with their reasons, and the failed tests. This class needs only the
+/// Sums up Surefire's reports and Maven's logs at the end of `./talma test` and `./talma soak`: the
+/// slowest classes, the skipped tests with their reasons, and all failures. This class needs only the
 /// JDK, so that `java RunSummary.java` runs it even after a failed build.
 public final class RunSummary {
-  private static final int SLOWEST = 10;
+  private static final String LOGS = "target/test-logs";
+  private static final int SLOWEST = 20;
+
+  /// The lines of a log that report a failed build. With `--fail-never`, Maven's exit code does not.
+  private static final Pattern BUILD_FAILURE =
+      Pattern.compile("(?m)(?:(?<=^\\[ERROR] )Failed to execute goal |^Maven has ended with ).*");
 
   /// Parts of the reasons for a skip that no installation can remove.
   private static final List<String> EXPECTED_SKIPS =
@@ -36,6 +47,8 @@ public final class RunSummary {
   private final Map<String, List<String>> skippedByReason = new TreeMap<>();
   private final List<String> failed = new ArrayList<>();
   private final List<String> causes = new ArrayList<>();
+  private final Set<String> failedClasses = new TreeSet<>();
+  private final List<String> buildFailures = new ArrayList<>();
   private int passed;
 
   private RunSummary() {}
@@ -43,12 +56,14 @@ public final class RunSummary {
   /// Prints the summary, and ends with 1 if the run has failed. If the environment variable
   /// `TALMA_REQUIRE_TOOLS` is set, a test that was skipped because a tool is missing fails the run.
   ///
-  /// @param args the folder of the project, and the exit code of Maven
+  /// @param args the folder of the project, and the command that repeats the run
   /// @throws IOException if a report cannot be read
   public static void main(String[] args) throws IOException {
     boolean requiresTools = System.getenv("TALMA_REQUIRE_TOOLS") != null;
-    boolean good = read(Path.of(args[0])).print(args[1].equals("0"), requiresTools, System.out);
-    System.exit(good ? 0 : 1);
+    Path root = Path.of(args[0]);
+    RunSummary summary = read(root);
+    Files.write(root.resolve(LOGS).resolve("times.txt"), summary.times());
+    System.exit(summary.print(args[1], requiresTools, System.out) ? 0 : 1);
   }
 
   static RunSummary read(Path root) throws IOException {
@@ -65,7 +80,30 @@ public final class RunSummary {
         }
       }
     }
+    try (DirectoryStream<Path> logs = Files.newDirectoryStream(root.resolve(LOGS), "*.log")) {
+      for (Path log : logs) {
+        // Tests also print bytes that are not UTF-8, which Files.readString rejects.
+        summary.addLog(root.relativize(log), new String(Files.readAllBytes(log), UTF_8));
+      }
+    }
     return summary;
+  }
+
+  private void addLog(Path file, String coloured) {
+    String text = coloured.replaceAll("\\e\\[[0-9;]*m", "");
+    List<String> lines = BUILD_FAILURE.matcher(text).results().map(MatchResult::group).toList();
+    lines.forEach(line -> buildFailures.add("%s: %.300s".formatted(file, line)));
+    if (lines.isEmpty() && (text.contains("] BUILD FAILURE") || text.contains("-> [Help 1]"))) {
+      buildFailures.add(file + ": the build has failed");
+    }
+  }
+
+  /// {@return a line for each test class, the slowest first}
+  private List<String> times() {
+    return secondsByClass.entrySet().stream()
+        .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+        .map(each -> String.format(Locale.ROOT, "%7.1f s  %s", each.getValue(), each.getKey()))
+        .toList();
   }
 
   private static Element parse(Path report) throws IOException {
@@ -89,6 +127,7 @@ public final class RunSummary {
       String name = type.substring(type.lastIndexOf('.') + 1) + " " + test.getAttribute("name");
       if (has(test, "failure") || has(test, "error")) {
         failed.add(name);
+        failedClasses.add(type.replaceFirst("\\$.*", ""));
         Element cause =
             (Element) test.getElementsByTagName(has(test, "error") ? "error" : "failure").item(0);
         causes.add(name + ": " + cause.getAttribute("message"));
@@ -115,34 +154,37 @@ public final class RunSummary {
         .replaceFirst("^.*(Exception:|Assumption failed:|==>) ", "");
   }
 
-  /// {@return whether the run is a success}
-  boolean print(boolean built, boolean requiresTools, PrintStream out) {
-    out.println("\nSlowest test classes:");
-    secondsByClass.entrySet().stream()
-        .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-        .limit(SLOWEST)
-        .forEach(each -> out.printf(Locale.ROOT, "%7.1f s  %s%n", each.getValue(), each.getKey()));
+  /// {@return whether the run is a success} Each failure gets a line that begins with `FAIL`, which
+  /// `.ci/run` repeats at its end.
+  boolean print(String command, boolean requiresTools, PrintStream out) {
+    out.printf("%nSlowest test classes (%s/times.txt has all):%n", LOGS);
+    times().stream().limit(SLOWEST).forEach(out::println);
 
-    boolean good = built && failed.isEmpty();
+    List<String> failures = new ArrayList<>(failed);
+    failures.addAll(buildFailures);
     int skipped = 0;
     for (Map.Entry<String, List<String>> each : skippedByReason.entrySet()) {
-      boolean forbidden =
-          requiresTools && EXPECTED_SKIPS.stream().noneMatch(each.getKey()::contains);
-      good &= !forbidden;
+      if (requiresTools && EXPECTED_SKIPS.stream().noneMatch(each.getKey()::contains)) {
+        failures.add("tests were skipped: " + each.getKey());
+      }
       skipped += each.getValue().size();
-      out.printf("%n%s (%s):%n", forbidden ? "MUST NOT BE SKIPPED" : "Skipped", each.getKey());
+      out.printf("%nSkipped (%s):%n", each.getKey());
       each.getValue().stream().distinct().sorted().forEach(name -> out.println("  " + name));
     }
-    if (!failed.isEmpty()) {
-      causes.stream().limit(5).forEach(cause -> out.printf("%n%.3000s%n", cause));
-      out.println("\nFAILED:");
-      failed.forEach(name -> out.println("  " + name));
+    if (requiresTools && passed == 0) {
+      failures.add("no test has passed");
     }
-    if (!built) {
-      out.println(
-          "\nTHE BUILD HAS FAILED. Maven's summary above names the modules that did not run.");
+    causes.stream().limit(5).forEach(cause -> out.printf("%n%.3000s%n", cause));
+    if (!failures.isEmpty()) {
+      out.println();
+      failures.forEach(failure -> out.println("FAIL  " + failure));
+    }
+    if (!failedClasses.isEmpty()) {
+      out.printf(
+          "%nTo repeat the failed classes:%n  %s -Dtest=%s -Dsurefire.failIfNoSpecifiedTests=false%n",
+          command, String.join(",", failedClasses));
     }
     out.printf(Locale.ROOT, "%n%d passed, %d failed, %d skipped%n", passed, failed.size(), skipped);
-    return good;
+    return failures.isEmpty();
   }
 }

@@ -20,6 +20,7 @@ class RunSummaryTest {
 
   /// {@return whether a run is a success in which one test passes, and another has this result}
   private boolean succeeds(String result, boolean built, boolean requiresTools) throws IOException {
+    writeLog("tests", built ? "[INFO] BUILD SUCCESS" : "Maven has ended with the exit code 137");
     Path folder = Files.createDirectories(root.resolve("modules/a/target/surefire-reports"));
     Files.writeString(
         folder.resolve("TEST-a.ATest.xml"),
@@ -30,7 +31,13 @@ class RunSummaryTest {
         </testsuite>
         """
             .formatted(result));
-    return RunSummary.read(root).print(built, requiresTools, new PrintStream(output, true, UTF_8));
+    return RunSummary.read(root)
+        .print("./talma soak -Dtalma.seed=7", requiresTools, new PrintStream(output, true, UTF_8));
+  }
+
+  private void writeLog(String name, String text) throws IOException {
+    Path folder = Files.createDirectories(root.resolve("target/test-logs"));
+    Files.writeString(folder.resolve(name + ".log"), text);
   }
 
   private void assertPrinted(String text) {
@@ -48,6 +55,19 @@ class RunSummaryTest {
   void failedBuildFailsTheRun() throws IOException {
     assertTrue(succeeds("", true, false));
     assertFalse(succeeds("", false, false));
+  }
+
+  @Test
+  void summaryListsEachFailureAndTheCommandThatRepeatsIt() throws IOException {
+    writeLog("shard-1", "[ERROR] Failed to execute goal test on project b: There was a timeout");
+    writeLog("shard-2", "[INFO] BUILD FAILURE");
+    assertFalse(succeeds("", true, false));
+    assertPrinted("shard-1.log: Failed to execute goal test on project b");
+    assertPrinted("shard-2.log: the build has failed");
+
+    assertFalse(succeeds("<failure/>", true, false));
+    assertPrinted("FAIL  ATest second");
+    assertPrinted("./talma soak -Dtalma.seed=7 -Dtest=a.ATest ");
   }
 
   @Test
