@@ -8,7 +8,6 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.durable.Retries;
-import dev.talma.durable.StoreAdmin;
 import dev.talma.store.Projection;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
@@ -25,7 +24,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -132,17 +130,7 @@ class MendingCommandsTest {
 
   private Run run(String line) {
     Object[] arguments = Stream.concat(Stream.of(line.split(" ", -1)), Stream.of(store)).toArray();
-    var run = CompletableFuture.supplyAsync(() -> Run.of(arguments), Thread::startVirtualThread);
-    StoreAdmin admin = shop.settings().store().orElseThrow().admin().orElseThrow();
-    Await.until(
-        "the command has ended",
-        () -> {
-          if (!admin.requested().isEmpty()) {
-            time.advance(Duration.ofSeconds(1));
-          }
-          return run.isDone();
-        });
-    return run.join();
+    return Run.servedBy(shop, time, arguments);
   }
 
   private void startStuck(String... names) {

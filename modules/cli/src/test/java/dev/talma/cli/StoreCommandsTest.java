@@ -15,6 +15,7 @@ import dev.talma.durable.Store;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.VirtualTime;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
@@ -24,6 +25,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ class StoreCommandsTest {
   }
 
   private final AtomicBoolean isBankDown = new AtomicBoolean(true);
+  private final VirtualTime time = new VirtualTime(Instant.now());
   @TempDir Path folder;
 
   private final ActorType<Payment> payments =
@@ -88,13 +91,28 @@ class StoreCommandsTest {
   }
 
   private ActorSystem shop(Store store) {
-    return ActorSystem.create("shop", s -> s.withStore(store).withTypes(payments, trips.actors()));
+    return ActorSystem.create(
+        "shop",
+        s ->
+            s.withStore(store)
+                .withTimeSource(time)
+                .withAskTimeout(Duration.ofDays(1))
+                .withTypes(payments, trips.actors()));
+  }
+
+  private void advanceUntil(String what, Await.Condition condition) {
+    Await.until(
+        what,
+        () -> {
+          time.advance(Duration.ofMillis(10));
+          return condition.holds();
+        });
   }
 
   /// {@return the id of the parked work}
   private String park(ActorSystem shop) {
     shop.actor(payments, NAME).send(new Payment.Place(9_007_199_254_740_993L));
-    Await.until("the payment is parked", () -> shop.parkedWork().count() == 1);
+    advanceUntil("the payment is parked", () -> shop.parkedWork().count() == 1);
     return shop.parkedWork().list(1).getFirst().id();
   }
 
@@ -120,11 +138,14 @@ class StoreCommandsTest {
               .prints("\"message\":{\"type\":\"Charge\",\"cents\":9007199254740993}"),
           1);
       isBankDown.set(false);
-      Run.of("parked", "retry", id, store).prints("Done: retry the parked work " + id);
+      Run.servedBy(shop, time, "parked", "retry", id, store)
+          .prints("Done: retry the parked work " + id);
       Await.untilPasses(
-          () ->
-              Run.of("state", "show", "payment", NAME, "--json", store)
-                  .prints("\"state\":9007199254740993"));
+          () -> {
+            time.advance(Duration.ofMillis(100));
+            Run.of("state", "show", "payment", NAME, "--json", store)
+                .prints("\"state\":9007199254740993");
+          });
       Run.of("parked", "list", store).prints("No work is parked.");
       Run.of("parked", "retry", id, store).fails(3, "No work with the id");
     }
@@ -137,7 +158,7 @@ class StoreCommandsTest {
     try (ActorSystem shop = shop(Stores.sqlite(file))) {
       String _ = park(shop);
       assertPlain(
-          Run.of("state", "erase", "payment", NAME, store)
+          Run.servedBy(shop, time, "state", "erase", "payment", NAME, store)
               .prints("Done: erase the actor payment:47"),
           1);
       assertEquals(0, shop.parkedWork().count());
@@ -151,7 +172,7 @@ class StoreCommandsTest {
     String store = "--sqlite=" + file;
     try (ActorSystem shop = shop(Stores.sqlite(file))) {
       var trip = trips.on(shop, "4711").start("Rome");
-      Await.until("the trip waits", () -> trip.status().detail().contains("cooling off"));
+      advanceUntil("the trip waits", () -> trip.status().detail().contains("cooling off"));
       Run.of("workflows", "list", "--phase", "waiting", store).prints("4711", "cooling off");
       Run.of("workflows", "list", "--phase", "stuck", "--json", store).prints("[]");
       Run.of("workflows", "show", "trip", "4711", store).prints("hotel", "a room in Rome");
@@ -160,7 +181,8 @@ class StoreCommandsTest {
       Run.of("state", "types", "--json", store)
           .prints("[{\"type\":\"trip\",\"label\":\"WAITING\",\"count\":1}]");
       Run.of("state", "reminders", store).prints("trip:4711", "wake");
-      Run.of("workflows", "cancel", "trip", "4711", store).prints("Done: cancel the workflow");
+      Run.servedBy(shop, time, "workflows", "cancel", "trip", "4711", store)
+          .prints("Done: cancel the workflow");
       Await.until("the trip has ended", () -> trip.status().phase() == Phase.CANCELLED);
       Run.of("workflows", "abandon", "trip", "4711", store).fails(1, "has ended as CANCELLED");
       Run.of("workflows", "show", "trip", "4712", store).fails(3, "no workflow trip:4712");
@@ -174,7 +196,7 @@ class StoreCommandsTest {
     try (ActorSystem shop = shop(Stores.sqlite(file))) {
       var oslo = trips.on(shop, "north").start("Oslo");
       var trip = trips.on(shop, "a/b").start("Atlantis");
-      Await.until(
+      advanceUntil(
           "the trips wait",
           () ->
               trip.status().detail().contains("cooling off")
@@ -189,7 +211,8 @@ class StoreCommandsTest {
       Run.of("workflows", "cancel", "trip", "a/b", store).fails(1, "call skip-undo");
       Run.of("workflows", "skip-undo", "trip", "a/b", "hotel", store).fails(1, "is not stuck at");
       assertFalse(Intervention.skipUndo("trip", "a/b", "hotel", "a test").carryOut(shop));
-      Run.of("workflows", "skip-undo", "trip", "a/b", NAME, store).prints("Done: skip the undo");
+      Run.servedBy(shop, time, "workflows", "skip-undo", "trip", "a/b", NAME, store)
+          .prints("Done: skip the undo");
       Await.until("the trip has ended", () -> trip.status().phase() == Phase.CANCELLED);
       Run.of("workflows", "show", "trip", "a/b", "--json", store).prints("\"outcome\":\"skipped\"");
     }
@@ -222,7 +245,7 @@ class StoreCommandsTest {
     String store = "--postgres=" + source.getUrl() + "&user=postgres";
     try (ActorSystem shop = shop(Stores.postgres(source))) {
       var trip = trips.on(shop, "4711").start("Rome");
-      Await.until("the trip waits", () -> trip.status().detail().contains("cooling off"));
+      advanceUntil("the trip waits", () -> trip.status().detail().contains("cooling off"));
     }
     Run.of("workflows", "show", "trip", "4711", "--json", store).prints("\"attempts\":1");
     execute(source, "alter table talma_entry drop column times");

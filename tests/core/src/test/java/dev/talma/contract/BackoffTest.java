@@ -202,7 +202,7 @@ class BackoffTest extends StyledContract {
   @Test
   @Tag("S-6")
   void jitterSpreadsWaitsOverItsRange() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("talma.seed", 1);
     Random random = new Random(seed);
     List<Duration> waits =
         random

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.ExitReason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -51,11 +53,13 @@ class LifeTest {
   }
 
   private static List<String> append(List<String> path, String name) {
-    return java.util.stream.Stream.concat(path.stream(), java.util.stream.Stream.of(name)).toList();
+    List<String> longer = new ArrayList<>(path);
+    longer.add(name);
+    return longer;
   }
 
   private static void check(Life before, Life after, List<String> path) {
-    String at = path.toString();
+    Supplier<String> at = path::toString;
     boolean again = before.stage() == Life.Stage.RESTARTING && after.stage() == Life.Stage.RUNNING;
     assertTrue(again || before.stage().compareTo(after.stage()) <= 0, at);
     assertEquals(after.stage() == Life.Stage.RESTARTING, after.delay() != null, at);

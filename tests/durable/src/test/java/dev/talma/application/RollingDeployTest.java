@@ -3,6 +3,7 @@ package dev.talma.application;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.support.JavaProcess;
+import dev.talma.support.Rounds;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
+@Tag("rounds")
 class RollingDeployTest extends Service {
-  private static final int KILLED = 5;
+  private static final int REPLACEMENTS = Rounds.size(3, 10);
+  private static final int KILLED = REPLACEMENTS / 2;
   private final List<Process> replicas = new ArrayList<>();
 
   @AfterEach
@@ -26,9 +29,9 @@ class RollingDeployTest extends Service {
   @Test
   @Tag("WF-32")
   @Timeout(600)
-  void noStepRunsTwiceAtOnceInTenReplacements() throws Exception {
+  void noStepRunsTwiceAtOnceWhileReplicasAreReplaced() throws Exception {
     sql("create sequence number; create table attempt (key text, replica int, was_alone boolean)");
-    for (int next = 0; next <= 10; next++) {
+    for (int next = 0; next <= REPLACEMENTS; next++) {
       replicas.add(
           JavaProcess.start(
               Replica.class,
@@ -46,7 +49,7 @@ class RollingDeployTest extends Service {
         stop(replicas.get(next - 1));
       }
     }
-    start("last", Replica.orders(source, 11).actors(), Replica.BANK.actors());
+    start("last", Replica.orders(source, REPLACEMENTS + 1).actors(), Replica.BANK.actors());
     stop(replicas.getLast());
     awaitRows(
         "select distinct label from talma_state where type = 'order' and label is not null",

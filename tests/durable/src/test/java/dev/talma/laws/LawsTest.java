@@ -1,5 +1,6 @@
 package dev.talma.laws;
 
+import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs generated histories. `-Dtalma.laws.minutes=20` runs new ones for that long on each store.
 @Tag("WF-31")
+@Tag("rounds")
 @Timeout(value = 2, unit = TimeUnit.HOURS) // each trial has its own patience
 class LawsTest {
   /// A trial often waits for its own threads.
@@ -37,7 +39,7 @@ class LawsTest {
   @Test
   @Tag("long")
   void lawsHoldInMemory() {
-    check("memory", FIRST, 200, Database::memory);
+    check("memory", FIRST, Rounds.size(60, 200), Database::memory);
   }
 
   @ParameterizedTest
@@ -48,11 +50,15 @@ class LawsTest {
       check(
           database,
           FIRST + 400_000,
-          20,
+          Rounds.size(10, 20),
           () -> Database.sqlite(folder.resolve(UUID.randomUUID() + ".db")));
     } else {
       var _ = TestPostgres.newSchema(); // skips the test if there is no PostgreSQL
-      check(database, FIRST + 700_000, 20, () -> Database.postgres(TestPostgres.newSchema()));
+      check(
+          database,
+          FIRST + 700_000,
+          Rounds.size(10, 20),
+          () -> Database.postgres(TestPostgres.newSchema()));
     }
   }
 

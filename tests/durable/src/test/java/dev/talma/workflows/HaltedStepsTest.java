@@ -110,6 +110,12 @@ class HaltedStepsTest extends Office {
     assertEquals(Collections.nCopies(calls, "send"), effects);
   }
 
+  /// A halted workflow wakes once a minute.
+  private void restartAndPassAMinute() {
+    crashAndRestart();
+    time.advance(Duration.ofMinutes(1));
+  }
+
   private boolean isStuck(Cause cause) {
     try {
       WorkflowStatus status = job().status();
@@ -127,10 +133,10 @@ class HaltedStepsTest extends Office {
     start(cause, isParallel, StepOptions.retry(Retry.upTo(1)));
     job().retry();
     awaitHalt(cause, 2);
-    crashAndRestart();
+    restartAndPassAMinute();
     awaitHalt(cause, 3);
     isFixed = true;
-    crashAndRestart();
+    restartAndPassAMinute();
     advanceUntil(
         "it continues without a caller", () -> !type.list(system(), Phase.DONE, "", 1).isEmpty());
     assertEquals(Collections.nCopies(4, "send"), effects);

@@ -14,6 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -23,31 +24,37 @@ import org.junit.jupiter.api.TestFactory;
 class DocumentationTest {
   private static final Path ROOT = Modules.ROOT;
   private static final Pattern JAVA_BLOCK = Pattern.compile("(?s)```(?:java|kotlin)\\n(.*?)```");
+  private static final Pattern IGNORED = Pattern.compile("///.*|// @(start|end)\\b.*");
   private static final String SNIPPET = "{@snippet :\n";
 
   private static final Pattern TEST = Pattern.compile("`([A-Z]\\w*Test)#(\\w+)`");
 
+  private static String compiled;
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    compiled = normalized(read(sources()));
+  }
+
   @TestFactory
   Stream<DynamicTest> javaInDocumentsIsCompiled() throws IOException {
-    String compiled = compiledSources();
     return documents()
         .map(
             document ->
                 DynamicTest.dynamicTest(
-                    name(document),
-                    () -> assertShown(compiled, blocks(JAVA_BLOCK, read(document)))));
+                    name(document), () -> assertShown(blocks(JAVA_BLOCK, read(document)))));
   }
 
   @TestFactory
   Stream<DynamicTest> javaInJavadocIsCompiled() throws IOException {
-    String compiled = compiledSources();
     return sources()
+        .filter(source -> read(source).contains(SNIPPET))
         .map(
             source ->
                 DynamicTest.dynamicTest(
                     name(source),
                     () -> {
-                      assertShown(compiled, snippets(read(source).replaceAll("(?m)^ */// ?", "")));
+                      assertShown(snippets(read(source).replaceAll("(?m)^ */// ?", "")));
                     }));
   }
 
@@ -58,7 +65,7 @@ class DocumentationTest {
         List.of(), TEST.matcher(read(documents())).results().map(MatchResult::group).toList());
   }
 
-  private static void assertShown(String compiled, List<String> blocks) {
+  private static void assertShown(List<String> blocks) {
     assertAll(
         blocks.stream()
             .flatMap(block -> Stream.of(block.split("\n\\s*\n")))
@@ -92,16 +99,12 @@ class DocumentationTest {
     return found;
   }
 
-  private static String compiledSources() throws IOException {
-    return normalized(read(sources()));
-  }
-
   /// Removes the javadoc of a source, because a snippet in the javadoc must not count as its own
   /// source. Removes comments that mark the beginning or the end of a snippet. Removes all white
   /// space, because the same code can have other line breaks in a document than in its source.
   private static String normalized(String text) {
     return text.lines()
-        .filter(line -> !line.strip().matches("///.*|// @(start|end)\\b.*"))
+        .filter(line -> !IGNORED.matcher(line.strip()).matches())
         .collect(Collectors.joining("\n"))
         .replaceAll("\\s+", "");
   }
@@ -126,7 +129,7 @@ class DocumentationTest {
     for (Path module : Modules.folders().toList()) {
       try (Stream<Path> files = Files.walk(module)) {
         files
-            .filter(path -> path.toString().matches(".*\\.(java|kt)"))
+            .filter(path -> path.toString().endsWith(".java") || path.toString().endsWith(".kt"))
             .filter(path -> path.toString().contains("/src/"))
             .sorted()
             .forEach(found::add);

@@ -43,6 +43,7 @@ class PrimitivesSufficeTest {
   }
 
   private static boolean isOf(String location, String name) {
-    return location.matches(".*/dev/talma/" + name.replace('.', '/') + "(\\$[^/]*)?\\.class");
+    String path = "/dev/talma/" + name.replace('.', '/');
+    return location.endsWith(path + ".class") || location.contains(path + "$");
   }
 }

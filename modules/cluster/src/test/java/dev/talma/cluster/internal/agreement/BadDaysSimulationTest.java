@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.NodeId;
+import dev.talma.support.Rounds;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,9 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs single faults in the [Simulation], and checks who goes on.
 @Tag("long")
+@Tag("rounds")
 @Timeout(value = 2, unit = TimeUnit.HOURS) // for the seeds of a soak
 class BadDaysSimulationTest {
-  private static final long SEEDS = Math.ceilDiv(Long.getLong("talma.seeds", 100), 2);
+  private static final long SEEDS =
+      Rounds.size(20, Math.ceilDiv(Integer.getInteger("talma.seeds", 100), 2));
   private static final long FIRST = Long.getLong("talma.seed", 1);
 
   private static Simulation settled(Simulation.Kind kind, long seed, int nodes, int seeds) {
