@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.support.HybridClock;
 import dev.talma.internal.support.Ticker;
 import dev.talma.internal.support.Timeouts;
 import dev.talma.observation.DeadLetter;
@@ -57,7 +58,7 @@ final class LateRequests {
 
   LateRequests(LocalSystem system) {
     this.system = system;
-    this.ticker = new Ticker(Duration.ofSeconds(1), system.loader, this::tidy);
+    this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::tidy);
   }
 
   /// Called by an actor that has reached a request. {@return whether it may handle the request}

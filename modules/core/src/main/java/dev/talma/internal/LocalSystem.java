@@ -68,8 +68,8 @@ public final class LocalSystem implements ActorSystem {
   /// The context class loader for all code of users that runs in this system.
   final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-  final OverloadReport overload = new OverloadReport(this);
-  final LateRequests lateRequests = new LateRequests(this);
+  final OverloadReport overload;
+  final LateRequests lateRequests;
 
   /// Null if the system has neither metrics nor tracing.
   final @Nullable Instruments instruments;
@@ -130,6 +130,8 @@ public final class LocalSystem implements ActorSystem {
     this.time =
         settings.timeSource() == SystemTime.INSTANCE ? RuntimeTimers.SHARED : settings.timeSource();
     this.problems = new ProblemBoard(time);
+    this.overload = new OverloadReport(this);
+    this.lateRequests = new LateRequests(this);
     this.instruments = Instruments.of(settings);
     this.historyUsers = settings.tracing().isPresent() ? 1 : 0;
     this.recordsHistory = historyUsers > 0;

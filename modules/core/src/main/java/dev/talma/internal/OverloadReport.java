@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.admin.Bound;
+import dev.talma.internal.support.HybridClock;
 import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Gauge;
 import dev.talma.observation.Problem;
@@ -37,7 +38,7 @@ final class OverloadReport {
 
   OverloadReport(LocalSystem system) {
     this.system = system;
-    this.ticker = new Ticker(Duration.ofSeconds(1), system.loader, this::clear);
+    this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::clear);
   }
 
   /// Called at each sign that a type is behind.

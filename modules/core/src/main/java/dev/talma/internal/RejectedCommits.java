@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.durable.ActorId;
+import dev.talma.internal.support.HybridClock;
 import dev.talma.internal.support.Ticker;
 import dev.talma.observation.Problem;
 import java.time.Duration;
@@ -22,7 +23,7 @@ final class RejectedCommits {
 
   RejectedCommits(LocalSystem system) {
     this.system = system;
-    this.ticker = new Ticker(Duration.ofSeconds(1), system.loader, this::clear);
+    this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::clear);
   }
 
   void report(ActorId actor, String why) {

@@ -63,6 +63,18 @@ public interface TimeSource {
     return schedule(period, task);
   }
 
+  /// Runs a task once, after a test has moved this clock by a delay. The runtime calls this method
+  /// for background work that also has a timer in real time, such as the poll of the inbox. So that
+  /// work keeps up with a fast clock, and continues while the clock stands still. This method does
+  /// nothing by default.
+  ///
+  /// @param delay positive
+  /// @param task the task; it is quick and does not throw
+  /// @return cancels the task
+  default Cancellable whenAdvanced(Duration delay, Runnable task) {
+    return () -> {};
+  }
+
   /// Tells the clock that the current thread begins to wait for a reply. The clock may end this
   /// wait before the timeout. A clock that a test moves by hand ends the wait if the test itself
   /// waits, because then nothing would move the clock to the timeout. This method does nothing by

@@ -12,8 +12,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -72,6 +74,9 @@ public final class VirtualTime implements TimeSource {
       new TreeSet<>(Comparator.<Timer>comparingLong(t -> t.due).thenComparingLong(t -> t.sequence));
 
   private long sequence;
+
+  /// The tasks of [#whenAdvanced], which are not pending timers.
+  private final Queue<Timer> followers = new ConcurrentLinkedQueue<>();
 
   /// How far the clock has moved, in nanoseconds. Only a thread that holds both `moving` and `lock`
   /// changes this value.
@@ -155,6 +160,24 @@ public final class VirtualTime implements TimeSource {
   @Override
   public Cancellable scheduleSearch(Duration period, Runnable task) {
     return add(period, task, 0, true);
+  }
+
+  /// Runs a task at the end of the move that completes a delay. The task is not a timer:
+  /// [#pending()], [#untilNext()] and [#advanceToNext()] ignore it.
+  @Override
+  public Cancellable whenAdvanced(Duration delay, Runnable task) {
+    var follower =
+        new Timer(after(elapsed, delay), 0, Objects.requireNonNull(task, "task"), 0, false);
+    followers.add(follower);
+    return () -> followers.remove(follower);
+  }
+
+  private void runFollowers() {
+    for (Timer follower : List.copyOf(followers)) {
+      if (follower.due <= elapsed && followers.remove(follower)) {
+        follower.task.run();
+      }
+    }
   }
 
   private Cancellable add(Duration delay, Runnable task, long period) {
@@ -424,6 +447,7 @@ public final class VirtualTime implements TimeSource {
       long before = elapsed;
       Optional<Timer> due = nextUntil(target);
       if (due.isEmpty()) {
+        runFollowers();
         return ran;
       }
       inThisInstant = elapsed == before ? inThisInstant + 1 : 1;

@@ -24,6 +24,21 @@ class VirtualTimeTest {
   private final List<String> ran = new ArrayList<>();
 
   @Test
+  void backgroundTaskFollowsTheClockAndIsNoPendingTimer() {
+    var _ = time.whenAdvanced(Duration.ofSeconds(2), () -> ran.add("poll"));
+    time.whenAdvanced(Duration.ofSeconds(1), () -> ran.add("cancelled")).cancel();
+    assertEquals(0, time.pending());
+    assertEquals(Optional.empty(), time.advanceToNext());
+
+    time.advance(Duration.ofSeconds(1));
+    assertEquals(List.of(), ran);
+    time.advance(Duration.ofSeconds(1));
+    assertEquals(List.of("poll"), ran);
+    time.advance(Duration.ofDays(1));
+    assertEquals(List.of("poll"), ran);
+  }
+
+  @Test
   void timeStandsStillUntilAdvance() {
     long before = time.nanoTime();
     note("a", Duration.ofNanos(1));

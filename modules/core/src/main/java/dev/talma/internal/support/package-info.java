@@ -3,7 +3,7 @@
 ///
 /// | concern | classes |
 /// |---|---|
-/// | time | [RuntimeTimers] for the runtime, [SystemTime] for users, [Deadline], [Nanos] |
+/// | time | [RuntimeTimers] for the runtime, [SystemTime] for users, [HybridClock], [Deadline], [Nanos] |
 /// | threads | [SharedThread], [Threads], [Spinner], [StackReserve], [FullHeap], [GuardedBy] |
 /// | the log | [SafeLog] |
 /// | texts and types | [Names], [Texts], [GenericType] |

@@ -7,6 +7,7 @@ import dev.talma.internal.durable.io.MessageNumbers;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.support.HeapWatch;
+import dev.talma.internal.support.HybridClock;
 import dev.talma.internal.support.Ticker;
 import dev.talma.internal.work.Work;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class Admission {
 
   private static final long LATE_SECONDS = 10;
 
+  public final HybridClock clock;
   final SystemHost host;
   final StoreWriter writer;
   final Ticker ticker;
@@ -60,11 +62,8 @@ public final class Admission {
   public Admission(SystemHost host, StoreWriter writer) {
     this.host = host;
     this.writer = writer;
-    this.ticker =
-        new Ticker(
-            Duration.ofNanos(TICK_NANOS),
-            Thread.currentThread().getContextClassLoader(),
-            this::tick);
+    this.clock = new HybridClock(host.time());
+    this.ticker = new Ticker(Duration.ofNanos(TICK_NANOS), clock, this::tick);
     this.takeover = new Takeover(System.currentTimeMillis(), host.time().now());
   }
 
@@ -94,7 +93,7 @@ public final class Admission {
 
   Reading reading() {
     Reading known = last;
-    long time = System.nanoTime();
+    long time = clock.nanoTime();
     if (known == null || time - known.time >= TICK_NANOS) {
       Runtime runtime = Runtime.getRuntime();
       long heap = runtime.maxMemory();

@@ -20,6 +20,9 @@ final class Headcount {
   private int latest;
   private long sampled;
 
+  /// A sample expires in real time. Otherwise, a test clock that moves in large steps would expire each one.
+  private long expiry;
+
   // The last collection, and the items that it has measured.
   private long collection;
   private int atCollection;
@@ -36,7 +39,9 @@ final class Headcount {
   /// {@return how many items of the group may have a turn}
   int limit(Admission.Reading reading) {
     if (sampled == 0 || reading.time() - sampled > SETTLE_NANOS) {
-      before = reading.time() - sampled > 4 * SETTLE_NANOS ? 0 : latest;
+      long realTime = System.nanoTime();
+      before = realTime - expiry > 0 ? 0 : latest;
+      expiry = realTime + 4 * SETTLE_NANOS;
       latest = inCode.get();
       sampled = reading.time();
     }

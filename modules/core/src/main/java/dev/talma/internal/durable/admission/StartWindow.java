@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /// The actors of one type that one source of work is starting. An actor counts until it has loaded
@@ -14,13 +15,13 @@ import java.util.stream.Stream;
 ///
 /// *Threading*: any thread.
 public final class StartWindow {
-  /// An actor that has not reported by then is busy, or has moved. This is real time.
+  /// An actor that has not reported by then is busy, or has moved.
   private static final long PATIENCE_NANOS = 2_000_000_000L;
 
   private static final int PATIENCE_FOR_SLOW_STORE = 10;
 
   private final TypeGate gate;
-  private final java.util.function.IntSupplier width;
+  private final IntSupplier width;
   private volatile boolean isUsed;
 
   // The lock of this object guards these fields. The maps have the times, the oldest first.
@@ -33,7 +34,7 @@ public final class StartWindow {
 
   private record Waiter(String name, Runnable start) {}
 
-  StartWindow(TypeGate gate, java.util.function.IntSupplier width) {
+  StartWindow(TypeGate gate, IntSupplier width) {
     this.gate = gate;
     this.width = width;
   }
@@ -44,7 +45,7 @@ public final class StartWindow {
 
   /// {@return how many further actors may start now}
   public synchronized int room() {
-    long now = System.nanoTime();
+    long now = gate.admission.clock.nanoTime();
     expire(uncounted, now - PATIENCE_NANOS);
     if (!starting.isEmpty() && now - starting.firstEntry().getValue() > PATIENCE_NANOS) {
       StoreWriter writer = gate.admission.writer;
@@ -76,13 +77,13 @@ public final class StartWindow {
     if (counts) {
       add(name);
     } else {
-      uncounted.put(name, System.nanoTime());
+      uncounted.put(name, gate.admission.clock.nanoTime());
     }
     return true;
   }
 
   private void add(String name) {
-    starting.putIfAbsent(name, System.nanoTime());
+    starting.putIfAbsent(name, gate.admission.clock.nanoTime());
     isUsed = true;
   }
 
@@ -114,12 +115,12 @@ public final class StartWindow {
     }
   }
 
-  /// As [#close], for an actor that has ended too early. [#open] refuses it for a while.
+  /// As [#close], for an actor that has ended too early. [#open] rejects it for a while.
   public void fail(String name) {
     if (isUsed) {
       synchronized (this) {
         if (remove(name)) {
-          uncounted.put(name, System.nanoTime());
+          uncounted.put(name, gate.admission.clock.nanoTime());
         }
       }
     }
@@ -128,7 +129,7 @@ public final class StartWindow {
   private synchronized boolean remove(String name) {
     Long begin = starting.remove(name);
     if (begin != null) {
-      long took = System.nanoTime() - begin;
+      long took = gate.admission.clock.nanoTime() - begin;
       fastest = Math.min(fastest, took);
       paced = Capacity.paced(paced, took, fastest);
     }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// *Threading*: the thread of the item; any thread may end the trial, or clear the item.
 final class Trial {
-  /// How long an item that runs alone waits for the end of the running items. This is real time.
+  /// How long an item that runs alone waits for the end of the running items.
   private static final long DRAIN_NANOS = 5_000_000_000L;
 
   private final TypeGate gate;
@@ -87,10 +87,13 @@ final class Trial {
     }
     LoggerFactory.getLogger("dev.talma")
         .warn("The process has ended several times while it ran {}, which now runs alone", this);
-    long begin = System.nanoTime();
+    long begin = admission.clock.nanoTime();
     return await(
         () ->
-            mustStart() || pause() || !gate.isRunning() || System.nanoTime() - begin > DRAIN_NANOS);
+            mustStart()
+                || pause()
+                || !gate.isRunning()
+                || admission.clock.nanoTime() - begin > DRAIN_NANOS);
   }
 
   private boolean mustStart() {
@@ -98,8 +101,11 @@ final class Trial {
     return (demand != Demand.NONE && demand != Demand.GONE) || isolation.isOver(System.nanoTime());
   }
 
-  private static boolean pause() throws InterruptedException {
-    TimeUnit.NANOSECONDS.sleep(Admission.TICK_NANOS);
+  private boolean pause() throws InterruptedException {
+    admission.clock.park(Admission.TICK_NANOS);
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
     return false;
   }
 

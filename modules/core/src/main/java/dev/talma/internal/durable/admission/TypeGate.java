@@ -23,7 +23,7 @@ public final class TypeGate implements WorkGate {
   public final StartWindow inbox;
   public final StartWindow deliveries;
   final String type;
-  final Admission admission;
+  public final Admission admission;
   final CrashLoop crashes;
 
   private final Turns turns;

@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
 
 /// Starts the actors of one type whose wake-up time has come, as far as their `StartWindow` has room.
 /// Each node starts its own actors.
@@ -133,7 +132,7 @@ final class DueSearch {
           gate.due.room() == 0 && !host.isClosing();
           pause = Math.min(2 * pause, 10 * PAUSE)) {
         host.behind(type.name(), () -> "due work waits in the store, next that of " + actor);
-        LockSupport.parkNanos(pause);
+        gate.admission.clock.park(pause);
       }
       boolean _ = gate.due.open(actor.name(), true);
     }

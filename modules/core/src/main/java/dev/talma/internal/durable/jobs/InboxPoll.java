@@ -1,6 +1,5 @@
 package dev.talma.internal.durable.jobs;
 
-import dev.talma.Cancellable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.admission.Admission;
@@ -9,7 +8,6 @@ import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.jdbc.Instances;
 import dev.talma.observation.Gauge;
-import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A commit of the program cannot be observed, so this class polls: often while this process sends
 /// or finds messages, and otherwise with the searches of [JobScheduler]. If other programs may send
-/// by SQL, the polls never pause for long. All times are real times, as those of the transactions
-/// are.
+/// by SQL, the polls never pause for long. The pauses also follow the clock of a test. The age of a
+/// message and [#ATTENTION] are real time, as the times of transactions are.
 ///
 /// *Threading*: any thread may call [#expect()]; one thread at a time runs [#run()].
 final class InboxPoll {
@@ -70,12 +68,12 @@ final class InboxPoll {
   /// those that another instance holds.
   private final Set<ActorId> told = new HashSet<>();
 
-  private long nextHints = System.nanoTime();
+  private long nextHints;
 
   /// The way through the names of one type.
-  private static final class Round {
+  private final class Round {
     String after = "";
-    long next = System.nanoTime();
+    long next = admission.clock.nanoTime();
 
     /// Since when the type has had names with messages; null if it has none.
     @Nullable Instant since;
@@ -94,6 +92,7 @@ final class InboxPoll {
     this.writer = writer;
     this.host = host;
     this.request = request;
+    this.nextHints = admission.clock.nanoTime();
   }
 
   /// Called when a message may be committed soon.
@@ -110,14 +109,12 @@ final class InboxPoll {
 
   private void pollAfter(Duration pause) {
     if (!host.isClosing() && hasTimer.compareAndSet(false, true)) {
-      Cancellable _ =
-          TimeSource.system()
-              .schedule(
-                  pause,
-                  () -> {
-                    hasTimer.set(false);
-                    request.run();
-                  });
+      admission.clock.schedule(
+          pause,
+          () -> {
+            hasTimer.set(false);
+            request.run();
+          });
     }
   }
 
@@ -177,7 +174,7 @@ final class InboxPoll {
   /// Each node takes the messages of its own actors. But a node that has seen none polls rarely, until
   /// one of its actors is told.
   private void hintOtherNodes(List<StoredMessage> oldest) {
-    if (System.nanoTime() - nextHints < 0) {
+    if (admission.clock.nanoTime() - nextHints < 0) {
       return;
     }
     List<ActorId> left =
@@ -191,14 +188,14 @@ final class InboxPoll {
     if (!left.isEmpty()) {
       Collections.shuffle(left);
       left.stream().limit(MOST_HINTS).forEach(host::tellOfInbox);
-      nextHints = System.nanoTime() + REST;
+      nextHints = admission.clock.nanoTime() + REST;
     }
   }
 
   private void goOn(String type) {
     Round round = rounds.computeIfAbsent(type, _ -> new Round());
     int room = admission.gate(type).inbox.room();
-    if (room == 0 || System.nanoTime() - round.next < 0) {
+    if (room == 0 || admission.clock.nanoTime() - round.next < 0) {
       return;
     }
     String after = round.after;
@@ -219,7 +216,7 @@ final class InboxPoll {
       hasTold |= tell(new ActorId(type, name));
     }
     round.after = names.size() < room ? "" : names.getLast();
-    round.next = System.nanoTime() + (hasTold ? 0 : REST);
+    round.next = admission.clock.nanoTime() + (hasTold ? 0 : REST);
     round.since =
         after.isEmpty() && names.size() < room
             ? null
