@@ -37,7 +37,7 @@ final class OpenSystems {
     }
   }
 
-  private static synchronized List<LocalSystem> all() {
+  static synchronized List<LocalSystem> all() {
     return List.copyOf(OPEN);
   }
 

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class SystemStorage implements Storage {
   final LocalSystem system;
   private final Store store;
-  private final DurableSystem durable;
+  final DurableSystem durable;
   private final References references;
   private final Transactions transactions;
   private final Instant openedAt;

@@ -91,6 +91,7 @@ class CrashLoopTest {
         advanceUntil(
             "the process dies or gets through",
             () -> processes.isDead.get() || (jobs.done.size() == 4 && !setAside().isEmpty()));
+        processes.closeIfDead(system);
       }
       clock.step(Duration.ofSeconds(5));
     }
@@ -164,6 +165,7 @@ class CrashLoopTest {
         }
         advanceUntil(
             "it dies or gets through", () -> processes.isDead.get() || !setAside().isEmpty());
+        processes.closeIfDead(system);
       }
       clock.step(Duration.ofSeconds(5));
     }

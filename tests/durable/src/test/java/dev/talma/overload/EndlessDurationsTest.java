@@ -10,7 +10,6 @@ import dev.talma.durable.RetryLanes;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
-import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;
 import java.io.IOException;
 import java.time.Duration;
@@ -74,12 +73,10 @@ class EndlessDurationsTest {
                                 .withStopTimeout(FOREVER)
                                 .actors()))) {
       jobs.submit(system, Jobs.names(3));
-      Await.until(
+      clock.advanceUntil(
           "all are done, and the clean-up has run",
-          () -> {
-            clock.step(Duration.ofSeconds(1));
-            return jobs.done.size() == 3 && clock.seconds() > 130;
-          });
+          Duration.ofSeconds(1),
+          () -> jobs.done.size() == 3 && clock.seconds() > 130);
       assertEquals(
           List.of(), log.messages().stream().filter(it -> !it.contains("crashed")).toList());
     }

@@ -83,12 +83,7 @@ class MaxRunningTest {
   }
 
   private void advanceUntil(String what, BooleanSupplier condition) {
-    Await.until(
-        what,
-        () -> {
-          clock.step(Duration.ofMillis(500));
-          return condition.getAsBoolean();
-        });
+    clock.advanceUntil(what, Duration.ofMillis(500), condition);
   }
 
   @AfterEach

@@ -1,6 +1,10 @@
 package dev.talma.overload;
 
 import dev.talma.ActorSystem;
+import dev.talma.durable.InboxStore;
+import dev.talma.durable.Spy;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoredMessage;
 import dev.talma.observation.Gauge;
 import dev.talma.spi.Metrics;
 import dev.talma.store.MemoryStore;
@@ -19,35 +23,65 @@ class OverloadGaugesTest {
   private final Map<Gauge, DoubleSupplier> gauges = new ConcurrentHashMap<>();
 
   @Test
-  @Tag("long")
   @Tag("OV-5")
   void gaugesRiseWhileACallWaitsInTheInboxAndFallAfterwards() {
+    var clock = new BusyClock();
     var begun = new AtomicBoolean();
-    var supplier = new CountDownLatch(1);
+    var service = new CountDownLatch(1);
     var jobs =
         new Jobs(
             Jobs.Source.TRANSACTION,
             false,
             (_, _) -> {
               begun.set(true);
-              supplier.await();
+              service.await();
             });
     Metrics metrics = _ -> gaugesOf(jobs.actors.name());
     try (var system =
         ActorSystem.create(
             "busy",
-            s -> s.withStore(new MemoryStore()).withMetrics(metrics).withTypes(jobs.actors))) {
+            s ->
+                s.withStore(storeWithOldCalls())
+                    .withTimeSource(clock)
+                    .withMetrics(metrics)
+                    .withTypes(jobs.actors))) {
       try {
         jobs.submit(system, List.of("a"));
         Await.until("the first call blocks", begun::get);
         jobs.submit(system, List.of("a"));
-        Await.until("both have risen", () -> value(Gauge.INBOX_AGE) > 2 && value(Gauge.BEHIND) > 0);
+        clock.advanceUntil(
+            "both have risen",
+            BusyClock.STEP,
+            () -> value(Gauge.INBOX_AGE) > 2 && value(Gauge.BEHIND) > 0);
       } finally {
-        supplier.countDown();
+        service.countDown();
       }
-      Await.until(
-          "both have fallen", () -> value(Gauge.INBOX_AGE) == 0 && value(Gauge.BEHIND) == 0);
+      clock.advanceUntil(
+          "both have fallen",
+          BusyClock.STEP,
+          () -> value(Gauge.INBOX_AGE) == 0 && value(Gauge.BEHIND) == 0);
     }
+  }
+
+  /// The store dates a call in real time, so this store makes each call 3 s older.
+  private static Store storeWithOldCalls() {
+    var store = new MemoryStore();
+    Object inbox =
+        Proxy.newProxyInstance(
+            InboxStore.class.getClassLoader(),
+            new Class<?>[] {InboxStore.class},
+            (_, method, arguments) ->
+                method.getName().equals("oldest")
+                    ? store.inbox().oldest((int) arguments[0]).stream()
+                        .map(OverloadGaugesTest::older)
+                        .toList()
+                    : method.invoke(store.inbox(), arguments));
+    return Spy.on(store, (method, _, call) -> method.equals("inbox") ? inbox : call.run());
+  }
+
+  private static StoredMessage older(StoredMessage call) {
+    return new StoredMessage(
+        call.number(), call.target(), call.sent().minusSeconds(3), call.message());
   }
 
   private double value(Gauge gauge) {

@@ -14,8 +14,6 @@ import dev.talma.SystemSettings;
 import dev.talma.TalmaException;
 import dev.talma.cluster.DevelopmentCluster;
 import dev.talma.cluster.Timing;
-import dev.talma.durable.ActorId;
-import dev.talma.durable.Storage;
 import dev.talma.observation.Problem;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.store.MemoryStore;
@@ -52,7 +50,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// seed chooses the sizes, the times, the style and the supervision.
 class OverloadLawsTest {
   private static final long SEED = Long.getLong("talma.seed", 1);
-  private static final Duration DAY = Duration.ofDays(1);
 
   record Take() implements Request<Take, Integer> {}
 
@@ -105,43 +102,30 @@ class OverloadLawsTest {
       nodes.add(ActorSystem.create("busy", s -> settings.apply(s).withTypes(types)));
       return;
     }
-    nodes.addAll(
+    var members =
         DevelopmentCluster.start(
                 count, c -> c.withTiming(Timing.wan()).withTypes(types).withSystem(settings))
-            .nodes());
+            .nodes();
+    nodes.addAll(members);
+    clock.watch(members);
   }
 
   @AfterEach
   void close() {
     hangs = false;
     store.reconnect();
+    clock.watch(List.of());
     var closed = CompletableFuture.runAsync(() -> nodes.reversed().forEach(ActorSystem::close));
     while (!closed.isDone()) {
       clock.step();
     }
   }
 
-  /// Lets a second pass. In a cluster, echoes show that no message is on its way.
+  /// Lets a second pass.
   private void second() {
-    long begin = System.nanoTime();
     for (int i = 0; i < 10; i++) {
-      for (int hop = 0; nodes.size() > 1 && hop < 2; hop++) {
-        for (ActorSystem node : nodes) {
-          String other =
-              Jobs.names(50).stream()
-                  .filter(name -> !Storage.of(node).isLocal(new ActorId("echo", name)))
-                  .findFirst()
-                  .orElseThrow();
-          node.actor(echo, other).ask(new Take(), DAY);
-        }
-        clock.awaitRest();
-      }
       clock.step();
     }
-    // The admission control ticks each 20 ms of real time, and the inbox is polled in real time,
-    // too.
-    // On a fast machine, the clock would leave both behind.
-    Await.until("three ticks have passed", () -> System.nanoTime() - begin > 60_000_000);
     wasReported |= nodes.stream().anyMatch(Jobs::isOverloaded);
   }
 
@@ -191,14 +175,13 @@ class OverloadLawsTest {
             source,
             random.nextBoolean(),
             (name, system) -> system.actor(stock, "tea").askOnce(name, new Take()));
-    start(count, tariff, echo, stock, jobs.actors, jobs.workflows.actors());
+    start(count, tariff, stock, jobs.actors, jobs.workflows.actors());
     // Each node has lanes of its own, so each needs this many jobs to fall behind.
     List<String> names = Jobs.names(count * random.nextInt(200, 300));
     int hang = random.nextInt(5, 20);
     int outage = random.nextInt(45, 60);
 
     jobs.submit(nodes.getFirst(), names);
-    Await.until("the inbox is taken", () -> store.inbox().waiting(1).isEmpty());
     for (int second = 0; second < 70 || jobs.done.size() < names.size(); second++) {
       hangs = second >= hang && second < hang + 12;
       if (second == outage) {
@@ -224,13 +207,9 @@ class OverloadLawsTest {
       call(stock, 1);
       second();
     }
-    Await.until(
-        "each caller at half load is answered",
-        () -> {
-          clock.step();
-          return answered.get() == 20;
-        });
-    Await.until("the problem is over", () -> nodes.stream().noneMatch(Jobs::isOverloaded));
+    second();
+    assertEquals(20, answered.get(), "callers at half load");
+    assertTrue(nodes.stream().noneMatch(Jobs::isOverloaded), "the problem is not over");
   }
 
   /// The calls of a store are repeated in real time, so the clock waits for them.
@@ -268,12 +247,10 @@ class OverloadLawsTest {
     start(1, tariff, jobs.actors, jobs.workflows.actors());
     hangs = true;
     jobs.submit(nodes.getFirst(), Jobs.names(10));
-    Await.until(
+    clock.advanceUntil(
         "all have failed",
-        () -> {
-          clock.step(Duration.ofSeconds(6));
-          return jobs.undone.size() + store.countParked() == 10;
-        });
+        Duration.ofSeconds(6),
+        () -> jobs.undone.size() + store.countParked() == 10);
   }
 
   @Test
@@ -289,12 +266,8 @@ class OverloadLawsTest {
             });
     start(1, tariff, echo, jobs.actors);
     jobs.submit(nodes.getFirst(), Jobs.names(60));
-    Await.until(
-        "all have ended",
-        () -> {
-          second();
-          return jobs.done.size() + store.countParked() == 60;
-        });
+    clock.advanceUntil(
+        "all have ended", BusyClock.STEP, () -> jobs.done.size() + store.countParked() == 60);
     assertEquals(0, store.countParked());
   }
 
@@ -392,7 +365,7 @@ class OverloadLawsTest {
   @Tag("long")
   @Tag("DU-39")
   void blockedActorsHoldBackNoCallForAnotherName() {
-    var supplier = new CountDownLatch(1);
+    var service = new CountDownLatch(1);
     var blocked = new AtomicInteger();
     var jobs =
         new Jobs(
@@ -401,18 +374,19 @@ class OverloadLawsTest {
             (name, _) -> {
               if (!name.equals("well")) {
                 blocked.incrementAndGet();
-                supplier.await();
+                service.await();
               }
             });
     start(1, jobs.actors);
     try {
       jobs.submit(nodes.getFirst(), Jobs.names(700));
-      Await.until("all are blocked", () -> blocked.get() == 700);
+      clock.advanceUntil("all are blocked", BusyClock.STEP, () -> blocked.get() == 700);
       jobs.submit(nodes.getFirst(), Jobs.names(700));
       jobs.submit(nodes.getFirst(), List.of("well"));
-      Await.until("the other name is served", () -> jobs.done.contains("well"));
+      clock.advanceUntil(
+          "the other name is served", BusyClock.STEP, () -> jobs.done.contains("well"));
     } finally {
-      supplier.countDown();
+      service.countDown();
     }
   }
 }

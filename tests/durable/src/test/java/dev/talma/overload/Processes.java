@@ -7,7 +7,6 @@ import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.store.MemoryStore;
-import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -65,16 +64,20 @@ public final class Processes {
   public void kill(ActorSystem system) {
     clock.awaitRest();
     isDead.set(true);
-    system.close();
+    closeIfDead(system);
     clock.step(Duration.ofSeconds(5));
   }
 
+  /// Closes the system of a dead process, without the wait for its shutdown timeout.
+  void closeIfDead(ActorSystem system) {
+    if (isDead.get()) {
+      Thread.currentThread().interrupt();
+      system.close();
+      boolean _ = Thread.interrupted();
+    }
+  }
+
   public void advanceUntil(String what, BooleanSupplier condition) {
-    Await.until(
-        what,
-        () -> {
-          clock.step(Duration.ofMillis(500));
-          return condition.getAsBoolean();
-        });
+    clock.advanceUntil(what, Duration.ofMillis(500), condition);
   }
 }

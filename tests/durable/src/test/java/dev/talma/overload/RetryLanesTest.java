@@ -72,7 +72,6 @@ class RetryLanesTest {
     jobs = new Jobs(source, count % 2 == 1, retry, (name, _) -> work(name));
     boot();
     jobs.submit(system, Jobs.names(count));
-    Await.until("the inbox is taken", () -> processes.store.inbox().waiting(1).isEmpty());
     processes.advanceUntil("all have failed once", () -> failed.size() == count);
     pass(3);
   }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -231,6 +232,11 @@ public final class StoreQueue {
 
   private static Line missing(ActorId actor) {
     throw new AssertionError("a blocked task of " + actor + " was not in the group");
+  }
+
+  /// See [StoreWriter#idleStamp()].
+  synchronized OptionalLong idleStamp() {
+    return serving == 0 && ready.isEmpty() ? OptionalLong.of(lastGroupBegan) : OptionalLong.empty();
   }
 
   /// {@return how many actors wait for a free thread}

@@ -137,6 +137,12 @@ public final class StoreWriter {
     return outage.count();
   }
 
+  /// {@return a value that changes with each call of the store; empty while a call runs or is due} Two
+  /// equal values show the clock of a test that the store was idle in between.
+  public OptionalLong idleStamp() {
+    return queue.idleStamp();
+  }
+
   /// Whether so many actors use the store now that it pays to write each of them less often.
   boolean isCrowded() {
     return queue.actors() > CROWD;
