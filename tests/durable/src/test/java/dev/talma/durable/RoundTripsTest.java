@@ -1,5 +1,6 @@
 package dev.talma.durable;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,10 +8,10 @@ import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Request;
+import dev.talma.overload.BusyClock;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
-import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowType;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -19,15 +20,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/// Counts the round trips to PostgreSQL, at the socket of the driver.
+/// Counts the round trips to PostgreSQL, at the socket of the driver. The counts depend on the order of
+/// events, so the steps take virtual time, and no periodic job runs during a count.
 class RoundTripsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -45,13 +47,13 @@ class RoundTripsTest {
   private static final Add ADD = new Add(false);
   private static final Rows<Integer> HISTORY = Rows.of("history", Integer.class);
 
-  /// The thread of the test.
-  private static volatile Thread caller;
+  private static final Duration WORK = Duration.ofMillis(1);
+  private static final BusyClock CLOCK = new BusyClock();
 
-  private static final ActorType<Add> COUNTER = counter("counter", () -> {});
-  private static final ActorType<Add> ASKED = counter("asked", RoundTripsTest::awaitCaller);
+  private static final ActorType<Add> COUNTER = counter("counter", Duration.ZERO);
+  private static final ActorType<Add> ASKED = counter("asked", WORK);
   private static final ActorType<Add> RICH =
-      counter("rich", () -> {})
+      counter("rich", Duration.ZERO)
           .withEvents(Integer.class)
           .withRows(HISTORY)
           .withIndex(Index.of("count", Integer.class, count -> Set.of("" + count)));
@@ -62,7 +64,7 @@ class RoundTripsTest {
           String.class,
           String.class,
           (input, flow) -> {
-            List.of("a", "b", "c").forEach(step -> flow.run(step, _ -> awaitCaller()));
+            List.of("a", "b", "c").forEach(step -> flow.run(step, _ -> CLOCK.pass(WORK)));
             return input;
           });
   private static final WorkflowType<String, String> ASKS =
@@ -88,7 +90,7 @@ class RoundTripsTest {
               (_, flow) -> {
                 flow.run("a", _ -> {});
                 String signal = flow.receive(String.class);
-                flow.run("b", _ -> awaitCaller());
+                flow.run("b", _ -> CLOCK.pass(WORK));
                 return signal;
               })
           .withMessages(String.class);
@@ -97,22 +99,7 @@ class RoundTripsTest {
   private List<List<String>> trips;
   private ActorSystem system;
 
-  /// The counts are those of a caller who waits for the result. A caller who asks only after the
-  /// workflow has ended reads its state, and each read costs a check of the owner.
-  private static void awaitCaller() {
-    Await.until(
-        "the caller waits for the result",
-        PATIENCE,
-        () -> isInResult(caller) && caller.getState() == Thread.State.TIMED_WAITING);
-  }
-
-  private static boolean isInResult(Thread thread) {
-    return Stream.of(thread.getStackTrace())
-        .filter(frame -> frame.getClassName().equals(WorkflowHandle.class.getName()))
-        .anyMatch(frame -> frame.getMethodName().equals("result"));
-  }
-
-  private static ActorType<Add> counter(String name, Runnable beforeEach) {
+  private static ActorType<Add> counter(String name, Duration work) {
     return ActorType.of(
             name,
             Add.class,
@@ -120,7 +107,9 @@ class RoundTripsTest {
                 Actor.<Add, Integer>stateful(
                     () -> 0,
                     (count, add, ctx) -> {
-                      beforeEach.run();
+                      if (work.isPositive()) {
+                        CLOCK.pass(work);
+                      }
                       if (add.withParts) {
                         ctx.emit(count);
                         ctx.rows(HISTORY).put("" + count, count);
@@ -142,12 +131,12 @@ class RoundTripsTest {
   }
 
   private void start() {
-    caller = Thread.currentThread();
     system =
         ActorSystem.create(
             "shop",
             s ->
                 s.withStore(Stores.postgres(source))
+                    .withTimeSource(CLOCK)
                     .withAskTimeout(PATIENCE)
                     .withTypes(
                         COUNTER,
@@ -174,11 +163,28 @@ class RoundTripsTest {
         .toList();
   }
 
+  /// Runs a caller to its end, and waits for all commits that it has caused.
+  private void complete(Runnable caller) {
+    var call = CompletableFuture.runAsync(caller, task -> Thread.ofVirtual().start(task));
+    CLOCK.advanceUntil("the caller returns", WORK, call::isDone);
+    call.join();
+    Await.until("all stored messages are confirmed", () -> !hasStoredMessages());
+    CLOCK.awaitRest();
+  }
+
+  private boolean hasStoredMessages() throws SQLException {
+    try (var connection = source.getConnection();
+        var statement = connection.createStatement();
+        var rows = statement.executeQuery("select 1 from talma_message")) {
+      return rows.next();
+    }
+  }
+
   /// {@return the round trips of an operation, after its type was used once}
   private long tripsOf(Consumer<String> operation) {
-    operation.accept("first");
+    complete(() -> operation.accept("first"));
     trips.clear();
-    operation.accept("second");
+    complete(() -> operation.accept("second"));
     return statements().stream().filter(it -> !Collections.disjoint(it, OF_ACTORS)).count();
   }
 
@@ -204,11 +210,27 @@ class RoundTripsTest {
 
   @Test
   @Tag("DU-46")
-  @Tag("long")
+  void callerWhoAsksAfterTheEndTakesOneMoreRoundTrip() {
+    start();
+    long ofLateCaller =
+        tripsOf(
+            name -> {
+              var workflow = STEPS.on(system, name).start("in");
+              assertDoesNotThrow(() -> CLOCK.pass(WORK.multipliedBy(10)));
+              assertEquals("in", workflow.result(PATIENCE));
+            });
+    assertEquals(6, ofLateCaller);
+  }
+
+  @Test
+  @Tag("DU-46")
   void signalToAPassivatedWorkflowTakesSixRoundTrips() {
     start();
     List.of("first", "second").forEach(name -> WAITS.on(system, name).start("in"));
-    Await.until("the workflows are passivated", PATIENCE, () -> system.counters().live() == 0);
+    CLOCK.advanceUntil(
+        "the workflows are passivated",
+        Duration.ofMillis(300),
+        () -> system.counters().live() == 0);
     long ofSignal =
         tripsOf(
             name -> {
