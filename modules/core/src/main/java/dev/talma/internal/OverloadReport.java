@@ -41,15 +41,28 @@ final class OverloadReport {
     this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::clear);
   }
 
-  /// Called at each sign that a type is behind.
+  /// Called for each request or message of a type that was late.
   void behind(String type, Supplier<String> sign) {
+    behind(type, 0, sign);
+  }
+
+  /// Called while work of a type waits. Short queues do not add up to a problem.
+  ///
+  /// @param nanos how long the queue has not been empty
+  void queued(String type, long nanos, Supplier<String> sign) {
+    if (nanos >= PATIENCE_NANOS) {
+      behind(type, nanos, sign);
+    }
+  }
+
+  private void behind(String type, long nanos, Supplier<String> sign) {
     long now = system.time().nanoTime();
     Period known = periods.get(type);
     if (known != null && now - known.last < SECOND_NANOS) {
       return;
     }
-    var period =
-        new Period(known == null || now - known.last > QUIET_NANOS ? now : known.first, now);
+    long lasted = known == null || now - known.last > QUIET_NANOS ? 0 : now - known.first;
+    var period = new Period(now - Math.max(lasted, nanos), now);
     periods.put(type, period);
     if (now - period.first >= PATIENCE_NANOS) {
       long seconds = (now - period.first) / SECOND_NANOS;

@@ -51,6 +51,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
+  public void queued(String type, long nanos, Supplier<String> sign) {
+    system.overload.queued(type, nanos, sign);
+  }
+
+  @Override
   public void rejected(ActorId actor, String why) {
     SystemStorage storage = system.storageIfAny();
     if (storage != null) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
+import dev.talma.admin.Bound;
 import dev.talma.durable.Retries;
 import dev.talma.durable.RetryLanes;
 import dev.talma.overload.Jobs.Source;
@@ -224,6 +225,23 @@ class RetryLanesTest {
                 .now()
                 .toString()
                 .contains("a retry lane bounds it at 4 (4 running, 6 waiting)"));
+  }
+
+  @Test
+  @Tag("OV-5")
+  void shortQueuesDoNotAddUpToAnOverload() {
+    length = Duration.ofSeconds(1);
+    start(Source.STEP, 0);
+    for (String burst : List.of("a", "b", "c")) {
+      jobs.submit(system, Jobs.names(5).stream().map(burst::concat).toList());
+      processes.advanceUntil(
+          "a retry waits", () -> Bound.in(system).stream().anyMatch(it -> it.waiting() > 0));
+      for (int i = 0; i < 40; i++) {
+        clock.step();
+      }
+      assertEquals(List.of(), system.problems().now());
+    }
+    assertEquals(15, jobs.done.size());
   }
 
   @Test

@@ -28,6 +28,7 @@ public final class TypeGate implements WorkGate {
 
   private final Turns turns;
   private final Lanes lanes;
+  private final QueueAge queueAge;
   private final AtomicLong held = new AtomicLong();
 
   /// The average bytes of the last actors. A lost update only loses one measurement.
@@ -48,6 +49,7 @@ public final class TypeGate implements WorkGate {
     this.crashes = new CrashLoop(type, admission);
     this.turns = new Turns(this);
     this.lanes = new Lanes(type, admission);
+    this.queueAge = new QueueAge(admission.host, type);
     this.due = new StartWindow(this, () -> starting(1, held.get()));
     this.inbox = new StartWindow(this, () -> starting(1, held.get()));
     // These starts free the senders. They leave half of the room to the other two sources.
@@ -157,9 +159,7 @@ public final class TypeGate implements WorkGate {
             || crashes.isolation.waiting() > 0
             || lanes.bound().isPresent()
             || (queue != null && queue.waiting() > 0);
-    if (isBehind) {
-      admission.host.behind(type, () -> "messages, reminders or steps wait for their turn");
-    }
+    queueAge.sample(isBehind, () -> "messages, reminders or steps wait for their turn");
     boolean hasDeliveries = deliveries.admitWaiting();
     return crashes.tick() || hasDeliveries || isBehind || turns.waiting() > 0;
   }

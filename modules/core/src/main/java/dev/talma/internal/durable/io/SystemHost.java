@@ -61,10 +61,16 @@ public interface SystemHost {
   /// Whether an actor is in the memory of this system.
   boolean isRunning(ActorId actor);
 
-  /// Notes that the work of a type is behind. If that lasts, it is a problem.
+  /// Notes that an item of a type was late. If that keeps happening, it is a problem.
   ///
   /// @param sign the end of the problem's sentence
   void behind(String type, Supplier<String> sign);
+
+  /// Notes that work of a type waits in a queue. If that lasts, it is a problem.
+  ///
+  /// @param nanos how long the queue has not been empty
+  /// @param sign the end of the problem's sentence
+  void queued(String type, long nanos, Supplier<String> sign);
 
   /// Reports a change that can never be stored.
   ///

@@ -3,6 +3,7 @@ package dev.talma.internal.durable.jobs;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
+import dev.talma.internal.durable.admission.QueueAge;
 import dev.talma.internal.durable.admission.TypeGate;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -38,6 +39,7 @@ final class DueSearch {
   private final SystemHost host;
   private final DurableLog log;
   private final TypeGate gate;
+  private final QueueAge queueAge;
 
   private boolean isFirst = true;
   private int knownCrashes;
@@ -51,6 +53,7 @@ final class DueSearch {
     this.host = host;
     this.log = log;
     this.gate = gate;
+    this.queueAge = new QueueAge(host, type.name());
   }
 
   /// {@return whether more actors have to run soon than were started}
@@ -60,6 +63,7 @@ final class DueSearch {
   boolean run(int crashes) {
     boolean hasNewActors = isFirst || crashes != knownCrashes;
     knownCrashes = crashes;
+    queueAge.reset(); // the last search has started all overdue actors
     if (isFirst) {
       isFirst = false;
       reportRefusal();
@@ -131,7 +135,7 @@ final class DueSearch {
       for (long pause = PAUSE;
           gate.due.room() == 0 && !host.isClosing();
           pause = Math.min(2 * pause, 10 * PAUSE)) {
-        host.behind(type.name(), () -> "due work waits in the store, next that of " + actor);
+        queueAge.sample(true, () -> "due work waits in the store, next that of " + actor);
         gate.admission.clock.park(pause);
       }
       boolean _ = gate.due.open(actor.name(), true);

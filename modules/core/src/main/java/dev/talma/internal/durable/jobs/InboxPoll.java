@@ -3,6 +3,7 @@ package dev.talma.internal.durable.jobs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.admission.Admission;
+import dev.talma.internal.durable.admission.QueueAge;
 import dev.talma.internal.durable.admission.StartWindow;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
@@ -60,6 +61,7 @@ final class InboxPoll {
   private final Admission admission;
   private final Set<String> types;
   private final Map<String, Round> rounds = new HashMap<>();
+  private final Map<String, QueueAge> queueAges = new HashMap<>();
 
   /// The messages of the last poll, by their ids.
   private Set<Long> seen = Set.of();
@@ -234,9 +236,11 @@ final class InboxPoll {
               first.getOrDefault(type, round == null || round.since == null ? now : round.since),
               now);
       host.problems().publish(Gauge.INBOX_AGE, type, Math.max(0, age.toMillis()) / 1e3);
-      if (age.compareTo(LATE) > 0) {
-        host.behind(type, () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
-      }
+      queueAges
+          .computeIfAbsent(type, _ -> new QueueAge(host, type))
+          .sample(
+              age.compareTo(LATE) > 0,
+              () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
     }
   }
 }
