@@ -19,7 +19,6 @@ import java.util.stream.IntStream;
 /// - a retry, if a step or an undo has used up its attempts at an external service;
 /// - a refund by hand, if a compensated child has failed past its own pivot.
 final class StrictClerk {
-  private static final String REPEAT = "the new name could not be reserved";
   private static final Pattern OUTAGE =
       Pattern.compile(
           "the (step|undo) \"[^\"]+\" (waits for help|keeps failing): java\\.[\\w.]+(IO|Timeout|Connect|Socket)Exception");
@@ -169,15 +168,10 @@ final class StrictClerk {
     return (workflow.contains(".") ? market.parts : market.orders).on(system, workflow);
   }
 
-  /// {@return false if the workflow has rejected the request} Repeats the request if the rejection
-  /// says so, as an operator would.
+  /// {@return false if the workflow has rejected the request}
   private boolean ask(
       String workflow, String what, Consumer<WorkflowHandle<Integer, String>> request) {
     Optional<String> rejection = send(workflow, request);
-    for (int i = 0; i < MAX_LOOKS && rejection.filter(it -> it.contains(REPEAT)).isPresent(); i++) {
-      market.trial.sleep(LOOK);
-      rejection = send(workflow, request);
-    }
     seen.add(workflow + rejection.map(why -> " rejects " + what + ": " + why).orElse(" " + what));
     return rejection.isEmpty();
   }

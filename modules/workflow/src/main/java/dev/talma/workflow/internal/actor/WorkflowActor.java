@@ -265,8 +265,7 @@ public final class WorkflowActor {
       case Action.Discard(Entry message) -> new Outcomes<>(self).discard(message);
       case Action.ReleasePermit(Permit permit) -> new LimitClient(self).release(permit);
       case Action.SearchDeadlock() -> companion.deadlocks.check(self);
-      case Action.ReserveFork(String fork, Command request) ->
-          events.add(new Event.ForkReserved(request, reserve(fork)));
+      case Action.ReserveFork(String fork, Command request) -> events.add(reserve(fork, request));
       case Action.AskWorkflows question ->
           events.add(new Event.Answered(ask(question), question.rerun()));
       case Action.AwaitFork(String fork) -> awaitStart(fork);
@@ -324,19 +323,21 @@ public final class WorkflowActor {
     return self.type().on(ctx.system(), fork).actor();
   }
 
-  private Optional<String> reserve(String fork) {
+  private Event reserve(String fork, Command request) {
     try {
       Optional<String> refusal = actorOf(fork).ask(new Command.Reserve(self.name())).refusal();
       if (refusal.isEmpty()) {
         companion.runs.steps.forked(fork);
       }
-      return refusal;
+      return new Event.ForkReserved(request, refusal, false);
     } catch (AskException | StoreException failure) {
-      return Optional.of(
+      String why =
           "the new name could not be reserved. Repeat the request with the same name. "
-              + failure.getMessage());
+              + failure.getMessage();
+      return new Event.ForkReserved(request, Optional.of(why), true);
     } catch (IllegalArgumentException failure) {
-      return Optional.of(String.valueOf(failure.getMessage()));
+      String why = String.valueOf(failure.getMessage());
+      return new Event.ForkReserved(request, Optional.of(why), false);
     }
   }
 

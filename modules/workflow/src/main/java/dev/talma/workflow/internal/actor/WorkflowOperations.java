@@ -184,7 +184,7 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
         return new Command.Answer(tooLate);
       }
     }
-    return actor.ask(command(operation));
+    return actor.ask(command(operation)).requireDecided();
   }
 
   private Request<Command, Command.Answer> command(Operation operation) {

@@ -31,7 +31,8 @@ record Arrivals(WorkflowState state, FunctionScheduler function, Recipients reci
           Optional.of(reason()),
           Optional.of(
               PlainText.of("The message \"" + deliver.id() + "\" was not delivered. " + why.get())),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
     function.arrive(
         Entry.ofMessage(deliver.messageClass(), deliver.id(), deliver.message())

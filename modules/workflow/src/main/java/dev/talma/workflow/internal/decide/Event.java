@@ -62,7 +62,9 @@ public sealed interface Event {
   /// See [Action.ReserveFork].
   ///
   /// @param refusal empty if the name is reserved
-  record ForkReserved(Command request, Optional<String> refusal) implements Event {}
+  /// @param isTemporary whether a failure has left it open if the name is free
+  record ForkReserved(Command request, Optional<String> refusal, boolean isTemporary)
+      implements Event {}
 
   /// The system closes, and has refused the runner of a slot.
   record NotStarted(int slot) implements Event {}

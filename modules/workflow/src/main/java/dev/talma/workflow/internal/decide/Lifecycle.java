@@ -53,7 +53,8 @@ final class Lifecycle {
       return new Command.Answer(
           Optional.of(NotDeliveredException.Reason.NOT_STARTED),
           Optional.of(state.explainEnd()),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
     if (start.caller().filter(this::hasOtherParent).isPresent()) {
       return new Command.Answer(
@@ -61,7 +62,8 @@ final class Lifecycle {
           Optional.of(
               "Its child %s belongs to another parent. Put flow.name() into the name of a child"
                   .formatted(rules.name())),
-          Optional.empty());
+          Optional.empty(),
+          false);
     }
     Optional<String> refusal = start(start.input(), start.id(), event);
     start.caller().filter(_ -> refusal.isEmpty()).ifPresent(this::startedBy);

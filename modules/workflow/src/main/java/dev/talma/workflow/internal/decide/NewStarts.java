@@ -78,8 +78,8 @@ record NewStarts(WorkflowState state) {
 
   /// One commit marks the origin and stores the messages that begin the new workflow. So no crash
   /// can cause a second new start.
-  void reserved(Command.StartOver request, Optional<String> refusal) {
-    if (refusal.isEmpty()) {
+  void reserved(Command.StartOver request, Event.ForkReserved reservation) {
+    if (reservation.refusal().isEmpty()) {
       ActorId self = state.rules.workflow();
       String successor = self.type() + ":" + request.name();
       Lifecycle.firstEntries(state.rules, state.history.entries().getFirst().value())
@@ -97,7 +97,7 @@ record NewStarts(WorkflowState state) {
       state.emit(new Action.Notice.StartedOver(state.rules.nameOf(request.name())));
       state.emit(new Action.AwaitFork(request.name())); // so the caller finds it started
     }
-    answer(request, refusal);
+    answer(request, reservation.refusal(), reservation.isTemporary());
   }
 
   private Optional<String> obstacle() {
@@ -127,12 +127,13 @@ record NewStarts(WorkflowState state) {
   }
 
   private void answer(Command.StartOver request, Optional<String> refusal) {
-    state.reply(
-        request,
-        new Command.Answer(
-            refusal.map(
-                why ->
-                    "The workflow %s has not started over: %s"
-                        .formatted(state.rules.name(), why))));
+    answer(request, refusal, false);
+  }
+
+  private void answer(Command.StartOver request, Optional<String> refusal, boolean isTemporary) {
+    Optional<String> text =
+        refusal.map(
+            why -> "The workflow %s has not started over: %s".formatted(state.rules.name(), why));
+    state.reply(request, new Command.Answer(Optional.empty(), text, Optional.empty(), isTemporary));
   }
 }

@@ -27,6 +27,7 @@ final class Previews {
     return new Command.Answer(
         Optional.empty(),
         Optional.of(text),
-        Optional.of(new Forecast(refusal.isEmpty(), first, decided, questions)));
+        Optional.of(new Forecast(refusal.isEmpty(), first, decided, questions)),
+        false);
   }
 }

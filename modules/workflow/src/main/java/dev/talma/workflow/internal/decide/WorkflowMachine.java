@@ -88,8 +88,8 @@ public final class WorkflowMachine {
       case Event.Leaving leaving -> reports.leave(leaving);
       case Event.Room(boolean isGranted) -> function.room(isGranted);
       case Event.CutOff ended -> repairs.cutOff(ended);
-      case Event.ForkReserved(Command.StartOver request, Optional<String> refusal) ->
-          newStarts.reserved(request, refusal);
+      case Event.ForkReserved answer when answer.request() instanceof Command.StartOver request ->
+          newStarts.reserved(request, answer);
       case Event.ForkReserved answer -> reruns.reserved(answer);
       case Event.Answered(Map<String, Command.Standing> answers, Optional<Event.MayBegin> rerun) ->
           rerun.ifPresentOrElse(

@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.model;
 
+import dev.talma.AskException;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.codec.KnownAs;
@@ -22,12 +23,25 @@ public sealed interface Command extends Pinned {
   /// @param reason present if a message or the repeat of a start is refused
   /// @param refusal why nothing has changed; empty if the request has succeeded
   /// @param forecast present for a preview, unless it is refused outright, or an older node answers
+  /// @param isTemporary whether the refusal describes a failure, after which the caller repeats the
+  ///   request. An older node ignores this field, and reports a rejection
   record Answer(
       Optional<NotDeliveredException.Reason> reason,
       Optional<String> refusal,
-      Optional<Forecast> forecast) {
+      Optional<Forecast> forecast,
+      boolean isTemporary) {
     public Answer(Optional<String> refusal) {
-      this(Optional.empty(), refusal, Optional.empty());
+      this(Optional.empty(), refusal, Optional.empty(), false);
+    }
+
+    /// {@return this answer, if the workflow has accepted or rejected the request}
+    ///
+    /// @throws AskException after a temporary failure
+    public Answer requireDecided() {
+      if (isTemporary) {
+        throw new AskException(refusal.orElseThrow());
+      }
+      return this;
     }
   }
 
