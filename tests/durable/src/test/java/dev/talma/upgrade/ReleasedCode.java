@@ -3,6 +3,9 @@ package dev.talma.upgrade;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -12,35 +15,39 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
-/// The classes of the last release. They are compiled from the git history, against the present
-/// versions of the libraries, and kept in `target`.
+/// The classes of releases. They are compiled from the git history, against the current versions of
+/// the libraries, and kept in a cache that all checkouts of a user share.
 public final class ReleasedCode {
+  static final String RELEASE_3 = "a6cd283ad39f068ea510dd25eef4b1351fc13617";
+  static final String RELEASE_4 = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
+  static final String RELEASE_5 = "6e0b0a579b6fe91730fe9795330c6c6d89527004";
+
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = "6e0b0a579b6fe91730fe9795330c6c6d89527004";
+  static final String COMMIT = RELEASE_5;
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow", "observer");
   private static final Path ROOT = Path.of("../..");
-
-  /// The folder with the classes and resources of the release.
-  static final Path CLASSES = classesOf(COMMIT);
+  private static final Path RECIPE = Path.of("src/test/java/dev/talma/upgrade/ReleasedCode.java");
+  private static final Path CLUSTER = Path.of(locationOf(Cluster.class)).resolveSibling("classes");
+  private static final List<String> LIBRARIES =
+      Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+          .filter(ReleasedCode::isLibrary)
+          .toList();
 
   private ReleasedCode() {}
-
-  private static Path classesOf(String commit) {
-    return Path.of("target", "released-" + commit, String.join("-", MODULES)).toAbsolutePath();
-  }
 
   /// {@return a class path with the release, the tests and the libraries} Skips the test if the
   /// checkout lacks the commit.
@@ -51,23 +58,60 @@ public final class ReleasedCode {
   }
 
   /// As [#classPath(Path)], for any release.
-  static String classPath(String commit, Path work) throws IOException {
-    List<String> libraries =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(ReleasedCode::isLibrary)
-            .toList();
-    String path = String.join(File.pathSeparator, libraries);
-    if (!Files.exists(classesOf(commit))) {
+  static synchronized String classPath(String commit, Path work) throws IOException {
+    Path classes = classesOf(commit);
+    if (!Files.exists(classes)) {
       assumeTrue(
           hasCommit(commit),
           "this checkout has no git history with the last release. In a shallow clone, run `git fetch --unshallow`");
-      try (Stream<Path> optional = Files.list(Path.of("target", "optional-libraries"))) {
-        compile(
-            commit, optional.map(it -> File.pathSeparator + it).reduce(path, String::concat), work);
+      // Tests in other processes wait for this build, instead of repeating it.
+      try (var file = FileChannel.open(classes.resolveSibling(commit + ".lock"), CREATE, WRITE);
+          var _ = file.lock()) {
+        if (!Files.exists(classes)) {
+          compile(commit, classes, work);
+        }
       }
     }
-    return String.join(
-        File.pathSeparator, classesOf(commit).toString(), locationOf(Jobs.class), path);
+    String libraries = String.join(File.pathSeparator, LIBRARIES);
+    return String.join(File.pathSeparator, classes.toString(), locationOf(Jobs.class), libraries);
+  }
+
+  /// {@return the folder for the classes and resources of a release} Its name depends on all inputs of
+  /// the build, and not on the location of the checkout.
+  static Path classesOf(String commit) throws IOException {
+    var inputs = new ByteArrayOutputStream();
+    inputs.writeBytes(Runtime.version().toString().getBytes(UTF_8));
+    inputs.writeBytes(Files.readAllBytes(RECIPE));
+    compileLibraries().stream()
+        .map(File::new)
+        .map(jar -> jar.getName() + " " + jar.length() + "\n")
+        .sorted()
+        .forEach(line -> inputs.writeBytes(line.getBytes(UTF_8)));
+    for (Path file : scaleCube()) {
+      inputs.writeBytes(Files.readAllBytes(file));
+    }
+    return cache().resolve(commit + "-" + UUID.nameUUIDFromBytes(inputs.toByteArray()));
+  }
+
+  /// {@return a folder in the user's cache; in `target` if that cache cannot be written}
+  private static Path cache() throws IOException {
+    Path chosen = Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", ""));
+    Path home = chosen.isAbsolute() ? chosen : Path.of(System.getProperty("user.home"), ".cache");
+    Path shared = home.resolve("talma", "releases");
+    try {
+      if (shared.isAbsolute() && Files.isWritable(Files.createDirectories(shared))) {
+        return shared.toRealPath();
+      }
+    } catch (IOException _) {
+      // a container may have a read-only home folder
+    }
+    return Files.createDirectories(Path.of("target", "releases")).toRealPath();
+  }
+
+  private static List<String> compileLibraries() throws IOException {
+    try (Stream<Path> optional = Files.list(Path.of("target", "optional-libraries"))) {
+      return Stream.concat(LIBRARIES.stream(), optional.map(Path::toString)).toList();
+    }
   }
 
   /// {@return the folder or jar from which a class was loaded}
@@ -101,16 +145,17 @@ public final class ReleasedCode {
   }
 
   /// The folder of the classes appears only when it is complete.
-  private static void compile(String commit, String libraries, Path work) throws IOException {
-    Path target = classesOf(commit);
+  private static void compile(String commit, Path target, Path work) throws IOException {
     Path archive = work.resolve("sources.zip");
     List<String> export = new ArrayList<>(List.of("archive", "--output=" + archive, commit));
     MODULES.forEach(module -> export.add("modules/" + module + "/src/main"));
     git(export);
 
-    Path classes =
-        Files.createTempDirectory(Files.createDirectories(target.getParent()), "incomplete");
-    copyScaleCube(classes);
+    Path classes = Files.createTempDirectory(target.getParent(), "incomplete");
+    for (Path file : scaleCube()) {
+      Path _ = copy(file, classes.resolve(CLUSTER.relativize(file)));
+    }
+    String libraries = String.join(File.pathSeparator, compileLibraries());
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-nowarn"));
     arguments.addAll(List.of("-cp", classes + File.pathSeparator + libraries));
     arguments.addAll(List.of("-d", classes.toString()));
@@ -130,26 +175,19 @@ public final class ReleasedCode {
         ToolProvider.getSystemJavaCompiler()
             .run(null, null, errors, arguments.toArray(String[]::new));
     assertEquals(0, exitCode, () -> "The release does not compile:\n" + errors.toString(UTF_8));
-    try {
-      Files.move(classes, target, ATOMIC_MOVE);
-    } catch (IOException failure) {
-      if (!Files.exists(target)) { // otherwise, a test in another process was faster
-        throw failure;
-      }
-    }
+    Files.move(classes, target, ATOMIC_MOVE);
   }
 
   /// The library ScaleCube has no jar on the class path: the build copies its classes into the
   /// module of clusters. Only its jar renames them. Talma's own classes in these packages begin
   /// with `Talma`.
-  private static void copyScaleCube(Path classes) throws IOException {
-    Path root = Path.of(locationOf(Cluster.class)).resolveSibling("classes");
-    try (Stream<Path> files = Files.walk(root.resolve("io/scalecube"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        if (!file.getFileName().toString().startsWith("Talma")) {
-          Path _ = copy(file, classes.resolve(root.relativize(file)));
-        }
-      }
+  private static List<Path> scaleCube() throws IOException {
+    try (Stream<Path> files = Files.walk(CLUSTER.resolve("io/scalecube"))) {
+      return files
+          .filter(Files::isRegularFile)
+          .filter(file -> !file.getFileName().toString().startsWith("Talma"))
+          .sorted()
+          .toList();
     }
   }
 
@@ -157,8 +195,7 @@ public final class ReleasedCode {
     Files.createDirectories(to.getParent());
     // Several modules provide the same service.
     return to.getParent().endsWith("services")
-        ? Files.write(
-            to, Files.readAllLines(from), StandardOpenOption.CREATE, StandardOpenOption.APPEND)
+        ? Files.write(to, Files.readAllLines(from), CREATE, APPEND)
         : Files.copy(from, to, REPLACE_EXISTING);
   }
 

@@ -96,7 +96,8 @@ class ReleasedNodeTest {
             name, isOld ? released : System.getProperty("java.class.path"), database.url());
     nodes.add(node);
     String code = node.ask("code");
-    assertEquals(isOld, code.equals(ReleasedCode.CLASSES.toString()), name + " runs " + code);
+    Path ofRelease = ReleasedCode.classesOf(ReleasedCode.COMMIT);
+    assertEquals(isOld, code.equals(ofRelease.toString()), name + " runs " + code);
     return node;
   }
 

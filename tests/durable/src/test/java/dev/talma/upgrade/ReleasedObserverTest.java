@@ -1,5 +1,6 @@
 package dev.talma.upgrade;
 
+import static dev.talma.upgrade.ReleasedCode.RELEASE_4;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.Cluster;
@@ -30,8 +31,6 @@ class ReleasedObserverTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String CANCEL = "'remedy':{'action':'cancel','step':'','suffix':''}";
   private static final String START = "'after':{'type':'','name':''}";
-
-  private static final String RELEASE_4 = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
 
   @ParameterizedTest
   @ValueSource(strings = {RELEASE_4, ReleasedCode.COMMIT})

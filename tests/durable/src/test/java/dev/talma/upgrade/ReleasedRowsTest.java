@@ -27,8 +27,6 @@ import org.postgresql.ds.PGSimpleDataSource;
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES) // each wait has a limit of its own
 class ReleasedRowsTest {
-  private static final String WITHOUT_ROWS = "a6cd283ad39f068ea510dd25eef4b1351fc13617";
-
   private static final Rows<Integer> ENTRIES = Rows.of("entries", Integer.class);
 
   private static final ActorType<Wallet> WITH_ROWS =
@@ -47,7 +45,7 @@ class ReleasedRowsTest {
   @Test
   @Tag("DA-27")
   void olderNodeRefusesOnlyTheActorsWithRows(@TempDir Path folder) throws IOException {
-    String released = ReleasedCode.classPath(WITHOUT_ROWS, folder);
+    String released = ReleasedCode.classPath(ReleasedCode.RELEASE_3, folder);
     try (PostgresServer database = TestPostgres.start();
         var old = new NodeProcess("old", released, database.url())) {
       old.await("members", List.of("old"));

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("WF-33")
 @Timeout(300) // the first test compiles the release
 class ReleasedStrictTest {
-  private static final String RELEASE_5 = "6e0b0a57";
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 
   @TempDir Path folder;
@@ -53,8 +52,7 @@ class ReleasedStrictTest {
   @ParameterizedTest
   @ValueSource(strings = {"retry", "cancel", "restart", "fork"})
   void olderNodeRunsNoCodeOfAStrictWorkflow(String action) throws IOException {
-    String commit = ReleasedCode.COMMIT.startsWith(RELEASE_5) ? ReleasedCode.COMMIT : RELEASE_5;
-    String classPath = ReleasedCode.classPath(commit, folder);
+    String classPath = ReleasedCode.classPath(ReleasedCode.RELEASE_5, folder);
     try (var system = system()) {
       await(orders.on(system, "1").start("tea"), "the wait for the message");
     }
