@@ -88,6 +88,11 @@ final class ReleasedDataWriter {
       throws IOException, SQLException {
     Shelves.write(stores.get(), source);
     new Trips().write(stores.get());
+    Invoices invoices = new Invoices();
+    invoices.write(stores.get());
+    Files.write(
+        Invoices.attemptsOf(database),
+        invoices.attempts.stream().map(Jobs.Attempt::toString).toList());
     OpenWork work = new OpenWork();
     work.writeAndClose(stores.get(), source);
 
@@ -164,12 +169,15 @@ final class ReleasedDataWriter {
         Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class}, handler);
   }
 
-  /// {@return the lines of `pg_dump`, without the commands that only `psql` understands}
+  /// {@return the lines of `pg_dump`, without the commands that only `psql` understands} The
+  /// heartbeat of the killed process is left out, because its expiry depends on the real clock.
   private static List<String> dump(PostgresServer server) throws IOException {
     Path initdb = PostgresServer.programs().orElseThrow().resolve("initdb").toRealPath();
     String program = initdb.resolveSibling("pg_dump").toString();
+    String url = server.url().replace("jdbc:", "");
     Process dump =
-        new ProcessBuilder(program, "--inserts", "--no-owner", server.url().replace("jdbc:", ""))
+        new ProcessBuilder(
+                program, "--inserts", "--no-owner", "--exclude-table-data=talma_instance", url)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     String text = new String(dump.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

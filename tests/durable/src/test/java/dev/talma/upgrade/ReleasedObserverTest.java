@@ -33,7 +33,7 @@ class ReleasedObserverTest {
   private static final String START = "'after':{'type':'','name':''}";
 
   @ParameterizedTest
-  @ValueSource(strings = {RELEASE_4, ReleasedCode.COMMIT})
+  @ValueSource(strings = {RELEASE_4, ReleasedCode.RELEASE_5, ReleasedCode.COMMIT})
   void pagesWorkInBothDirections(String commit, @TempDir Path folder) throws Exception {
     String url = TestPostgres.newDatabase("select 1").getUrl();
     String released = ReleasedCode.classPath(commit, folder);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,6 +29,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     var orders = new Orders(attempt -> String.valueOf(attempts.add(attempt)));
     var parcels = new Parcels();
     var trips = new Trips();
+    var invoices = new Invoices();
     List<String> before = RehearsalTest.dump(source);
 
     var report =
@@ -49,14 +51,22 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 parcels.log.actors(),
                 trips.hotel.actors(),
                 trips.trip.actors(),
-                trips.payout.actors())
+                trips.payout.actors(),
+                invoices.invoice.actors(),
+                invoices.export.actors())
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
-    List<String> withEnded =
-        since(5).contains(released)
-            ? List.of("job", "order", "hotel", "trip")
-            : since(4).contains(released) ? List.of("job", "order") : List.of();
+    List<String> withEnded = new ArrayList<>();
+    if (since(4).contains(released)) {
+      withEnded.addAll(List.of("job", "order"));
+    }
+    if (since(5).contains(released)) {
+      withEnded.addAll(List.of("hotel", "trip"));
+    }
+    if (since(6).contains(released)) {
+      withEnded.add("invoice");
+    }
     assertEquals(
         withEnded.stream().map(type -> type + ": ended workflows").toList(),
         report.findings().stream().map(it -> it.type() + ": " + it.kind()).toList());
@@ -67,6 +77,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
         !released.getParent().endsWith("version-1"),
         report.checked().containsKey("open workflows"));
     assertEquals(List.of(), attempts);
+    assertEquals(List.of(), invoices.attempts);
     assertEquals(before, RehearsalTest.dump(source));
   }
 }
