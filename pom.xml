@@ -53,6 +53,9 @@
   </modules>
 
   <properties>
+    <!-- The number of the release that this code is, or will become. -->
+    <talma.release>7</talma.release>
+
     <!-- How many JVMs run the test classes of a module side by side. A module whose tests mostly wait
          sets more. -->
     <talma.forks>1</talma.forks>
@@ -331,6 +334,8 @@
               <manifestEntries>
                 <Implementation-Title>${project.name}</Implementation-Title>
                 <Implementation-Version>${project.version}</Implementation-Version>
+                <Talma-Release>${talma.release}</Talma-Release>
+                <Talma-Commit>${talma.commit}</Talma-Commit>
               </manifestEntries>
             </archive>
           </configuration>
@@ -417,6 +422,31 @@
     </pluginManagement>
 
     <plugins>
+      <!-- Sets talma.commit, unless the command line has set it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>commit</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <ant antfile="${maven.multiModuleProjectDirectory}/.mvn/commit.xml">
+                  <property name="record" location="${project.build.directory}/release.properties"/>
+                  <property name="jar" location="${project.build.directory}/${project.build.finalName}.jar"/>
+                </ant>
+                <property file="${project.build.directory}/release.properties"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>

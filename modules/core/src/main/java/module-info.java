@@ -18,6 +18,7 @@ module dev.talma {
 
   exports dev.talma.admin to
       dev.talma.observer,
+      dev.talma.spring,
       dev.talma.store,
       dev.talma.workflow;
   exports dev.talma.admission to

@@ -1,6 +1,7 @@
 package dev.talma.cli;
 
 import dev.talma.TalmaException;
+import dev.talma.admin.Release;
 import dev.talma.spi.PlainText;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -105,7 +106,10 @@ public final class TalmaCli {
     @Override
     public String[] getVersion() {
       String version = TalmaCli.class.getPackage().getImplementationVersion();
-      return new String[] {"talma-cli " + Objects.requireNonNullElse(version, "(not from a jar)")};
+      return new String[] {
+        "talma-cli " + Objects.requireNonNullElse(version, "(not from a jar)"),
+        "Talma release " + Release.CURRENT
+      };
     }
   }
 }

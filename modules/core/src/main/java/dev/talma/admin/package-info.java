@@ -1,4 +1,4 @@
-/// The changes that operators make, for the modules that carry them out. This is no API.
+/// What operators see and change, for the modules that serve them. This is no API.
 @NullMarked
 package dev.talma.admin;
 

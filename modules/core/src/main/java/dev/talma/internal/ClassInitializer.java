@@ -24,6 +24,7 @@ final class ClassInitializer implements Runnable {
       SystemSettings
       admin.Bound$Reason
       admin.Operation$Verb
+      admin.Release
       admission.RetryGate$Running
       admission.WorkGate$Demand
       admission.WorkGate$Past

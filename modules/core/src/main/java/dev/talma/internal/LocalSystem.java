@@ -9,6 +9,7 @@ import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Overflow;
 import dev.talma.SystemSettings;
+import dev.talma.admin.Release;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
@@ -125,6 +126,7 @@ public final class LocalSystem implements ActorSystem {
   /// spawns.
   private LocalSystem(String name, SystemSettings settings) {
     ClassInitializer.initialize();
+    Release.logOnce();
     this.name = Names.check(name);
     this.settings = settings;
     this.time =

@@ -9,6 +9,7 @@ import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
 import dev.talma.Request;
+import dev.talma.admin.Release;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
 import dev.talma.observation.ActorInspection;
@@ -223,6 +224,7 @@ final class Agent implements Handler<Question> {
     Runtime runtime = Runtime.getRuntime();
     return new Reply.Pulse(
         system.name(),
+        Optional.of(Release.CURRENT.toString()),
         System.currentTimeMillis(),
         look.actors(),
         look.running(),

@@ -91,6 +91,7 @@ final class OlderNodes {
   private static Reply pulse(Reply.Pulse old) {
     return new Reply.Pulse(
         old.system(),
+        old.release(),
         old.time(),
         old.actors(),
         old.busy(),

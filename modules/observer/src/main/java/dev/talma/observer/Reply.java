@@ -27,6 +27,7 @@ sealed interface Reply {
   /// The load of a node. Counts begin at the start of the system.
   ///
   /// @param system the name of the system
+  /// @param release the release and the commit of its Talma; empty from release 6 and earlier
   /// @param time the time of the reply, on the clock of the node
   /// @param actors the number of living actors
   /// @param busy the number of actors that are handling a message
@@ -52,6 +53,7 @@ sealed interface Reply {
   /// @param bounds how much stored work of each type may run; none from an older node
   record Pulse(
       String system,
+      Optional<String> release,
       long time,
       int actors,
       int busy,

@@ -11,6 +11,7 @@ import dev.talma.Actor;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.Request;
+import dev.talma.admin.Release;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.Timing;
 import dev.talma.durable.Retries;
@@ -197,7 +198,7 @@ class DurableBrowserTest extends OperatorDesk {
       }
       case "#workflows" -> shows("main", "trip:rome", "trip:atlantis", "This page only looks");
       case String _ when view.startsWith("#workflows?") -> shows("main", "trip:atlantis");
-      case "#cluster" -> shows("main", "north", "south", "this page");
+      case "#cluster" -> shows("main", "north", "south", "this page", Release.CURRENT.toString());
       default -> shows("main", "Types of actors");
     }
   }

@@ -1,5 +1,6 @@
 package dev.talma.spring;
 
+import dev.talma.admin.Release;
 import dev.talma.durable.Store;
 import dev.talma.spring.TalmaProperties.StoreProperties;
 import dev.talma.store.MemoryStore;
@@ -55,6 +56,7 @@ class StoreConfiguration {
 
   /// {@return a new store; empty if the application has no database}
   private static Optional<Store> open(StoreProperties properties, BeanFactory beans) {
+    Release.logOnce(); // the store opens before its system, and may log
     if (properties.inMemory()) {
       LoggerFactory.getLogger("dev.talma.spring")
           .info("talma.store.in-memory is set, so all actors and workflows are lost at the end");

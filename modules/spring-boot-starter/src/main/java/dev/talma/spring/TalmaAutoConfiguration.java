@@ -17,6 +17,7 @@ import org.springframework.context.annotation.Import;
   StoreConfiguration.class,
   TransactionConfiguration.class,
   ObservationConfiguration.class,
+  InfoConfiguration.class,
   SecurityReset.Strategies.class
 })
 public final class TalmaAutoConfiguration {

@@ -45,6 +45,10 @@ class ReleasedObserverTest {
       UnaryOperator<String> ofOld = question -> ObservedNode.ask(page, "old", question);
       String first = startOn("old", node);
       awaitReply(ofOld, details(first), "'action':'retry'");
+      assertContains("'release':null", ofOld.apply("{'type':'Pulse'}"));
+      assertContains(
+          "'release':'" + dev.talma.admin.Release.CURRENT + "'",
+          ObservedNode.ask(page, "new", "{'type':'Pulse'}"));
       assertContains(
           // Release 4 cannot filter by cause, and must not cancel all workflows instead.
           commit.equals(RELEASE_4) ? "'type':'Failed'" : "'type':'Mended','done':0",

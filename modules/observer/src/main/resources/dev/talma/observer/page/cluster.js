@@ -6,6 +6,9 @@ const { div, li, span, strong, ul } = tag;
 
 const percent = (share) => `${Math.round(share * 100)} %`;
 
+/** A node that has not answered may run any release. */
+const release = (reply) => (reply?.type === "Pulse" ? (reply.release ?? "6 or earlier") : "");
+
 export function cluster(state) {
   const known = state.cluster;
   const moving = known.moves;
@@ -22,7 +25,7 @@ export function cluster(state) {
       "Members",
       `View ${number(known.view)}`,
       list(
-        [["Node", "main"], ["Status", ""], ["Names", "wide"], ["Actors", "number"], ["Address", "minor"], ["Roles", "minor"]],
+        [["Node", "main"], ["Status", ""], ["Names", "wide"], ["Actors", "number"], ["Release", "minor"], ["Address", "minor"], ["Roles", "minor"]],
         known.members.map((member) => ({
           key: member.name,
           cells: [
@@ -34,6 +37,7 @@ export function cluster(state) {
             span({ class: `state ${member.status.toLowerCase()}` }, member.status.toLowerCase()),
             [bar(member.share), percent(member.share)],
             state.nodes[member.name]?.actors === undefined ? "" : number(state.nodes[member.name].actors),
+            release(state.nodes[member.name]),
             member.address,
             member.roles.join(", "),
           ],
