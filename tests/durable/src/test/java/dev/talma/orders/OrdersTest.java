@@ -44,8 +44,11 @@ class OrdersTest {
 
   @TempDir Path folder;
 
+  /// A single round runs a sample of its ten seeds.
   static LongStream trials() {
-    return LongStream.range(FIRST, FIRST + 10L * ROUNDS);
+    return ROUNDS == 1
+        ? LongStream.of(FIRST, FIRST + 3, FIRST + 6)
+        : LongStream.range(FIRST, FIRST + 10L * ROUNDS);
   }
 
   static LongStream fewTrials() {

@@ -37,6 +37,7 @@ final class NodeProgram {
     this.name = name;
     PGSimpleDataSource source = new PGSimpleDataSource();
     source.setUrl(database);
+    source.setUser("postgres");
     node = Cluster.join(settings -> settings(settings, source));
   }
 

@@ -11,11 +11,14 @@ import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
-/// A program that also runs on the last release. It tries all ways to let the order `1` continue, and
+/// A program that also runs on release 5. It tries all ways to let the order `1` continue, and
 /// prints what has happened.
 final class OldOrderNode {
+  static final List<String> ACTIONS = List.of("retry", "cancel", "restart", "fork");
+
   private OldOrderNode() {}
 
   static WorkflowType<String, String> type(Consumer<String> effects) {
@@ -41,26 +44,30 @@ final class OldOrderNode {
         .withMessages(String.class);
   }
 
-  /// Takes the file of the store, and the action.
+  /// Takes a folder, which has a store for each action.
   public static void main(String[] args) {
+    ACTIONS.forEach(action -> run(action, Path.of(args[0], action + ".db")));
+  }
+
+  private static void run(String action, Path file) {
     var orders = type(effect -> IO.println("effect " + effect));
     try (var system =
         ActorSystem.create(
             "shop",
             s ->
-                s.withStore(Stores.sqlite(Path.of(args[0])))
+                s.withStore(Stores.sqlite(file))
                     .withTypes(orders.actors())
                     .withAskTimeout(Duration.ofSeconds(30)))) {
       var order = orders.on(system, "1");
       order.deliver("1", "paid");
       awaitRest(order);
-      switch (args[1]) {
+      switch (action) {
         case "cancel" -> order.cancel();
         case "restart" -> order.restart();
         case "fork" -> order = order.fork("2", "charge");
         default -> order.retry();
       }
-      IO.println("status " + awaitRest(order));
+      IO.println(action + ": " + awaitRest(order));
     }
   }
 

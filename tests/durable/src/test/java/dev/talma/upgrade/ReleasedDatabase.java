@@ -10,9 +10,13 @@ import dev.talma.testkit.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
+import org.postgresql.ds.PGSimpleDataSource;
 import org.sqlite.SQLiteDataSource;
 
 /// The base of tests that open a copy of a database, which a released version of Talma has written
@@ -28,6 +33,11 @@ abstract class ReleasedDatabase {
   static final Duration PATIENCE = Duration.ofSeconds(30);
   static final Duration HOUR = Duration.ofHours(1);
   static final Duration MINUTE = Duration.ofMinutes(1);
+
+  /// A database for each dump, which no system ever opens.
+  private static final Map<Path, PGSimpleDataSource> TEMPLATES = new HashMap<>();
+
+  private static int copies;
 
   final VirtualTime time = new VirtualTime();
   DataSource source;
@@ -72,9 +82,27 @@ abstract class ReleasedDatabase {
       source = sqlite(file);
       store = () -> Stores.sqlite(file);
     } else {
-      source = TestPostgres.newDatabase(Files.readString(released));
+      source = restore(released);
       store = () -> Stores.postgres(source);
     }
+  }
+
+  /// PostgreSQL copies a database faster than it runs the statements of a dump.
+  private static synchronized DataSource restore(Path dump) throws IOException, SQLException {
+    if (!TEMPLATES.containsKey(dump)) {
+      TEMPLATES.put(dump, TestPostgres.newDatabase(Files.readString(dump)));
+    }
+    PGSimpleDataSource template = TEMPLATES.get(dump);
+    String name = template.getDatabaseName() + "_copy" + ++copies;
+    try (Connection connection = template.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("create database " + name + " template " + template.getDatabaseName());
+    }
+    var copy = new PGSimpleDataSource();
+    copy.setUrl(template.getUrl());
+    copy.setUser(template.getUser());
+    copy.setDatabaseName(name);
+    return copy;
   }
 
   @AfterEach

@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.groupingBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.talma.postgres.PostgresServer;
 import dev.talma.support.TestPostgres;
 import dev.talma.upgrade.Jobs.Attempt;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ class ReleasedNodeTest {
   /// What the remaining node checks after the other one has left.
   private final List<Runnable> afterLeave = new ArrayList<>();
 
-  private PostgresServer database;
+  private String database;
   private NodeProcess leaving;
   private NodeProcess staying;
   private int names;
@@ -45,17 +45,14 @@ class ReleasedNodeTest {
   @AfterEach
   void close() {
     nodes.forEach(NodeProcess::close);
-    if (database != null) {
-      database.close();
-    }
   }
 
   @ParameterizedTest(name = "from {0} to {1}")
   @CsvSource({"old, new", "new, old"})
   void nodesWorkTogetherAndHandOver(String from, String to, @TempDir Path folder)
-      throws IOException {
+      throws IOException, SQLException {
     String released = ReleasedCode.classPath(folder);
-    database = TestPostgres.start();
+    database = TestPostgres.newDatabase("").getUrl();
     leaving = start(from, released);
     leaving.await("members", List.of(from));
     for (int i = 0; i < BEFORE_JOIN; i++) {
@@ -92,8 +89,7 @@ class ReleasedNodeTest {
   private NodeProcess start(String name, String released) throws IOException {
     boolean isOld = name.equals("old");
     var node =
-        new NodeProcess(
-            name, isOld ? released : System.getProperty("java.class.path"), database.url());
+        new NodeProcess(name, isOld ? released : System.getProperty("java.class.path"), database);
     nodes.add(node);
     String code = node.ask("code");
     Path ofRelease = ReleasedCode.classesOf(ReleasedCode.COMMIT);

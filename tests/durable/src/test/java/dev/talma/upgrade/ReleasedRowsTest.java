@@ -9,11 +9,11 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.Rows;
-import dev.talma.postgres.PostgresServer;
 import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -44,14 +44,13 @@ class ReleasedRowsTest {
 
   @Test
   @Tag("DA-27")
-  void olderNodeRefusesOnlyTheActorsWithRows(@TempDir Path folder) throws IOException {
+  void olderNodeRefusesOnlyTheActorsWithRows(@TempDir Path folder)
+      throws IOException, SQLException {
     String released = ReleasedCode.classPath(ReleasedCode.RELEASE_3, folder);
-    try (PostgresServer database = TestPostgres.start();
-        var old = new NodeProcess("old", released, database.url())) {
+    PGSimpleDataSource source = TestPostgres.newDatabase("");
+    try (var old = new NodeProcess("old", released, source.getUrl())) {
       old.await("members", List.of("old"));
       old.expect("deposit plain first", 1);
-      var source = new PGSimpleDataSource();
-      source.setUrl(database.url());
       try (var system =
           ActorSystem.create(
               "new",

@@ -17,15 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rolls a strict workflow back to release 5, which has no such mode, and upgrades again.
 @Tag("long")
 @Tag("WF-33")
-@Timeout(300) // the first test compiles the release
+@Timeout(300) // the release may have to be compiled
 class ReleasedStrictTest {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 
@@ -34,11 +33,11 @@ class ReleasedStrictTest {
   private final List<String> effects = new CopyOnWriteArrayList<>();
   private final WorkflowType<String, String> orders = OldOrderNode.type(effects::add).strict();
 
-  private ActorSystem system() {
+  private ActorSystem system(String action) {
     return ActorSystem.create(
         "shop",
         s ->
-            s.withStore(Stores.sqlite(folder.resolve("shop.db")))
+            s.withStore(Stores.sqlite(folder.resolve(action + ".db")))
                 .withTypes(orders.actors())
                 .withAskTimeout(PATIENCE));
   }
@@ -49,38 +48,36 @@ class ReleasedStrictTest {
         () -> assertTrue(order.status().toString().contains(text), order.status()::toString));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"retry", "cancel", "restart", "fork"})
-  void olderNodeRunsNoCodeOfAStrictWorkflow(String action) throws IOException {
+  @Test
+  void olderNodeRunsNoCodeOfAStrictWorkflow() throws IOException {
     String classPath = ReleasedCode.classPath(ReleasedCode.RELEASE_5, folder);
-    try (var system = system()) {
-      await(orders.on(system, "1").start("tea"), "the wait for the message");
+    for (String action : OldOrderNode.ACTIONS) {
+      try (var system = system(action)) {
+        await(orders.on(system, "1").start("tea"), "the wait for the message");
+      }
     }
 
     Process old =
         JavaProcess.start(
-            classPath,
-            OldOrderNode.class,
-            ProcessBuilder.Redirect.INHERIT,
-            folder.resolve("shop.db").toString(),
-            action);
+            classPath, OldOrderNode.class, ProcessBuilder.Redirect.INHERIT, folder.toString());
     String output;
     try {
       output = new String(old.getInputStream().readAllBytes(), UTF_8);
     } finally {
       old.destroyForcibly();
     }
-    assertTrue(
-        output.contains(
-            "status STUCK: the journal has a message of the class WorkflowType.strict()"),
-        output);
     assertFalse(output.lines().anyMatch(it -> it.startsWith("effect ")), output);
 
-    try (var system = system()) {
-      var order = orders.on(system, action.equals("fork") ? "2" : "1");
-      order.retry(); // or it continues within a minute
-      await(order, action.equals("cancel") ? "CANCELLED" : "\"ship\" waits for help");
-      assertEquals(action.equals("cancel"), effects.contains("refund"), effects::toString);
+    for (String action : OldOrderNode.ACTIONS) {
+      String stuck = ": STUCK: the journal has a message of the class WorkflowType.strict()";
+      assertTrue(output.contains(action + stuck), output);
+      effects.clear();
+      try (var system = system(action)) {
+        var order = orders.on(system, action.equals("fork") ? "2" : "1");
+        order.retry(); // or it continues within a minute
+        await(order, action.equals("cancel") ? "CANCELLED" : "\"ship\" waits for help");
+        assertEquals(action.equals("cancel"), effects.contains("refund"), action + ": " + effects);
+      }
     }
   }
 }
