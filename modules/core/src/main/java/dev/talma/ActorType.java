@@ -38,6 +38,8 @@ import java.util.stream.Stream;
 ///
 /// @param <M> the type of the actors' messages
 public final class ActorType<M> {
+  // This file is long because it documents each option of a type, with its accessor.
+
   private final String name;
   private final Class<M> protocol;
   private final Function<String, Actor<M>> factory;
@@ -415,7 +417,12 @@ public final class ActorType<M> {
 
   /// {@return the result of [#withRetryLanes]; [RetryLanes#standard()] by default}
   public RetryLanes retryLanes() {
-    return options.retryLanes;
+    return options.retryLanes.orElseGet(RetryLanes::standard);
+  }
+
+  /// {@return whether [#withRetryLanes] was called} If not, [SystemSettings#defaultRetryLanes()] applies.
+  public boolean hasOwnRetryLanes() {
+    return options.retryLanes.isPresent();
   }
 
   /// {@return a copy of this type with other retry lanes} They bound how many failed stored messages
@@ -424,7 +431,7 @@ public final class ActorType<M> {
   /// @param value the lanes, or [RetryLanes#off()]
   public ActorType<M> withRetryLanes(RetryLanes value) {
     Objects.requireNonNull(value, "the retry lanes");
-    return with(copy -> copy.retryLanes = value);
+    return with(copy -> copy.retryLanes = Optional.of(value));
   }
 
   /// {@return the result of [#withMaxRunning]; empty by default: only the heap is a bound}
@@ -562,7 +569,7 @@ public final class ActorType<M> {
     private Optional<Duration> eventRetention = Optional.empty();
     private Optional<Type> stateType = Optional.empty();
     private Optional<Retries> retries = Optional.empty();
-    private RetryLanes retryLanes = RetryLanes.standard();
+    private Optional<RetryLanes> retryLanes = Optional.empty();
     private Optional<Integer> maxRunning = Optional.empty();
     private boolean isInitialStateConstant;
     private boolean comparesRequests;

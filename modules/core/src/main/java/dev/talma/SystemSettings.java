@@ -5,6 +5,7 @@ import dev.talma.durable.Store;
 import dev.talma.internal.Companions;
 import dev.talma.internal.support.Texts;
 import dev.talma.spi.Metrics;
+import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
 import dev.talma.spi.Tracing;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.function.Consumer;
 /// The settings of a system. Immutable. To change a setting, call its `with…` method.
 public final class SystemSettings {
   private static final SystemSettings DEFAULTS = new SystemSettings(new Values());
+
+  private static final String DEFAULT_RETRY_LANES = "talma.default-retry-lanes";
 
   private final Values values;
 
@@ -193,6 +196,33 @@ public final class SystemSettings {
     return with(copy -> copy.tracing = Optional.of(Objects.requireNonNull(value, "tracing")));
   }
 
+  /// {@return whether types without their own `withRetryLanes` have the standard [retry
+  /// lanes][dev.talma.durable.RetryLanes]} The default is the value of the system property
+  /// `talma.default-retry-lanes`, or true without that property.
+  ///
+  /// @throws IllegalStateException if the property is neither `true` nor `false`
+  public boolean defaultRetryLanes() {
+    return values.defaultRetryLanes.orElseGet(SystemSettings::retryLanesProperty);
+  }
+
+  /// {@return these settings with another [#defaultRetryLanes()]} A type's own `withRetryLanes` takes
+  /// precedence.
+  ///
+  /// @param value false to start each retry when its delay is over
+  public SystemSettings withDefaultRetryLanes(boolean value) {
+    return with(copy -> copy.defaultRetryLanes = Optional.of(value));
+  }
+
+  private static boolean retryLanesProperty() {
+    String value = System.getProperty(DEFAULT_RETRY_LANES, "true");
+    if (!value.matches("(?i)true|false")) {
+      throw new IllegalStateException(
+          "The system property %s is \"%s\", but must be true or false"
+              .formatted(DEFAULT_RETRY_LANES, PlainText.of(value)));
+    }
+    return Boolean.parseBoolean(value);
+  }
+
   private SystemSettings with(Consumer<Values> change) {
     Values copy = new Values(values);
     change.accept(copy);
@@ -213,6 +243,7 @@ public final class SystemSettings {
     private Duration shutdownTimeout = Companions.DEFAULT_SHUTDOWN_TIMEOUT;
     private TimeSource timeSource = TimeSource.system();
     private boolean logContext;
+    private Optional<Boolean> defaultRetryLanes = Optional.empty();
     private List<ActorType<?>> types = List.of();
     private Optional<Store> store = Optional.empty();
     private Optional<OwnTransaction.Manager> transactionManager = Optional.empty();
@@ -228,6 +259,7 @@ public final class SystemSettings {
       shutdownTimeout = from.shutdownTimeout;
       timeSource = from.timeSource;
       logContext = from.logContext;
+      defaultRetryLanes = from.defaultRetryLanes;
       types = from.types;
       store = from.store;
       transactionManager = from.transactionManager;

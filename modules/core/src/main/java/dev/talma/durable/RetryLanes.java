@@ -14,6 +14,7 @@ import java.time.Duration;
 /// @param maxWait how long a retry waits for its lane before it starts anyway; positive. This time
 ///   starts again whenever a retry of the type succeeds that has waited and got a place in its lane
 /// @see dev.talma.ActorType#withRetryLanes(RetryLanes)
+/// @see dev.talma.SystemSettings#withDefaultRetryLanes(boolean)
 public record RetryLanes(int width, Duration maxWait) {
   private static final RetryLanes STANDARD = new RetryLanes(4, Duration.ofMinutes(1));
 

@@ -81,12 +81,16 @@ final class OverloadReport {
   /// known to wait, the type's bound is named anyway: the work may wait in the store.
   private String bounds(String type) {
     SystemStorage storage = system.storageIfAny();
-    List<Bound> all = storage == null ? List.of() : storage.bounds(type);
+    if (storage == null) {
+      return "";
+    }
+    List<Bound> all = storage.bounds(type);
+    String advice = storage.laneAdvice(type).map(". "::concat).orElse("");
     boolean hasWaiting = all.stream().anyMatch(it -> it.waiting() > 0);
     return all.stream()
         .filter(it -> hasWaiting ? it.waiting() > 0 : it.running() > 0)
         .map(it -> "; " + it.describe())
-        .collect(Collectors.joining());
+        .collect(Collectors.joining("", "", advice));
   }
 
   /// Also sets the gauges, because a new time series calls code of the program.

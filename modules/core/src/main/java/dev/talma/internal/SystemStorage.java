@@ -270,6 +270,10 @@ public final class SystemStorage implements Storage {
     return durable.admission.bounds(type);
   }
 
+  Optional<String> laneAdvice(String type) {
+    return durable.admission.laneAdvice(type);
+  }
+
   void publishBounds(String type) {
     BoundGauges.publish(system.problems(), bounds(type));
   }

@@ -16,6 +16,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 ///   Without a value, 10 s, after the running steps of workflows have finished.
 /// @param logContext Whether log lines of an actor's code have the actor's path in the MDC.
 /// @param requestRetention How long the store remembers the requests that actors have handled.
+/// @param defaultRetryLanes Whether types without their own retry lanes have the standard lanes.
+///   Without a value, they do.
 /// @param store Where durable actors keep their state.
 @ConfigurationProperties("talma")
 record TalmaProperties(
@@ -25,6 +27,7 @@ record TalmaProperties(
     @Nullable Duration shutdownTimeout,
     @DefaultValue("false") boolean logContext,
     @DefaultValue("30d") Duration requestRetention,
+    @Nullable Boolean defaultRetryLanes,
     @DefaultValue StoreProperties store) {
 
   TalmaProperties {
@@ -40,6 +43,9 @@ record TalmaProperties(
     SystemSettings changed = settings.withLogContext(logContext);
     changed = checks.apply(changed, "talma.ask-timeout", s -> s.withAskTimeout(askTimeout));
     changed = checks.apply(changed, "talma.stop-timeout", s -> s.withStopTimeout(stopTimeout));
+    if (defaultRetryLanes != null) {
+      changed = changed.withDefaultRetryLanes(defaultRetryLanes);
+    }
     Duration shutdown = shutdownTimeout;
     if (shutdown != null) {
       changed =

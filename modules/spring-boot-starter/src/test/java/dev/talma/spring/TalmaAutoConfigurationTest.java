@@ -59,6 +59,7 @@ class TalmaAutoConfigurationTest {
             "talma.stop-timeout=2s",
             "talma.shutdown-timeout=3s",
             "talma.log-context=true",
+            "talma.default-retry-lanes=false",
             "talma.request-retention=4h")
         .withBean(TimeSource.class, () -> clock)
         .withUserConfiguration(Clock.class)
@@ -76,6 +77,7 @@ class TalmaAutoConfigurationTest {
                           .withStopTimeout(Duration.ofSeconds(2))
                           .withShutdownTimeout(Duration.ofSeconds(3))
                           .withLogContext(true)
+                          .withDefaultRetryLanes(false)
                           .withRequestRetention(Duration.ofHours(4))
                           .withTimeSource(clock));
             });

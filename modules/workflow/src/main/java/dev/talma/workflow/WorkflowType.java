@@ -82,8 +82,8 @@ public final class WorkflowType<I, R> {
             .durable()
             .withJournal()
             .withSqlCalls(sqlCalls())
-            .withRetryLanes(options.retryLanes)
             .withCompanion(this::beginIn);
+    anywhere = options.retryLanes.map(anywhere::withRetryLanes).orElse(anywhere);
     anywhere = options.maxRunning.map(anywhere::withMaxRunning).orElse(anywhere); // for operators
     this.definition =
         new Definition<>(
@@ -238,12 +238,13 @@ public final class WorkflowType<I, R> {
   }
 
   /// {@return a copy of this type with other retry lanes} They bound how many failed steps and undos
-  /// of this type are retried at a time on each node. The default is [RetryLanes#standard()].
+  /// of this type are retried at a time on each node. Without this call,
+  /// [dev.talma.SystemSettings#defaultRetryLanes()] applies.
   ///
   /// @param value the lanes, or [RetryLanes#off()]
   public WorkflowType<I, R> withRetryLanes(RetryLanes value) {
     Objects.requireNonNull(value, "the retry lanes");
-    return with(copy -> copy.retryLanes = value);
+    return with(copy -> copy.retryLanes = Optional.of(value));
   }
 
   /// {@return a copy of this type whose steps [wait for help][Retry#thenWaitForHelp()] when they
@@ -461,7 +462,7 @@ public final class WorkflowType<I, R> {
     private Optional<Class<?>> progress = Optional.empty();
     private Map<String, Class<?>> messages = Map.of();
     private Optional<Integer> maxRunning = Optional.empty();
-    private RetryLanes retryLanes = RetryLanes.standard();
+    private Optional<RetryLanes> retryLanes = Optional.empty();
     private int maxEntries = 50_000;
     private Duration retention = Duration.ofDays(30);
     private Duration stopTimeout = Duration.ofSeconds(10);

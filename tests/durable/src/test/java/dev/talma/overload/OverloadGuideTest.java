@@ -1,6 +1,7 @@
 package dev.talma.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
@@ -72,6 +73,15 @@ class OverloadGuideTest {
       assertEquals(List.of("book", "export", "mail"), calls);
       jobs.submit(system, List.of("a"));
       Await.until("the message is handled", () -> jobs.done.equals(Set.of("a")));
+    }
+  }
+
+  @Test
+  void systemOfTheManualHasNoDefaultLanes() {
+    var store = new MemoryStore();
+    var system = ActorSystem.create("app", s -> s.withStore(store).withDefaultRetryLanes(false));
+    try (system) {
+      assertFalse(system.settings().defaultRetryLanes());
     }
   }
 }

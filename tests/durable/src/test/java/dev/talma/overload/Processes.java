@@ -2,6 +2,7 @@ package dev.talma.overload;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.SystemSettings;
 import dev.talma.durable.CrashMarks;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /// Starts one system after the other on the same store. A process dies by losing its store for good.
 public final class Processes {
@@ -24,6 +26,10 @@ public final class Processes {
   volatile AtomicBoolean isDead = new AtomicBoolean();
 
   public ActorSystem start(ActorType<?>... types) {
+    return start(UnaryOperator.identity(), types);
+  }
+
+  ActorSystem start(UnaryOperator<SystemSettings> settings, ActorType<?>... types) {
     var own = new AtomicBoolean();
     isDead = own;
     CrashMarks real = store.crashMarks().orElseThrow();
@@ -54,7 +60,9 @@ public final class Processes {
     return ActorSystem.create(
         "loop",
         s ->
-            s.withStore(mortal)
+            settings
+                .apply(s)
+                .withStore(mortal)
                 .withTimeSource(clock)
                 .withShutdownTimeout(Duration.ofMillis(200))
                 .withTypes(types));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Backoff;
+import dev.talma.SystemSettings;
 import dev.talma.admin.Bound;
 import dev.talma.durable.Retries;
 import dev.talma.durable.RetryLanes;
@@ -17,9 +18,12 @@ import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
+import dev.talma.workflow.inspect.Remedy;
+import dev.talma.workflow.inspect.WorkflowFilter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -32,6 +36,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// The first attempt of each job fails at once, and its retry takes a while.
 class RetryLanesTest {
+  private static final String PROPERTY = "talma.default-retry-lanes";
   private static final Backoff DELAY = Backoff.fixed(Duration.ofSeconds(1));
 
   private final Processes processes = new Processes();
@@ -41,7 +46,8 @@ class RetryLanesTest {
   private final AtomicInteger peak = new AtomicInteger();
   private volatile Duration length = Duration.ofHours(1);
   private int attempts = 2;
-  private RetryLanes lanes = RetryLanes.standard();
+  private Optional<RetryLanes> lanes = Optional.empty();
+  private UnaryOperator<SystemSettings> settings = UnaryOperator.identity();
   private UnaryOperator<WorkflowType<String, dev.talma.Done>> options = UnaryOperator.identity();
   private Jobs jobs;
   private ActorSystem system;
@@ -56,6 +62,9 @@ class RetryLanesTest {
     peak.accumulateAndGet(running.incrementAndGet(), Math::max);
     try {
       clock.pass(length);
+      if (name.equals("broken")) {
+        throw new IOException("still busy");
+      }
     } finally {
       running.decrementAndGet();
     }
@@ -64,8 +73,14 @@ class RetryLanesTest {
   private void boot() {
     system =
         processes.start(
-            jobs.actors.withRetries(new Retries(attempts, DELAY)).withRetryLanes(lanes),
-            options.apply(jobs.workflows.withRetryLanes(lanes)).actors());
+            settings,
+            lanes
+                .map(jobs.actors::withRetryLanes)
+                .orElse(jobs.actors)
+                .withRetries(new Retries(attempts, DELAY)),
+            options
+                .apply(lanes.map(jobs.workflows::withRetryLanes).orElse(jobs.workflows))
+                .actors());
   }
 
   private void start(Source source, int count) {
@@ -98,6 +113,7 @@ class RetryLanesTest {
 
   @AfterEach
   void close() {
+    System.clearProperty(PROPERTY);
     if (system != null) {
       processes.kill(system);
     }
@@ -147,7 +163,7 @@ class RetryLanesTest {
   @Tag("OV-7")
   void attemptBeforeTheLastHasFourTimesTheWidthThatTheTypeSets(Source source) {
     attempts = 3;
-    lanes = new RetryLanes(2, Duration.ofSeconds(20));
+    lanes = Optional.of(new RetryLanes(2, Duration.ofSeconds(20)));
     start(source, 12);
     awaitRunning(8);
     pass(21);
@@ -157,7 +173,7 @@ class RetryLanesTest {
   @ParameterizedTest
   @EnumSource(names = {"REMINDER", "MESSAGE", "STEP"})
   void lanesCanBeSwitchedOff(Source source) {
-    lanes = RetryLanes.off();
+    lanes = Optional.of(RetryLanes.off());
     start(source, 10);
     awaitRunning(10);
   }
@@ -217,14 +233,7 @@ class RetryLanesTest {
   @Tag("OV-5")
   void overloadProblemNamesTheLane() {
     start(Source.STEP, 10);
-    processes.advanceUntil(
-        "the problem is reported",
-        () ->
-            system
-                .problems()
-                .now()
-                .toString()
-                .contains("a retry lane bounds it at 4 (4 running, 6 waiting)"));
+    awaitProblem("a retry lane bounds it at 4 (4 running, 6 waiting)");
   }
 
   @Test
@@ -266,6 +275,83 @@ class RetryLanesTest {
         "all are done", () -> type.list(system, Phase.DONE, "", 99).size() == 12);
     assertEquals(2, peak.get());
     assertTrue(clock.seconds() < 60, "no retry has waited for the end of its minute");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMINDER", "MESSAGE", "STEP"})
+  @Tag("OV-7")
+  void systemTurnsTheDefaultLanesOff(Source source) {
+    settings = s -> s.withDefaultRetryLanes(false);
+    start(source, 10);
+    awaitRunning(10);
+  }
+
+  @Test
+  @Tag("OV-7")
+  void systemPropertyTurnsTheDefaultLanesOffUnlessTheCodeSetsThem() {
+    System.setProperty(PROPERTY, "false");
+    start(Source.STEP, 10);
+    awaitRunning(10);
+    assertTrue(SystemSettings.defaults().withDefaultRetryLanes(true).defaultRetryLanes());
+  }
+
+  @Test
+  void mistypedSystemPropertyFailsTheStart() {
+    System.setProperty(PROPERTY, "flase");
+    var thrown = assertThrows(IllegalStateException.class, () -> start(Source.STEP, 0));
+    assertTrue(thrown.getMessage().contains(PROPERTY), thrown::getMessage);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"REMINDER", "STEP"})
+  @Tag("OV-7")
+  void ownLanesOfATypeWinOverTheSystem(Source source) {
+    settings = s -> s.withDefaultRetryLanes(false);
+    lanes = Optional.of(RetryLanes.standard());
+    start(source, 10);
+    awaitRunning(4);
+    awaitProblem("No retry has ended yet. To turn the lanes off, give the type withRetryLanes");
+  }
+
+  @Test
+  @Tag("OV-5")
+  void overloadProblemCountsTheLastSuccessesAndNamesTheRemedies() {
+    length = Duration.ofSeconds(10);
+    start(Source.STEP, 0);
+    jobs.submit(system, List.of("broken"));
+    pass(15);
+    jobs.submit(system, Jobs.names(40));
+    awaitProblem("4 of the last 5 retries have succeeded");
+    awaitProblem("20 of the last 20 retries have succeeded");
+    awaitProblem("set talma.default-retry-lanes=false");
+    awaitProblem("use a Limit");
+  }
+
+  private void awaitProblem(String text) {
+    processes.advanceUntil(
+        "a problem says: " + text, () -> system.problems().now().toString().contains(text));
+  }
+
+  /// The observer and `workflows all retry` select and change workflows in this way.
+  @ParameterizedTest
+  @EnumSource(names = {"STEP", "PARALLEL_STEP"})
+  @Tag("OV-7")
+  void bulkRetryReleasesAllWaitingRetriesOfAType(Source source) {
+    start(source, 30);
+    awaitRunning(4);
+    var waiting =
+        new WorkflowFilter(
+            Optional.of("order"),
+            Optional.empty(),
+            "",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("retry lane"));
+    for (var row :
+        waiting.page(processes.store.admin().orElseThrow(), WorkflowFilter.START, 50).rows()) {
+      assertTrue(new Remedy("retry", "", "").of(row.actor(), "ada").carryOut(system));
+    }
+    awaitRunning(30);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.talma.internal.durable.admission;
 
 import dev.talma.admin.Bound;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.RetryLanes;
 import dev.talma.durable.StoredMessage;
 import dev.talma.internal.durable.io.MessageNumbers;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ public final class Admission {
   final SystemHost host;
   final StoreWriter writer;
   final Ticker ticker;
+  final RetryLanes defaultLanes;
 
   /// The suspect that is set aside if the process ends now: see [Trial].
   final AtomicReference<@Nullable Trial> blamed = new AtomicReference<>();
@@ -62,6 +65,8 @@ public final class Admission {
   public Admission(SystemHost host, StoreWriter writer) {
     this.host = host;
     this.writer = writer;
+    this.defaultLanes =
+        host.settings().defaultRetryLanes() ? RetryLanes.standard() : RetryLanes.off();
     this.clock = new HybridClock(host.time());
     this.ticker = new Ticker(Duration.ofNanos(TICK_NANOS), clock, this::tick);
     this.takeover = new Takeover(System.currentTimeMillis(), host.time().now());
@@ -162,6 +167,11 @@ public final class Admission {
   public List<Bound> bounds(String type) {
     TypeGate gate = gates.get(type);
     return gate == null ? List.of() : gate.bounds();
+  }
+
+  /// {@return the outcomes of a type's last retries and the remedies, if a retry waits for its lane}
+  public Optional<String> laneAdvice(String type) {
+    return Optional.ofNullable(gates.get(type)).flatMap(TypeGate::laneAdvice);
   }
 
   /// Called when all actors have ended, before the store closes.

@@ -7,6 +7,9 @@ import dev.talma.durable.RetryLanes;
 import dev.talma.internal.durable.admission.LaneQueue.Decision;
 import dev.talma.internal.support.GuardedBy;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,20 +19,32 @@ import java.util.concurrent.atomic.AtomicBoolean;
 ///
 /// *Threading*: any thread. An invitation is sent outside of the lock.
 final class Lanes implements RetryGate {
+  private static final int MAX_OUTCOMES = 20;
+
   private final String type;
   private final Admission admission;
 
   @GuardedBy("this")
   private final LaneQueue queue = new LaneQueue();
 
+  /// Whether each of the last retries has succeeded. Only operators use this; it decides nothing.
+  @GuardedBy("this")
+  private final Deque<Boolean> outcomes = new ArrayDeque<>();
+
   Lanes(String type, Admission admission) {
     this.type = type;
     this.admission = admission;
   }
 
-  private RetryLanes rule() {
+  private Optional<RetryLanes> ownRule() {
     ActorType<?> known = admission.host.type(type);
-    return known == null ? RetryLanes.standard() : known.retryLanes();
+    return known != null && known.hasOwnRetryLanes()
+        ? Optional.of(known.retryLanes())
+        : Optional.empty();
+  }
+
+  private RetryLanes rule() {
+    return ownRule().orElse(admission.defaultLanes);
   }
 
   private long now() {
@@ -53,16 +68,20 @@ final class Lanes implements RetryGate {
         yield (Running)
             hasSucceeded -> {
               if (!isOver.getAndSet(true)) {
-                ended(isServed && hasSucceeded);
+                ended(isServed, hasSucceeded);
               }
             };
       }
     };
   }
 
-  private void ended(boolean isProgress) {
+  private void ended(boolean isServed, boolean hasSucceeded) {
     synchronized (this) {
-      queue.ended(isProgress, now());
+      queue.ended(isServed && hasSucceeded, now());
+      outcomes.add(hasSucceeded);
+      if (outcomes.size() > MAX_OUTCOMES) {
+        outcomes.removeFirst();
+      }
     }
     invite();
   }
@@ -104,5 +123,25 @@ final class Lanes implements RetryGate {
           .bound(rule)
           .map(width -> new Bound(type, Bound.Reason.LANE, width, running, waiting));
     }
+  }
+
+  /// {@return what an operator needs to know, if a retry waits}
+  Optional<String> advice() {
+    String setting =
+        ownRule().isPresent()
+            ? "give the type withRetryLanes(RetryLanes.off())"
+            : "set talma.default-retry-lanes=false";
+    return bound()
+        .map(
+            _ ->
+                "%s. To turn the lanes off, %s. To bound the calls of a workflow's step, use a Limit"
+                    .formatted(successes(), setting));
+  }
+
+  private synchronized String successes() {
+    return outcomes.isEmpty()
+        ? "No retry has ended yet"
+        : "%d of the last %d retries have succeeded"
+            .formatted(Collections.frequency(outcomes, true), outcomes.size());
   }
 }

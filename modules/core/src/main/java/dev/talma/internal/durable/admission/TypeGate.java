@@ -166,6 +166,10 @@ public final class TypeGate implements WorkGate {
 
   // --- operators
 
+  Optional<String> laneAdvice() {
+    return lanes.advice();
+  }
+
   /// See [Bound#in].
   List<Bound> bounds() {
     FunctionQueue queue = functions;
