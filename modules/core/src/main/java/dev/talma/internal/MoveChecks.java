@@ -137,7 +137,7 @@ final class MoveChecks {
           .flatMap(it -> it.alteration(state))
           .ifPresent(why -> report(cell, "alteration", "the behaviour of its state: " + why));
     } else if (states.isDue() && !known.reported.contains("state")) {
-      states.check(state, cell.system.problems());
+      states.check(state);
     } else {
       return;
     }

@@ -183,7 +183,7 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "Stop one instance, or form a cluster: set talma.cluster.engine=postgres, or use Cluster.join.");
 
     /// A saved state would behave differently after a load or a move, such as a `TreeMap` in a field of
-    /// the type `Map`. The subject is the type of the actors. The problem lasts until the system ends.
+    /// the type `Map`. Talma only logs a warning with this name, and reports no such problem.
     public static final Kind ALTERED_STATE =
         new Kind(
             "altered_state",
@@ -202,7 +202,7 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
       Objects.requireNonNull(advice, "advice");
     }
 
-    /// {@return the kinds that Talma itself reports}
+    /// {@return the kinds that Talma itself defines}
     public static List<Kind> builtIn() {
       return List.of(
           STORE_DOWN,

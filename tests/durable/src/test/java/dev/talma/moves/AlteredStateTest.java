@@ -12,7 +12,6 @@ import dev.talma.AskException;
 import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.durable.Rows;
-import dev.talma.observation.Problem;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.ExpectationError;
@@ -42,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// A state that a load would alter is stored, and reported at its first save.
+/// A state that a load would alter is stored, and causes one warning and no problem.
 @Tag("C-65")
 class AlteredStateTest {
   record Save() implements Request<Save, Boolean> {}
@@ -89,13 +88,14 @@ class AlteredStateTest {
         .withState(state);
   }
 
-  private static List<String> problemsAfterOneSave(ActorType<Save> type) {
+  private List<String> warningsAfterOneSave(ActorType<Save> type) {
     try (var system = ActorSystem.create("shop", s -> s.withStore(new MemoryStore()))) {
       assertTrue(system.actor(type, "1").ask(new Save()));
-      return system.problems().now().stream()
-          .filter(it -> it.kind().equals(Problem.Kind.ALTERED_STATE))
-          .map(Problem::detail)
-          .toList();
+      List<String> warnings = log.all("altered_state");
+      assertTrue(system.actor(type, "2").ask(new Save()));
+      assertEquals(warnings, log.all("altered_state"), "a second actor of the type");
+      assertEquals(List.of(), system.problems().now());
+      return warnings;
     }
   }
 
@@ -118,17 +118,17 @@ class AlteredStateTest {
 
   @ParameterizedTest
   @MethodSource("altered")
-  void problemNamesTheFieldAndTheRemedy(Object state, String field, String remedy) {
-    List<String> problems =
-        problemsAfterOneSave(type(state.getClass(), ctx -> ctx.save(state)).durable());
-    assertEquals(1, problems.size());
+  void warningNamesTheFieldAndTheRemedy(Object state, String field, String remedy) {
+    List<String> warnings =
+        warningsAfterOneSave(type(state.getClass(), ctx -> ctx.save(state)).durable());
+    assertEquals(1, warnings.size());
     assertTrue(
-        problems.getFirst().contains(field) && problems.getFirst().contains(remedy),
-        problems::toString);
+        warnings.getFirst().contains(field) && warnings.getFirst().contains(remedy),
+        warnings::toString);
   }
 
   @Test
-  void statesThatALoadPreservesAreNoProblem() {
+  void statesThatALoadPreservesCauseNoWarning() {
     var immutable = new Ids(List.of("a"));
     for (Object state :
         List.of(
@@ -138,7 +138,7 @@ class AlteredStateTest {
             new Bank(Map.of("ada", immutable), Optional.of(immutable)))) {
       assertEquals(
           List.of(),
-          problemsAfterOneSave(type(state.getClass(), ctx -> ctx.save(state)).durable()));
+          warningsAfterOneSave(type(state.getClass(), ctx -> ctx.save(state)).durable()));
     }
   }
 
@@ -147,7 +147,7 @@ class AlteredStateTest {
     var books = Rows.of("books", Book.class);
     var type = type(Integer.class, ctx -> ctx.rows(books).put("a", new Book(new TreeMap<>())));
     assertTrue(
-        problemsAfterOneSave(type.durable().withRows(books))
+        warningsAfterOneSave(type.durable().withRows(books))
             .getFirst()
             .contains("shop, rows books"));
   }

@@ -129,7 +129,7 @@ public final class DurableSystem {
           var check = new StateCheck(subject, declared);
           return value -> {
             if (check.isDue()) {
-              check.check(value, host.problems());
+              check.check(value);
             }
           };
         });

@@ -350,6 +350,9 @@ public final class WorkflowActor {
   }
 
   private void log(Action.Notice notice) {
+    if (companion.repeatsAdvice(notice)) {
+      return;
+    }
     switch (notice) {
       case Action.Notice.BacksOff(int runs, Duration delay) ->
           LOG.warn(
@@ -363,7 +366,7 @@ public final class WorkflowActor {
           LOG.error("A durable actor or a transaction could not start a workflow. {}", refusal);
       case Action.Notice.Shared(String parent, String other) ->
           LOG.warn(
-              "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child",
+              "The workflow {} is the child of both {} and {}. It runs once, and each can cancel it. Put flow.name() into the name of a child. This is logged once for each type",
               self,
               PlainText.of(parent),
               PlainText.of(other));
@@ -374,7 +377,7 @@ public final class WorkflowActor {
               why);
       case Action.Notice.UnusedUndos(String calls) ->
           LOG.warn(
-              "The workflow {} is done, but {}. Check for a side effect that stands twice. With WorkflowType.strict(), these undos run",
+              "The workflow {} is done, but {}. Check for a side effect that was not compensated. With WorkflowType.strict(), these undos run. This is logged once for each type",
               self,
               calls);
       case Action.Notice.StartedOver(String successor) ->

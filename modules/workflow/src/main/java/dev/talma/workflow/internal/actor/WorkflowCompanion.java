@@ -14,6 +14,7 @@ import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Pinned;
 import dev.talma.spi.TimeSource;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.decide.Action;
 import dev.talma.workflow.internal.limit.Deadlocks;
 import dev.talma.workflow.internal.limit.RetiredLimits;
 import dev.talma.workflow.internal.limit.RunQueue;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -57,6 +59,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   final Deadlocks deadlocks;
   final FailingSteps failing = new FailingSteps();
 
+  private final Set<Class<?>> loggedAdvice = ConcurrentHashMap.newKeySet();
   private final Definition<?, ?> type;
   private final ActorSystem system;
   private final Storage storage;
@@ -113,6 +116,13 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   @Override
   public Optional<Set<String>> finishing() {
     return runs.finishing();
+  }
+
+  /// Notes that a notice is due. {@return whether it repeats advice about the code of this type} A correct
+  /// program can cause such a notice in each workflow, for example at each declined card.
+  boolean repeatsAdvice(Action.Notice notice) {
+    return (notice instanceof Action.Notice.UnusedUndos || notice instanceof Action.Notice.Shared)
+        && !loggedAdvice.add(notice.getClass());
   }
 
   // --- the queue
