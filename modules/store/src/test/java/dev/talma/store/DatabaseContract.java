@@ -201,6 +201,7 @@ abstract class DatabaseContract extends StoreFixture {
     execute("alter table talma_state drop column rows_epoch");
     execute("alter table talma_state drop column rows_expire");
     execute("drop view if exists talma_workflows");
+    execute("drop view if exists talma_all_workflows");
     execute("drop index talma_state_label");
     execute("alter table talma_state drop column label");
     execute("alter table talma_state drop column has_work");

@@ -285,6 +285,17 @@ public final class Tables {
   private static final String LACKS_IDENTITY =
       "select 1 from pg_class where oid = to_regclass('talma_version') and relreplident = 'd' and not relhasindex and pg_has_role(relowner, 'usage')";
 
+  /// Creates the view `talma_all_workflows`.
+  private static final String VIEW = "$workflows";
+
+  private static final String LACKS_VIEW =
+      """
+      select 1 from pg_class as states where oid = to_regclass('talma_state')
+        and pg_has_role(relowner, 'usage') and has_schema_privilege(relnamespace, 'create')
+        and not exists (select from pg_class
+          where relnamespace = states.relnamespace and relname = 'talma_all_workflows')\
+      """;
+
   private Tables() {}
 
   /// {@return a script for PostgreSQL that applies all migrations} It also runs on tables that
@@ -292,7 +303,7 @@ public final class Tables {
   public static String script(UnaryOperator<String> words) {
     String script =
         Session.translated(
-            words, "begin;\n" + BEGIN + ";\n" + after(0) + ";\n" + IDENTITY + ";\ncommit;\n");
+            words, String.join(";\n", "begin", BEGIN, after(0), IDENTITY, VIEW, "commit;\n"));
     // Liquibase splits a script at the semicolons between dollar quotes, but not within plain
     // quotes.
     return Pattern.compile("(?s)[$][$](.*?)[$][$]")
@@ -320,6 +331,7 @@ public final class Tables {
     }
     if (database instanceof Postgres) {
       addIdentity(sessions);
+      addView(sessions);
     }
   }
 
@@ -331,6 +343,24 @@ public final class Tables {
         int _ = sessions.write("change its tables", session -> session.write(IDENTITY));
       } catch (Sessions.FailedException e) {
         LOG.debug("The table talma_version has got no replica identity", e);
+      }
+    }
+  }
+
+  /// This is no migration either, so a role that may not create the view starts without it. The lock
+  /// orders nodes that start together.
+  private static void addView(Sessions sessions) {
+    if (sessions.read("read its tables", session -> session.finds(LACKS_VIEW))) {
+      try {
+        boolean _ =
+            sessions.write(
+                "create a view",
+                session -> {
+                  execute(session, "$impatient;\n$lock;\n" + VIEW);
+                  return true;
+                });
+      } catch (Sessions.FailedException e) {
+        LOG.info("The view talma_all_workflows is missing until a later start: {}", e.getMessage());
       }
     }
   }
