@@ -507,7 +507,8 @@
 
   <profiles>
     <!-- -Dtalma.quick: no guards, and the tests under load run at a smaller size. Their JVMs live for
-         seconds, so the optimizing compiler would cost more time than it saves. -->
+         seconds, so the optimizing compiler would cost more time than it saves. Much of their time goes into
+         loading classes, so they do not verify the bytecode. -->
     <profile>
       <id>quick</id>
       <activation>
@@ -516,7 +517,7 @@
         </property>
       </activation>
       <properties>
-        <talma.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
+        <talma.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dtalma.seeds=100 -Dtalma.kills=3</talma.jvm>
       </properties>
     </profile>
 

@@ -1,5 +1,5 @@
 # The commands "test" and "soak" of ./talma, which reads this file. Plain POSIX sh.
-# shellcheck shell=sh disable=SC2154 # ./talma sets root, jdk and huge_pages
+# shellcheck shell=sh disable=SC2154 # ./talma sets root, jdk, lock and huge_pages
 #
 # One Maven process lets the tests of a module wait for the tests of its dependencies. So Maven first
 # compiles everything, and then several Maven processes, the shards, run the tests side by side.
@@ -12,8 +12,8 @@ logs=$root/target/test-logs
 shard_of() {
   $side_by_side || set -- all
   case $1 in
-    all | tests/durable) echo 1 ;;
-    modules/cluster | modules/store | modules/cli | modules/testkit | tests/chaos | tests/core) echo 2 ;;
+    all | tests/durable | modules/cluster) echo 1 ;;
+    modules/store | modules/testkit | tests/*) echo 2 ;;
     *) echo 3 ;;
   esac
 }
@@ -86,6 +86,8 @@ run_shards() {
   selected=$(modules_in "$shard")
   run_shards $((shard - 1)) "$@" |
     if [ -n "$selected" ]; then
+      # More than four JVMs on two cores only repeat the warm-up, and make timeouts fail.
+      if $side_by_side; then set -- -Dtalma.forks=$((shard == 1 ? 2 : 1)) "$@"; fi
       logged "shard-$shard" --fail-never -pl "$selected" -am -Dtalma.shard="$shard" test "$@" >&3
     fi
 }
@@ -93,6 +95,8 @@ run_shards() {
 # Removes the results of the last run, and makes a folder for the temporary files of this one. That
 # folder is in memory if there is room: the tests kill processes, so they need no flush to a disk.
 begin_tests() {
+  [ ! -d "$root/target/test.lock" ] || say "waiting for another run of the tests in this folder…"
+  lock test
   rm -rf "$logs" "$root"/*/target/surefire-reports "$root"/*/*/target/surefire-reports
   mkdir -p "$logs"
   parent=/tmp
@@ -102,9 +106,7 @@ begin_tests() {
   fi
   scratch=$(mktemp -d "${TMPDIR:-$parent}/talma.XXXXXX")
   chmod 711 "$scratch" # for root, PostgreSQL runs as another user
-  trap 'rm -rf "$scratch"' EXIT
-  trap 'exit 130' INT
-  trap 'exit 143' TERM
+  trap 'rm -rf "$scratch" "$lock"' EXIT
 }
 
 # Compiles the modules that the planned shards need. Fails if a module does not compile.
@@ -119,8 +121,9 @@ compile_tests() {
 run_tests() {
   begin_tests
   plan_shards "$folders"
-  if $own_build && [ -z "$folders" ]; then
-    logged tests --fail-never test "$@"
+  if $own_build; then
+    if $side_by_side; then set -- "$@" -T 2; fi # Maven takes the first -T
+    logged tests "$after_failure" test "$@"
   elif compile_tests "$@"; then
     run_shards 3 "$@" 3>&1
   else # tests the modules that do compile
@@ -131,10 +134,15 @@ run_tests() {
 
 # Sets own_build if an argument may change what Maven builds, as -pl does.
 check_arguments() {
-  own_build=false
+  own_build=false after_failure=--fail-never
   for argument in "$@"; do
     case $argument in -D?* | -o | -q) ;; *) own_build=true ;; esac
+    # The summary cannot read such a log, so Maven's exit code has to report a failure.
+    case $argument in -l* | --log-file*) after_failure=--fail-at-end ;; esac
   done
+  if $own_build && [ -n "$folders" ]; then
+    refuse "with a module, only --all, --long, -D, -o and -q are possible. For other arguments, select the module with -pl."
+  fi
 }
 
 # Prints the arguments so that a shell can read them again.

@@ -44,6 +44,7 @@ public final class JavaProcess {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     command.add("--enable-native-access=ALL-UNNAMED");
     for (String property : List.of("logback.configurationFile", "talma.log", "talma.patience")) {
       String value = System.getProperty(property);
