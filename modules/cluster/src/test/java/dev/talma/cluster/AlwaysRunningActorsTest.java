@@ -58,6 +58,7 @@ class AlwaysRunningActorsTest {
   /// The reminder is due just after the crash, and before the next periodic search.
   @Test
   @Tag("C-37")
+  @Tag("long")
   void actorWithDueReminderStartsOnNewOwner() {
     var time = new VirtualTime();
     var store = new MemoryStore();

@@ -151,6 +151,7 @@ class ChangedTypesTest {
 
   @Test
   @Tag("C-29")
+  @Tag("long")
   void actorsMoveBetweenNodesWithOldAndNewFields() throws InterruptedException {
     Cluster older = join("a", s -> s.withTypes(OLD));
     deposit(older, 1);
@@ -185,6 +186,7 @@ class ChangedTypesTest {
 
   @Test
   @Tag("C-32")
+  @Tag("long")
   void nodeWithOtherProtocolOfActorTypeIsRefused() throws InterruptedException {
     Cluster older = join("a", s -> s.withTypes(OLD));
     deposit(older, 1);

@@ -78,6 +78,7 @@ class ClosingTest {
   @Test
   @Tag("C-33")
   @Tag("C-26")
+  @Tag("long")
   void askThroughRefusedNodeFailsWithReason() {
     try (var first = Cluster.join(s -> s.withNode("same").withTypes(Chat.ROOM));
         var second =

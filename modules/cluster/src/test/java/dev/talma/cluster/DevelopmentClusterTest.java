@@ -62,6 +62,7 @@ class DevelopmentClusterTest {
   }
 
   @Test
+  @Tag("long")
   void nodeOfAnotherKindIsRefused() throws InterruptedException {
     try (var cluster = DevelopmentCluster.start(1, Counters.COUNTER);
         var stranger =

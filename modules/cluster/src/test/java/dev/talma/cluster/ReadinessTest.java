@@ -82,6 +82,7 @@ class ReadinessTest {
   }
 
   @Test
+  @Tag("long")
   void twoNodesWhoseSeedsNameOnlyTheOtherNodeBecomeReady() throws Exception {
     int port = FreePort.find();
     UnaryOperator<ClusterSettings> fast = s -> s.withTiming(Timing.lan());

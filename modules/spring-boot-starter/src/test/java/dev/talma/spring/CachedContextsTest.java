@@ -101,6 +101,7 @@ class CachedContextsTest {
   }
 
   @Test
+  @Tag("long")
   void contextsTakeTurnsWithOneFile() throws Exception {
     ApplicationContext first = run(new OnFile(), counts(1));
     run(new KeepsReference(), counts(2));

@@ -87,6 +87,7 @@ class ClusterNodeTest {
   }
 
   @Test
+  @Tag("long")
   void clientReachesActorsOfMember() {
     try (Cluster member =
         Cluster.join(

@@ -170,6 +170,7 @@ class GuardedObserverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"servlet", "reactive"})
+  @Tag("long")
   void rightsAndTokenCountAlsoOnAPathThatPermitsAll(String stack) throws Exception {
     try (var app = start(stack, "/open/", true);
         var log = new LoggedErrors(Level.INFO)) {

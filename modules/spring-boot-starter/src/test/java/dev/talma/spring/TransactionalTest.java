@@ -186,6 +186,7 @@ class TransactionalTest {
   @ParameterizedTest
   @Tag("DA-4")
   @CsvSource({"jpa,false,false", "jpa,false,true", "jdbc,false,false", "jdbc,true,true"})
+  @Tag("long")
   void sendArrivesFromEachPhase(String manager, boolean isInMemory, boolean autoCommit)
       throws SQLException {
     runner(manager, isInMemory, pool(autoCommit))
@@ -224,6 +225,7 @@ class TransactionalTest {
   @ParameterizedTest
   @Tag("DA-6")
   @CsvSource({"jpa", "jdbc"})
+  @Tag("long")
   void sendThatNoCommitWouldStoreThrows(String manager) throws SQLException {
     DataSource source = pool(false);
     var other = new JdbcTransactionManager(TestPostgres.newSchema());

@@ -82,6 +82,7 @@ class EmptyRowsTest extends OnEachStore {
 
   @Test
   @Tag("DU-38")
+  @Tag("long")
   void changeThatKeepsExpiredStateDoesNotShortenLease() {
     Loaded loaded = load(ANN);
     commit(Draft.after(ANN, loaded, 1).state("1").expires(NOW));

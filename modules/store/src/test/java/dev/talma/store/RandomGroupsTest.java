@@ -174,6 +174,7 @@ class RandomGroupsTest {
   }
 
   @Test
+  @Tag("long")
   void postgresKeepsWhatMemoryKeeps() throws SQLException {
     DataSource source = TestPostgres.newSchema();
     compare(Stores.postgres(source), source);

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -91,6 +92,7 @@ class AskOnVirtualTimeTest {
   }
 
   @Test
+  @Tag("long")
   void systemWithoutTestkitHasPatienceOfClock() {
     try (var plain = ActorSystem.create("plain", s -> s.withTimeSource(new VirtualTime()))) {
       var ref = plain.spawn("silent", silent());

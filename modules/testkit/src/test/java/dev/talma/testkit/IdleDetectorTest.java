@@ -27,7 +27,7 @@ class IdleDetectorTest {
 
   @Test
   void nothingIsLeftToDoWhenAllAreAtRest() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("talma.seed", 1);
     try (var system = TestSystem.create("hops", s -> s.withPatience(Duration.ofSeconds(20)))) {
       spawnAll(system, CrashScript.onDemand());
       var random = new SplittableRandom(seed);
@@ -43,7 +43,7 @@ class IdleDetectorTest {
 
   @Test
   void norWhenTheyCrashAndRestartInBetween() {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("talma.seed", 1);
     try (var system =
         TestSystem.create(
             "crashes", s -> s.withVirtualTime().withPatience(Duration.ofSeconds(20)))) {

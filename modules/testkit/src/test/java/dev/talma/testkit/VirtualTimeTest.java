@@ -271,7 +271,7 @@ class VirtualTimeTest {
 
   @Test
   void concurrentTimersRunExactlyOnceAndNotTooEarly() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("talma.seed", 1);
     Set<Long> run = ConcurrentHashMap.newKeySet();
     AtomicLong wrong = new AtomicLong();
     int threads = 8;

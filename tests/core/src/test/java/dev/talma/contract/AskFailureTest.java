@@ -259,6 +259,7 @@ class AskFailureTest extends StyledContract {
 
   @Test
   @Tag("F-4")
+  @Tag("long")
   void killFailsCurrentAskOfActorThatIgnoresInterrupts() {
     ActorRef<Cue> actor = start("actor");
     CompletableFuture<String> begun = new CompletableFuture<>();

@@ -27,7 +27,7 @@ class CountersTest extends StyledContract {
   @Test
   @Tag("M-9")
   void everyAcceptedMessageIsHandledOrDeadLetter() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("talma.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     AtomicLong accepted = new AtomicLong();
     AtomicLong rejected = new AtomicLong();

@@ -269,6 +269,7 @@ class EventTest extends StyledContract {
 
   @Test
   @Tag("V-11")
+  @Tag("long")
   void listenerDoesNotGetDeadLettersThatItCausesThroughOtherActors() {
     ActorRef<Cue> ended = ended();
     ActorRef<Cue> last = start("last");
@@ -300,6 +301,7 @@ class EventTest extends StyledContract {
 
   @Test
   @Tag("V-11")
+  @Tag("long")
   void listenerMayFillMailboxOfMonitor() {
     for (Overflow overflow : List.of(Overflow.DROP_NEWEST, Overflow.DROP_OLDEST)) {
       ActorRef<Cue> monitor = start("monitor", puppet("monitor").bounded(1, overflow));

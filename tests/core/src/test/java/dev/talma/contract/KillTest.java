@@ -232,6 +232,7 @@ class KillTest extends StyledContract {
 
   @Test
   @Tag("K-5")
+  @Tag("long")
   void actorThatIsGivenUpEndsAfterItsChildren() {
     CountDownLatch begun = new CountDownLatch(2);
     CompletableFuture<String> enough = new CompletableFuture<>();

@@ -165,7 +165,7 @@ class MetricsTest {
   @Test
   @Tag("V-12")
   void noMessageWaitsAfterStorm() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("talma.seed", 1);
     SplittableRandom random = new SplittableRandom(seed);
     List<ActorRef<Job>> actors = new ArrayList<>();
     for (int round = 0; round < 10; round++) {

@@ -61,6 +61,7 @@ class StepResultsTest extends Service {
   }
 
   @Test
+  @Tag("long")
   void erasureDeletesOnlyItsResultsAlsoAfterARestartAndInAnOldTable() {
     sql(OLD_TABLE + "; insert into talma_step values ('old', now(), '0')");
     try (ActorSystem first = start("first", order.actors())) {

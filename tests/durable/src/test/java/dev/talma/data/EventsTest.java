@@ -138,6 +138,7 @@ class EventsTest extends Shop {
 
   @Test
   @Tag("DA-10")
+  @Tag("long")
   void failingEventStopsOnlyItsProjectionUntilItIsSkipped() {
     failsAt = "bad";
     Projection lines = lines("lines");

@@ -62,6 +62,7 @@ class RowFaultsTest {
   @ParameterizedTest
   @ValueSource(strings = {"loop", "handler"})
   @Tag("DA-24")
+  @Tag("long")
   void rowsAgreeWithASortedMapThroughSeededFaults(String name) {
     Set<Fault> seen = new HashSet<>();
     Simulation.defaults()

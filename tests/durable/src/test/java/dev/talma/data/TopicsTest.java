@@ -230,6 +230,7 @@ class TopicsTest {
 
   @Test
   @Tag("DA-13")
+  @Tag("long")
   void subscriberThatStaysBehindLosesItsOldestMessagesAndDelaysNoOther() {
     try (TestSystem system = TestSystem.create("market")) {
       List<Seen> quick = subscribe(system, "gold");

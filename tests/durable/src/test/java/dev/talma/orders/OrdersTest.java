@@ -35,6 +35,7 @@ import org.sqlite.SQLiteDataSource;
 /// `-Dtalma.rounds=5 -Dtalma.orders=100`, where more orders share each fault.
 @Tag("WF-31")
 @Tag("long")
+@Tag("rounds")
 @Timeout(value = 2, unit = TimeUnit.HOURS) // each trial has its own patience
 class OrdersTest {
   private static final long FIRST = (Long.getLong("talma.seed", 1) - 1) * 1_000_000 + 1;

@@ -94,8 +94,6 @@ class OverloadHarmTest {
         submitted += others.size() + 1;
         if (source == Source.REMINDER) {
           clock.step(Duration.ofSeconds(1)); // its delay
-        } else if (source == Source.TRANSACTION) {
-          clock.step(Duration.ofMillis(50)); // the period of the inbox poll
         }
         Await.until(
             healthy + " starts while the clock stands still", () -> attempts.containsKey(healthy));

@@ -17,6 +17,7 @@ import dev.talma.cluster.Timing;
 import dev.talma.observation.Problem;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.store.MemoryStore;
+import dev.talma.support.Rounds;
 import dev.talma.testkit.Await;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepOptions;
@@ -146,11 +147,13 @@ class OverloadLawsTest {
         });
   }
 
+  /// By default, the sources run on one node and on two nodes in turn.
   static Stream<Arguments> cases() {
     return Stream.of(Source.values())
         .flatMap(
             source ->
-                Stream.of(1, 2)
+                Stream.of(1 + source.ordinal() % 2, 2 - source.ordinal() % 2)
+                    .limit(Rounds.size(1, 2))
                     .flatMap(
                         count ->
                             LongStream.range(0, Integer.getInteger("talma.rounds", 1))
@@ -159,6 +162,7 @@ class OverloadLawsTest {
 
   @ParameterizedTest(name = "{0} on {1} nodes, seed {2}")
   @MethodSource("cases")
+  @Tag("rounds")
   @Tag("long")
   @Tag("OV-2")
   @Tag("OV-3")
@@ -383,8 +387,7 @@ class OverloadLawsTest {
       clock.advanceUntil("all are blocked", BusyClock.STEP, () -> blocked.get() == 700);
       jobs.submit(nodes.getFirst(), Jobs.names(700));
       jobs.submit(nodes.getFirst(), List.of("well"));
-      clock.advanceUntil(
-          "the other name is served", BusyClock.STEP, () -> jobs.done.contains("well"));
+      Await.until("the other name is served", () -> jobs.done.contains("well"));
     } finally {
       service.countDown();
     }

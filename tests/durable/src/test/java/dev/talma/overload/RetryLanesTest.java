@@ -133,6 +133,7 @@ class RetryLanesTest {
   @ParameterizedTest
   @EnumSource
   @Tag("OV-7")
+  @Tag("long")
   void waitStartsAgainWhileRetriesThatHaveWaitedSucceed(Source source) {
     length = Duration.ofSeconds(20);
     start(source, 21);

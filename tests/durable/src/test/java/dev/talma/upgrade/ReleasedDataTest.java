@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Goes on with the states, reminders, undelivered messages and request ids of each release.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("long")
 class ReleasedDataTest extends ReleasedDatabase {
 
   static List<Path> databases() throws IOException {

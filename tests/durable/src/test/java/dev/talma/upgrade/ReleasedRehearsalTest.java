@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Rehearses on the databases of released versions, with their old tables.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("long")
 class ReleasedRehearsalTest extends ReleasedDatabase {
   static List<Path> databases() throws IOException {
     return since(1);

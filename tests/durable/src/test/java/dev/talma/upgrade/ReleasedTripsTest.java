@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Opens the [Trips] that released versions have stored.
 @ParameterizedClass
 @MethodSource("databases")
+@Tag("long")
 class ReleasedTripsTest extends ReleasedDatabase {
   private final Trips trips = new Trips();
 

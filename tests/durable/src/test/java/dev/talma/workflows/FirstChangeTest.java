@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// On PostgreSQL, the first change of a workflow adds its row, and not its load.
+@Tag("long")
 class FirstChangeTest {
   private final List<String> charged = new CopyOnWriteArrayList<>();
   private final WorkflowType<String, Boolean> type =

@@ -518,7 +518,7 @@ class RouterTest {
 
   @Test
   void everyMessageToCrashingPoolIsHandledOrDeadLetter() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("talma.seed", 1);
     int messages = 50_000;
     var random = new Random(seed);
     Actor<Job> worker =

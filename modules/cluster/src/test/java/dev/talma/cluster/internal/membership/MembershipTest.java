@@ -98,6 +98,7 @@ class MembershipTest {
 
   @Test
   @Tag("C-24")
+  @Tag("long")
   void anotherNodeForwardsConnectionIfDirectOneFails() {
     TestNode a = nodes.start("a", 1);
     TestNode b = nodes.start("b", 2, 1);
@@ -108,12 +109,13 @@ class MembershipTest {
     nodes.await("lost", () -> !a.membership.reaches(b.id()) && !b.membership.reaches(a.id()));
     nodes.await("relayed", () -> a.network.session(b.id()).filter(Session::isRelayed).isPresent());
     nodes.awaitTogether(a, b, c);
-    assertTrue(a.events.contains("b is reached"), a::toString);
+    nodes.await("the listener has the event", () -> a.events.contains("b is reached"));
     assertFalse(a.events.contains("c is lost"), a::toString);
   }
 
   @Test
   @Tag("C-24")
+  @Tag("long")
   void forwardingWaitsForNoTimeoutOfTheNetwork() {
     TestNode a = nodes.start("a", 1);
     TestNode b = nodes.start("b", 2, 1);

@@ -7,6 +7,7 @@ import dev.talma.workflow.internal.model.Entry;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,7 @@ class WorkflowMachineTest {
 
   @ParameterizedTest
   @MethodSource("faults")
+  @Tag("long")
   void modelFindsPlantedFault(Predicate<Action> isLost) {
     Throwable found = assertThrows(AssertionError.class, () -> check(isLost)).getCause();
     assertInstanceOf(AssertionError.class, found);
