@@ -76,12 +76,6 @@ class RoundTripsTest {
             List.of("a", "b", "c").forEach(step -> flow.ask(step, ASKED, "loaded", ADD));
             return input;
           });
-  private static final WorkflowType<String, String> PARENT =
-      WorkflowType.of(
-          "parent",
-          String.class,
-          String.class,
-          (input, flow) -> flow.child(STEPS, "child of " + flow.name(), input).get());
   private static final WorkflowType<String, String> WAITS =
       WorkflowType.of(
               "waits",
@@ -94,6 +88,18 @@ class RoundTripsTest {
                 return signal;
               })
           .withMessages(String.class);
+
+  private volatile long tripsAtReturnOfParent;
+  private final WorkflowType<String, String> parent =
+      WorkflowType.of(
+          "parent",
+          String.class,
+          String.class,
+          (input, flow) -> {
+            String result = flow.child(STEPS, "child of " + flow.name(), input).get();
+            tripsAtReturnOfParent = tripsOfActors();
+            return result;
+          });
 
   private PGSimpleDataSource source;
   private List<List<String>> trips;
@@ -144,7 +150,7 @@ class RoundTripsTest {
                         RICH,
                         STEPS.actors(),
                         ASKS.actors(),
-                        PARENT.actors(),
+                        parent.actors(),
                         WAITS.actors()));
   }
 
@@ -185,6 +191,10 @@ class RoundTripsTest {
     complete(() -> operation.accept("first"));
     trips.clear();
     complete(() -> operation.accept("second"));
+    return tripsOfActors();
+  }
+
+  private long tripsOfActors() {
     return statements().stream().filter(it -> !Collections.disjoint(it, OF_ACTORS)).count();
   }
 
@@ -204,8 +214,12 @@ class RoundTripsTest {
     start();
     assertEquals(5, tripsOf(name -> STEPS.on(system, name).start("in").result(PATIENCE)));
     assertEquals(11, tripsOf(name -> ASKS.on(system, name).start("in").result(PATIENCE)));
-    long ofParent = tripsOf(name -> PARENT.on(system, name).start("in").result(PATIENCE));
+    // The caller waits for one commit after the function has returned. Up to two further commits
+    // race with the caller's return, so the caller cannot take the count.
+    long inAll = tripsOf(name -> parent.on(system, name).start("in").result(PATIENCE));
+    long ofParent = tripsAtReturnOfParent + 1;
     assertTrue(ofParent <= 13, ofParent + " round trips");
+    assertTrue(inAll <= 15, inAll + " round trips, with those after the result");
   }
 
   @Test
