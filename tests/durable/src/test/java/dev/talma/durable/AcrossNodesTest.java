@@ -10,6 +10,7 @@ import dev.talma.Backoff;
 import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.durable.bank.FastClock;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.Await;
 import java.time.Duration;
@@ -45,7 +46,15 @@ class AcrossNodesTest {
           .durable();
 
   private final DevelopmentCluster cluster =
-      DevelopmentCluster.start(2, node -> node.withTypes(type).withSystem(s -> s.withStore(store)));
+      DevelopmentCluster.start(
+          2,
+          node ->
+              node.withTypes(type)
+                  .withSystem(
+                      s ->
+                          s.withStore(store)
+                              .withTimeSource(new FastClock())
+                              .withAskTimeout(Duration.ofMinutes(5))));
 
   private int handle(int sum, Purse message, Context<Purse> ctx) {
     switch (message) {

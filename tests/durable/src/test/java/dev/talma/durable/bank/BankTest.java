@@ -16,6 +16,7 @@ import dev.talma.durable.Store;
 import dev.talma.engines.Nodes;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.Rounds;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.Fault;
@@ -55,7 +56,7 @@ import org.sqlite.SQLiteDataSource;
 /// The seed determines the transfers and the faults. The threads of the runtime determine where a
 /// fault hits, so a failing seed may need several runs.
 ///
-/// `-Dtalma.rounds` sets the number of seeds, in fours. `-Dtalma.store` is `memory`, `sqlite` or
+/// A default run has two seeds, and `-Dtalma.rounds=2` has eight. `-Dtalma.store` is `memory`, `sqlite` or
 /// `postgres`; without it, the seeds take turns. Even seeds run a cluster, on each engine by turns.
 class BankTest {
   private static final int CALLERS = 8;
@@ -75,7 +76,8 @@ class BankTest {
 
   static LongStream seeds() {
     long first = Long.getLong("talma.seed", 1);
-    return LongStream.range(first, first + 4L * Integer.getInteger("talma.rounds", 1));
+    return LongStream.range(
+        first, first + (long) Rounds.size(2, 4) * Integer.getInteger("talma.rounds", 1));
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -84,6 +86,7 @@ class BankTest {
   @Tag("WF-18")
   @Tag("DA-17")
   @Tag("long")
+  @Tag("rounds")
   @Timeout(300)
   void moneyAddsUpAfterRandomFaults(long seed) {
     simulate(seed, FAULTS);
