@@ -6,6 +6,7 @@ import dev.talma.ActorSystem;
 import dev.talma.overload.Jobs.Source;
 import dev.talma.store.MemoryStore;
 import dev.talma.support.JavaProcess;
+import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class SmallHeapTest {
   @ParameterizedTest
   @EnumSource
   @Tag("OV-1")
-  void backlogWaitsWhileItsServiceHangs(Source source) throws Exception {
+  void backlogWaitsWhileItsSupplierHangs(Source source) throws Exception {
     List<String> command =
         new ArrayList<>(
             JavaProcess.command(
@@ -42,8 +43,7 @@ class SmallHeapTest {
 
   /// @param args the source
   static void main(String[] args) {
-    var clock = new BusyClock();
-    var service = new CountDownLatch(1);
+    var supplier = new CountDownLatch(1);
     var jobs =
         new Jobs(
             Source.valueOf(args[0]),
@@ -51,7 +51,7 @@ class SmallHeapTest {
             (_, _) -> {
               byte[] invoice = new byte[200_000];
               try {
-                service.await();
+                supplier.await();
               } finally {
                 java.lang.ref.Reference.reachabilityFence(invoice);
               }
@@ -61,15 +61,13 @@ class SmallHeapTest {
             "small",
             s ->
                 s.withStore(new MemoryStore())
-                    .withTimeSource(clock)
                     .withAskTimeout(PATIENCE)
                     .withTypes(jobs.actors, jobs.workflows.actors()))) {
       jobs.submit(system, Jobs.names(1_500));
-      clock.advanceUntil(
-          "the backlog is reported", BusyClock.STEP, () -> Jobs.isOverloaded(system));
+      Await.until("the backlog is reported", PATIENCE, () -> Jobs.isOverloaded(system));
       system.actor(jobs.actors, "caller").ask(new Jobs.SendTo(List.of()));
-      service.countDown();
-      clock.advanceUntil("all are done", BusyClock.STEP, () -> jobs.done.size() == 1_500);
+      supplier.countDown();
+      Await.until("all are done", PATIENCE, () -> jobs.done.size() == 1_500);
     }
   }
 }
