@@ -87,7 +87,7 @@ class ScriptsTest {
   @EnabledOnOs(OS.LINUX)
   void ciContinuesAfterAFailedStageAndListsAllFailures() throws Exception {
     writeScript(".ci/tools", "");
-    writeScript("talma", "case $* in test) echo 'FAIL  ATest' ;; esac; exit 3");
+    writeScript("talma", "case $* in test) printf '\\033[0mFAIL  ATest\\n' ;; esac; exit 3");
     List<String> lines = run(1, ".ci/run tests docs long").lines().toList();
     assertEquals(
         List.of("tests: ATest", "docs: documentation site", "long: it has ended with 3"),
