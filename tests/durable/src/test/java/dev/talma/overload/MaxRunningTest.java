@@ -1,6 +1,7 @@
 package dev.talma.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -136,6 +137,16 @@ class MaxRunningTest {
     service.countDown();
     advanceUntil("all are done", () -> jobs.done.size() == 10);
     assertEquals(3, peak.get());
+  }
+
+  @Test
+  @Tag("OV-5")
+  void oneJumpOfTheClockIsNoOverload() {
+    start(Source.STEP);
+    clock.step();
+    clock.step(Duration.ofSeconds(20));
+    assertFalse(Jobs.isOverloaded(system));
+    advanceUntil("the lasting queue is reported", () -> Jobs.isOverloaded(system));
   }
 
   private void startWithOneSlot(ActorType<?> type) {

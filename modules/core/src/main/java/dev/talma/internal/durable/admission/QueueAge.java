@@ -10,10 +10,14 @@ import java.util.function.Supplier;
 ///
 /// *Threading*: one thread at a time.
 public final class QueueAge {
+  /// A longer time between two samples, as after a jump of the clock, says nothing about the queue.
+  private static final long MAX_GAP_NANOS = 7_000_000_000L;
+
   private final SystemHost host;
   private final String type;
   private boolean hadWaiting;
   private long since;
+  private long sampled;
 
   public QueueAge(SystemHost host, String type) {
     this.host = host;
@@ -26,7 +30,8 @@ public final class QueueAge {
   public void sample(boolean hasWaiting, Supplier<String> sign) {
     if (hasWaiting) {
       long now = host.time().nanoTime();
-      since = hadWaiting ? since : now;
+      since = hadWaiting && now - sampled <= MAX_GAP_NANOS ? since : now;
+      sampled = now;
       host.queued(type, now - since, sign);
     }
     hadWaiting = hasWaiting;
