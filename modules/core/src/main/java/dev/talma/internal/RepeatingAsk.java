@@ -5,13 +5,13 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.support.HybridClock;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// An ask that sends its request again if the node of the actor is lost, or if the actor ends
@@ -80,7 +80,7 @@ final class RepeatingAsk {
         }
       }
       Dispatcher.aboutToBlock();
-      LockSupport.parkNanos(this, pause); // an interrupt ends the next try
+      new HybridClock(target.system.time()).park(pause); // an interrupt ends the next try
       pause = Math.min(2 * pause, LONGEST_PAUSE);
     }
   }

@@ -152,7 +152,9 @@ class OverloadLawsTest {
     return Stream.of(Source.values())
         .flatMap(
             source ->
-                Stream.of(1 + source.ordinal() % 2, 2 - source.ordinal() % 2)
+                (source == Source.MESSAGE || source == Source.STEP
+                        ? Stream.of(2, 1)
+                        : Stream.of(1, 2))
                     .limit(Rounds.size(1, 2))
                     .flatMap(
                         count ->
