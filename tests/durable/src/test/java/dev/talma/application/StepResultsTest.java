@@ -15,10 +15,15 @@ import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowType;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +76,53 @@ class StepResultsTest extends Service {
     }
     start("second", order.actors()).erase(order.actors(), "o1");
     awaitRows(RESULTS, "0", "2");
+  }
+
+  /// The second step sees the old table, and commits while the sweep labels the row of the first.
+  @Test
+  @Tag("long")
+  void rowThatArrivesDuringTheLabellingGetsItsOwner() {
+    sql(OLD_TABLE);
+    var inserts = new AtomicInteger();
+    var isLabelling = new AtomicBoolean();
+    var hasCommitted = new AtomicBoolean();
+    target =
+        intercepted(
+            DataSource.class,
+            source,
+            statement -> {
+              if (statement.startsWith("insert") && inserts.incrementAndGet() == 2) {
+                Await.until("the labelling", isLabelling::get);
+              } else if (statement.startsWith("alter")) {
+                Await.until("the second step", () -> inserts.get() == 2);
+              } else if (statement.startsWith("update talma_step set workflow")) {
+                isLabelling.set(true);
+                Await.until("its commit", hasCommitted::get);
+              }
+            });
+    ActorSystem system = start("shop", order.actors());
+    run(system, 1);
+    run(system, 2);
+    hasCommitted.set(true);
+    awaitRows("select count(workflow) from talma_step", "2");
+  }
+
+  /// {@return a JDBC object that shows each text to a hook before it passes the text on}
+  private static <T> T intercepted(Class<T> type, Object real, Consumer<String> hook) {
+    return type.cast(
+        Proxy.newProxyInstance(
+            StepResultsTest.class.getClassLoader(),
+            new Class<?>[] {type},
+            (_, method, arguments) -> {
+              if (arguments != null && arguments[0] instanceof String text) {
+                hook.accept(text);
+              }
+              Object result = method.invoke(real, arguments);
+              Class<?> returned = method.getReturnType();
+              return returned == Connection.class || returned == Statement.class
+                  ? intercepted(returned, result, hook)
+                  : result;
+            }));
   }
 
   @Test

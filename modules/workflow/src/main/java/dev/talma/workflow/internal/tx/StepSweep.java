@@ -66,6 +66,17 @@ public final class StepSweep {
     Place(DataSource source) {
       table = new StepTable(source);
     }
+
+    /// {@return whether this is the first such row} It needs a round, which also takes the later ones.
+    synchronized boolean addUnlabelled(String key, String owner) {
+      return unlabelled.put(key, owner) == null && unlabelled.size() == 1;
+    }
+
+    /// {@return whether further rows have come meanwhile} They have requested no round.
+    synchronized boolean removeLabelled(Set<String> keys) {
+      unlabelled.keySet().removeAll(keys);
+      return !unlabelled.isEmpty();
+    }
   }
 
   private final String type;
@@ -101,8 +112,7 @@ public final class StepSweep {
     place.table = new StepTable(source);
     place.surroundings = writer.surroundings;
     if (!look.hasOwners() && place.unlabelled.size() < MOST_UNLABELLED) {
-      isNew |= place.unlabelled.isEmpty();
-      place.unlabelled.put(key, writer.owner());
+      isNew |= place.addUnlabelled(key, writer.owner());
     }
     if (isNew) {
       request();
@@ -209,9 +219,11 @@ public final class StepSweep {
       if (!look.hasOwners()) {
         table.addOwners();
       }
-      Map<String, String> late = Map.copyOf(place.unlabelled);
-      table.label(late);
-      place.unlabelled.keySet().removeAll(late.keySet());
+      Map<String, String> late;
+      do {
+        late = Map.copyOf(place.unlabelled);
+        table.label(late);
+      } while (place.removeLabelled(late.keySet()));
       deleteUnused(table, place);
       return Optional.empty();
     } catch (StoreException _) {
