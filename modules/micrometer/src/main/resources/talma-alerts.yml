@@ -3,6 +3,10 @@
 #
 # Each node reports the parked, overdue and stuck work of the whole store, so these rules take the
 # maximum over the nodes of a job.
+#
+# A moving queue behind withMaxRunning raises no alert. An ask with the outcome "failed" may be a
+# rejection with ctx.fail, as for an item that is sold out. So it counts only beside dead letters,
+# which an actor causes if it cannot start, or cannot read the request.
 groups:
   - name: talma
     rules:
@@ -41,7 +45,10 @@ groups:
         annotations:
           summary: "Parked work for {{ $labels.type }} waits for a retry: {{ $value }}"
       - alert: RemindersAreOverdue
-        expr: max by (job, type) (talma_reminders_overdue) > 0
+        expr: |
+          max by (job, type) (talma_reminders_overdue) > 0
+            unless on (job, type) (talma_bound_setting > 0
+              unless on (job) talma_problems{kind="overdue_reminders"} > 0)
         for: 5m
         labels: {severity: ticket}
         annotations:
@@ -101,14 +108,20 @@ groups:
           summary: "Two instances of {{ $labels.system }} run without a cluster"
       - alert: AsksFail
         expr: |
-          sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled"}[5m]))
+          sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled|failed"}[5m]))
             / sum by (job, type) (rate(talma_asks_seconds_count[5m])) > 0.01
+          or (
+            sum by (job, type) (rate(talma_asks_seconds_count{outcome!~"answered|cancelled"}[5m]))
+              / sum by (job, type) (rate(talma_asks_seconds_count[5m])) > 0.01
+            and on (job) rate(talma_dead_letters_total{reason=~"crashed|not_understood"}[5m]) > 0)
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "More than 1 % of the asks to {{ $labels.type }} fail"
       - alert: MessagesPileUp
-        expr: min_over_time(talma_messages_waiting[5m]) > 1000
+        expr: |
+          min_over_time(talma_messages_waiting[5m]) > 1000
+            unless on (job, type) (talma_bound_setting > 0 and talma_bound_waiting > 0)
         labels: {severity: ticket}
         annotations:
           summary: "The actors of {{ $labels.type }} on {{ $labels.system }} do not keep up"

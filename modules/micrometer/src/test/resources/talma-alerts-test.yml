@@ -255,3 +255,40 @@ tests:
           - exp_labels: {job: shop, type: cart, severity: ticket}
             exp_annotations: {summary: "The actors of cart have crashed more than 10 times in 10 minutes"}
       - {alertname: ActorsCrashAgainAndAgain, eval_time: 28m}
+  - name: "A healthy program: a queue behind withMaxRunning, and rejected requests"
+    interval: 1m
+    input_series:
+      - series: 'talma_reminders_overdue{job="shop",type="cart",system="b"}'
+        values: '7x20'
+      - series: 'talma_messages_waiting{job="shop",type="cart",system="a"}'
+        values: '2000x20'
+      - series: 'talma_bound_setting{job="shop",type="cart",system="a"}'
+        values: '4x20'
+      - series: 'talma_bound_waiting{job="shop",type="cart",system="a"}'
+        values: '7x20'
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="answered"}'
+        values: '0+100x20'
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="failed"}'
+        values: '0+10x20'
+    alert_rule_test:
+      - {alertname: RemindersAreOverdue, eval_time: 15m}
+      - {alertname: MessagesPileUp, eval_time: 15m}
+      - {alertname: AsksFail, eval_time: 15m}
+  - name: "Work hangs in all slots of withMaxRunning, and actors cannot start"
+    interval: 1m
+    input_series:
+      - series: 'talma_reminders_overdue{job="shop",type="cart",system="a"}'
+        values: '7x20'
+      - series: 'talma_bound_setting{job="shop",type="cart",system="a"}'
+        values: '4x20'
+      - series: 'talma_problems{job="shop",kind="overdue_reminders",system="a"}'
+        values: '1x20'
+      - series: 'talma_asks_seconds_count{job="shop",type="cart",outcome="failed"}'
+        values: '0+10x20'
+      - series: 'talma_dead_letters_total{job="shop",reason="crashed"}'
+        values: '0+10x20'
+    promql_expr_test:
+      - expr: count(ALERTS{alertname=~"RemindersAreOverdue|AsksFail",alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - {labels: "{}", value: 2}

@@ -33,6 +33,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       ParkedCommand.class,
       WorkflowsCommand.class,
       LimitsCommand.class,
+      RetriesCommand.class,
       ActionsCommand.class,
       ProjectionsCommand.class,
       MessagesCommand.class,

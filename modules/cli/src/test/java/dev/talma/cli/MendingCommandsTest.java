@@ -254,6 +254,12 @@ class MendingCommandsTest {
   }
 
   @Test
+  void releaseOfRetriesIsCarriedOutAndRecorded() {
+    run("retries release order").prints("Done: release the waiting retries of the type order");
+    run("actions list").prints("release-retries");
+  }
+
+  @Test
   void operatorChangesOnlyTheNamedBounds() {
     assertEquals("10 at once", DEPOT.status(shop).bounds());
     run("limits set depto --running 1").fails(3, "Its limits are [depot]");

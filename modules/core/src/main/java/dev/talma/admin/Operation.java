@@ -35,7 +35,8 @@ public record Operation(Verb verb, List<String> arguments) {
     START_OVER(3, "let the workflow %s:%s start over as \"%s\""),
     SKIP_UNDO(2, "skip the undo \"%3$s\" of the workflow %1$s:%2$s"),
     CHANGE_LIMIT(2, "change the limit %1$s to %3$s"),
-    SKIP_EVENT(2, "skip the event at position %3$s in %1$s");
+    SKIP_EVENT(2, "skip the event at position %3$s in %1$s"),
+    RELEASE_RETRIES(1, "release the waiting retries of the type %s");
 
     private final int arity;
     private final String words;

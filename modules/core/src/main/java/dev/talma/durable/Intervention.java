@@ -67,6 +67,15 @@ public record Intervention(Action action, String type, String name, String by) {
     return Operation.Verb.RETRY.of(workflow.type(), by, workflow.name());
   }
 
+  /// {@return a change that starts all retries of a type that wait for their [lane][RetryLanes]} The
+  /// other processes of the store follow within about 5 s. Later retries wait as before.
+  ///
+  /// @param type an actor type or a workflow type
+  /// @param by the operator and the tool, for the log
+  public static Intervention releaseRetries(String type, String by) {
+    return Operation.Verb.RELEASE_RETRIES.of(type, by, "*");
+  }
+
   /// {@return a change that runs a failed or cancelled workflow again under a new name, with the same
   /// input and new idempotency keys} Each workflow can start over once.
   ///

@@ -22,6 +22,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -30,8 +31,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Carries out an [Intervention], and records it. All but parked work and erasure is left to the
-/// [Operable] of the type.
+/// Carries out an [Intervention], and records it. All but parked work, lanes and erasure is left to
+/// the [Operable] of the type.
 public final class Interventions {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final int LONGEST_TEXT = 8_000;
@@ -118,6 +119,13 @@ public final class Interventions {
           erased,
           () -> unless(Erasure.erase(system, actor), "The store has no data of " + actor));
     }
+    if (operation.verb() == Verb.RELEASE_RETRIES) {
+      var before = new Operable.Before("", "", "");
+      return recorded(
+          List.of(entry(actor, operation.word(), wanted.toString(), before)),
+          actor,
+          () -> releaseRetries(actor));
+    }
     Operable operable = operable(operation);
     Supplier<Optional<String>> change = () -> operable.perform(system, operation);
     List<ActionLog.Entry> entries = new ArrayList<>();
@@ -126,6 +134,13 @@ public final class Interventions {
     operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
     operable.others(system, operation).forEach(add);
     return recorded(entries, actor, change);
+  }
+
+  private Optional<String> releaseRetries(ActorId all) {
+    LocalSystem local = Erasure.local(system);
+    String type = local.typedActors().known(all).name();
+    Objects.requireNonNull(local.storageIfAny()).releaseRetries(type);
+    return Optional.empty();
   }
 
   private Optional<String> changeParkedWork() {

@@ -46,6 +46,12 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   }
 
   @Override
+  public boolean hasWaitingMessages(ActorId actor) {
+    ActorCell<?> cell = system.typedActors().holder(Names.step(actor.type(), actor.name()));
+    return cell != null && (cell.front != null || cell.inbox.count(1) > 0);
+  }
+
+  @Override
   public void behind(String type, Supplier<String> sign) {
     system.overload.behind(type, sign);
   }

@@ -274,6 +274,10 @@ public final class SystemStorage implements Storage {
     return durable.admission.laneAdvice(type);
   }
 
+  void releaseRetries(String type) {
+    durable.admission.shared.releaseRetries(type);
+  }
+
   void publishBounds(String type) {
     BoundGauges.publish(system.problems(), bounds(type));
   }

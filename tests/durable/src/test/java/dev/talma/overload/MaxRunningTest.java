@@ -1,7 +1,6 @@
 package dev.talma.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
@@ -97,17 +96,11 @@ class MaxRunningTest {
   @EnumSource(names = {"REMINDER", "MESSAGE", "TRANSACTION", "STEP"})
   @Tag("OV-5")
   @Tag("OV-8")
-  void problemAndGaugesNameTheSetting(Source source) {
+  void plannedQueueShowsInTheGaugesAndIsNoProblem(Source source) {
     start(source);
     String type = source == Source.STEP ? "order" : "job";
-    advanceUntil(
-        "the problem names the bound",
-        () ->
-            system
-                .problems()
-                .now()
-                .toString()
-                .contains("the setting withMaxRunning bounds it at 3 (3 running, 7 waiting)"));
+    advanceUntil("the queue has lasted", () -> clock.seconds() > 20);
+    assertEquals(List.of(), system.problems().now());
     advanceUntil(
         "the gauges show the bound",
         () ->
@@ -141,12 +134,50 @@ class MaxRunningTest {
 
   @Test
   @Tag("OV-5")
-  void oneJumpOfTheClockIsNoOverload() {
-    start(Source.STEP);
-    clock.step();
-    clock.step(Duration.ofSeconds(20));
-    assertFalse(Jobs.isOverloaded(system));
-    advanceUntil("the lasting queue is reported", () -> Jobs.isOverloaded(system));
+  void movingQueueOfRemindersIsNotOverdue() {
+    jobs = new Jobs(Source.REMINDER, false, (_, _) -> clock.pass(Duration.ofSeconds(20)));
+    startWithOneSlot(jobs.actors);
+    jobs.submit(system, Jobs.names(4));
+    advanceUntil("all are done", () -> jobs.done.size() == 4 || !problems().isEmpty());
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  @Tag("OV-5")
+  void remindersBehindWorkThatHangsAreOverdue() {
+    start(Source.REMINDER);
+    advanceUntil("the problem", () -> !problems().isEmpty());
+    assertEquals(List.of("overdue_reminders"), problems());
+  }
+
+  private List<String> problems() {
+    return system.problems().now().stream().map(it -> it.kind().name()).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 100, 3, true", "2, 1, 3, false", "12, 100, 15, false"})
+  @Tag("OV-5")
+  void slowMessagesAreAnOverloadOnlyInAnUnplannedQueue(
+      int receivers, int slots, int seconds, boolean isOverload) {
+    var handled = new AtomicInteger();
+    jobs =
+        new Jobs(
+            Source.MESSAGE,
+            false,
+            (_, _) -> {
+              clock.pass(Duration.ofSeconds(seconds));
+              handled.incrementAndGet();
+            });
+    var type = jobs.actors.withMaxRunning(slots);
+    system =
+        ActorSystem.create(
+            "slow", s -> s.withStore(new MemoryStore()).withTimeSource(clock).withTypes(type));
+    for (int i = 0; i < 12; i++) {
+      jobs.submit(system, List.of("n" + i % receivers));
+      clock.step(Duration.ofSeconds(1));
+    }
+    advanceUntil("all are handled", () -> handled.get() == 12);
+    assertEquals(isOverload, Jobs.isOverloaded(system));
   }
 
   private void startWithOneSlot(ActorType<?> type) {

@@ -1,6 +1,7 @@
 package dev.talma.overload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import dev.talma.ActorType;
 import dev.talma.Backoff;
 import dev.talma.SystemSettings;
 import dev.talma.admin.Bound;
+import dev.talma.durable.Intervention;
 import dev.talma.durable.Retries;
 import dev.talma.durable.RetryLanes;
 import dev.talma.overload.Jobs.Source;
@@ -23,6 +25,7 @@ import dev.talma.workflow.inspect.WorkflowFilter;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -353,6 +356,48 @@ class RetryLanesTest {
       assertTrue(new Remedy("retry", "", "").of(row.actor(), "ada").carryOut(system));
     }
     awaitRunning(30);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("OV-7")
+  void releaseStartsTheWaitingRetriesAndNoLaterOnes(Source source) {
+    start(source, 10);
+    awaitRunning(4);
+    String type = source == Source.STEP || source == Source.PARALLEL_STEP ? "order" : "job";
+    assertTrue(Intervention.releaseRetries(type, "ada").carryOut(system));
+    awaitRunning(10);
+    jobs.submit(system, List.of("later"));
+    processes.advanceUntil("it has failed once", () -> failed.contains("later"));
+    pass(12);
+    awaitRunning(10);
+  }
+
+  @Test
+  @Tag("OV-7")
+  void releaseInAnotherProcessArrivesThroughTheStore() {
+    start(Source.REMINDER, 10);
+    awaitRunning(4);
+    processes
+        .store
+        .crashMarks()
+        .orElseThrow()
+        .write("job/queues", Map.of("released", clock.now().toEpochMilli()));
+    pass(10);
+    awaitRunning(10);
+  }
+
+  @Test
+  @Tag("OV-5")
+  void oneJumpOfTheClockIsNoOverload() {
+    start(Source.STEP, 0);
+    jobs.submit(system, Jobs.names(10));
+    processes.advanceUntil(
+        "a retry waits", () -> Bound.in(system).stream().anyMatch(it -> it.waiting() > 0));
+    clock.step();
+    clock.step(Duration.ofSeconds(20));
+    assertFalse(Jobs.isOverloaded(system));
+    awaitProblem("has been behind");
   }
 
   @Test

@@ -5,6 +5,9 @@ import { card, list, number, tag } from "./parts.js";
 
 const { span } = tag;
 
+/** The program has asked for a queue with this reason. */
+const PLANNED = "the setting withMaxRunning";
+
 /** @typedef {{ actorType: string, reason: string, limit: number, running: number, waiting: number }} Bound */
 
 /**
@@ -29,7 +32,7 @@ export function bounds(nodes) {
           bound.reason,
           number(bound.limit),
           number(bound.running),
-          span({ class: bound.waiting > 0 ? "error" : "" }, number(bound.waiting)),
+          span({ class: bound.waiting > 0 && bound.reason !== PLANNED ? "error" : "" }, number(bound.waiting)),
         ],
       })),
     ),

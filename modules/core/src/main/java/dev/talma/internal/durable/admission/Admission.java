@@ -13,6 +13,7 @@ import dev.talma.internal.support.Ticker;
 import dev.talma.internal.work.Work;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +30,7 @@ public final class Admission {
   private static final long LATE_SECONDS = 10;
 
   public final HybridClock clock;
+  public final SharedQueues shared = new SharedQueues(this);
   final SystemHost host;
   final StoreWriter writer;
   final Ticker ticker;
@@ -86,14 +88,32 @@ public final class Admission {
         || gate(receiver.type()).deliveries.openOrWait(receiver.name(), later);
   }
 
-  /// Called when a message has been handled at its first attempt.
-  public void delivered(StoredMessage message) {
+  /// Called when a message has been handled at its first attempt. Its age includes the time of its
+  /// handler. So it is a sign of overload only if other messages wait, and the program has not asked
+  /// for a queue.
+  ///
+  /// @param hasSuccessor whether the sender has a further message for the same receiver
+  public void delivered(StoredMessage message, boolean hasSuccessor) {
     long seconds = host.time().now().getEpochSecond() - message.sent().getEpochSecond();
-    if (seconds > LATE_SECONDS) {
+    if (seconds > LATE_SECONDS && isInUnplannedQueue(message, hasSuccessor)) {
       host.behind(
           message.target().type(),
           () -> "a stored message to %s has waited for %d s".formatted(message.target(), seconds));
     }
+  }
+
+  /// This system sees neither the mailbox nor the slots of a receiver on another node.
+  private boolean isInUnplannedQueue(StoredMessage message, boolean hasSuccessor) {
+    TypeGate gate = gate(message.target().type());
+    if (!host.isLocal(message.target())) {
+      return !gate.hasSlots();
+    }
+    return (hasSuccessor || host.hasWaitingMessages(message.target()))
+        && !gate.hasQueueMovedSince(message.sent());
+  }
+
+  Collection<TypeGate> gates() {
+    return gates.values();
   }
 
   Reading reading() {

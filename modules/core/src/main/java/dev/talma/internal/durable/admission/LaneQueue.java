@@ -163,6 +163,11 @@ final class LaneQueue {
     of(name).forEach(ticket -> ticket.isExcused = true);
   }
 
+  /// Ends the wait of all retries that have arrived up to a time.
+  void excuseUpTo(long time) {
+    tickets.values().forEach(ticket -> ticket.isExcused |= ticket.arrival - time <= 0);
+  }
+
   Set<String> invited(String name) {
     return of(name).stream()
         .filter(ticket -> invited.contains(ticket) || overdue.contains(ticket))

@@ -6,7 +6,9 @@ import dev.talma.admission.RetryGate;
 import dev.talma.durable.RetryLanes;
 import dev.talma.internal.durable.admission.LaneQueue.Decision;
 import dev.talma.internal.support.GuardedBy;
+import dev.talma.internal.support.Nanos;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -103,6 +105,17 @@ final class Lanes implements RetryGate {
     queue.excuse(name);
   }
 
+  /// Starts the retries that were already waiting at a time.
+  void release(Instant time) {
+    Duration ago = Duration.between(time, admission.host.time().now());
+    if (!ago.isNegative()) { // the clock of another node may be ahead
+      synchronized (this) {
+        queue.excuseUpTo(now() - Nanos.of(ago));
+      }
+      invite();
+    }
+  }
+
   /// Invites the retries whose lane has room, or whose wait is over.
   void invite() {
     RetryLanes rule = rule();
@@ -134,8 +147,8 @@ final class Lanes implements RetryGate {
     return bound()
         .map(
             _ ->
-                "%s. To turn the lanes off, %s. To bound the calls of a workflow's step, use a Limit"
-                    .formatted(successes(), setting));
+                "%s. To turn the lanes off, %s. To bound the calls of a workflow's step, use a Limit. To start the waiting retries now, run: talma retries release %s"
+                    .formatted(successes(), setting, type));
   }
 
   private synchronized String successes() {

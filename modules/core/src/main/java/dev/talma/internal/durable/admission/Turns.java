@@ -3,6 +3,7 @@ package dev.talma.internal.durable.admission;
 import dev.talma.admission.WorkGate.Demand;
 import dev.talma.admission.WorkGate.Item;
 import dev.talma.admission.WorkGate.Turn;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,6 +42,9 @@ final class Turns {
   private long tail;
 
   private int ticks;
+
+  /// When an item has last got a slot of `withMaxRunning` after a wait.
+  private Instant lastSlotAfterWait = Instant.MIN;
 
   /// The items of one kind. They are measured apart, because a small step says nothing about the next one.
   ///
@@ -107,7 +111,11 @@ final class Turns {
     return count.limit(gate.admission.reading());
   }
 
-  private boolean isBelowSetting() {
+  synchronized Instant lastSlotAfterWait() {
+    return lastSlotAfterWait;
+  }
+
+  synchronized boolean isBelowSetting() {
     return all.turns < gate.maxRunning(false);
   }
 
@@ -137,6 +145,9 @@ final class Turns {
       Line line = lineOf(next);
       if (next.isAlone() || hasRoom(line)) {
         next.decide(true);
+        if (!isBelowSetting()) {
+          lastSlotAfterWait = gate.admission.host.time().now();
+        }
         recall(line);
       } else {
         line.aside.add(next);

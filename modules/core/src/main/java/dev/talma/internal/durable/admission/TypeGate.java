@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.admin.Bound;
 import dev.talma.admission.RetryGate;
 import dev.talma.admission.WorkGate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +26,9 @@ public final class TypeGate implements WorkGate {
   final String type;
   public final Admission admission;
   final CrashLoop crashes;
+  final Lanes lanes;
 
   private final Turns turns;
-  private final Lanes lanes;
   private final QueueAge queueAge;
   private final AtomicLong held = new AtomicLong();
 
@@ -148,20 +149,39 @@ public final class TypeGate implements WorkGate {
         : known.maxRunning().orElse(Integer.MAX_VALUE);
   }
 
+  /// Whether all slots of `withMaxRunning` are in use. The program has asked for the queue behind them,
+  /// so that queue is no problem.
+  public boolean isAtMaxRunning() {
+    FunctionQueue queue = functions;
+    return !turns.isBelowSetting() || (queue != null && queue.running() >= maxRunning(true));
+  }
+
+  /// Whether the queue behind `withMaxRunning` has moved at or after a time. Work that hangs in all
+  /// slots does not move it.
+  boolean hasQueueMovedSince(Instant time) {
+    return !turns.lastSlotAfterWait().isBefore(time);
+  }
+
+  /// Whether the type has `withMaxRunning` for its reminders and stored messages.
+  boolean hasSlots() {
+    return maxRunning(false) < Integer.MAX_VALUE;
+  }
+
   /// Follows the heap, the demands and the lanes. {@return whether there is a reason for a further call}
   boolean tick() {
     turns.tick();
     lanes.invite();
     FunctionQueue queue = functions;
+    boolean hasFunctions = queue != null && queue.waiting() > 0;
     // Not `turns.waiting()`: that also counts an item for the moment in which it takes a free turn.
     boolean isBehind =
-        turns.queued() > 0
+        (turns.queued() > 0 && turns.isBelowSetting())
             || crashes.isolation.waiting() > 0
             || lanes.bound().isPresent()
-            || (queue != null && queue.waiting() > 0);
+            || (hasFunctions && !isAtMaxRunning());
     queueAge.sample(isBehind, () -> "messages, reminders or steps wait for their turn");
     boolean hasDeliveries = deliveries.admitWaiting();
-    return crashes.tick() || hasDeliveries || isBehind || turns.waiting() > 0;
+    return crashes.tick() || hasDeliveries || isBehind || hasFunctions || turns.waiting() > 0;
   }
 
   // --- operators

@@ -479,12 +479,14 @@ public final class Outbox {
     Step internal = new Step();
     Committer to;
     boolean hasWaiting;
+    boolean hasSuccessor;
     synchronized (this) {
       if (!channels.confirm(channel, entry)) {
         return;
       }
       channel.interruptions = 0;
       hasWaiting = channel.hasWaiting();
+      hasSuccessor = !channel.isEmpty();
       delete(entry.stored.number(), internal);
       if (entry.failure != null) {
         internal.end(entry.failure);
@@ -492,7 +494,7 @@ public final class Outbox {
       to = committer;
     }
     if (entry.failure == null) {
-      admission.delivered(entry.stored);
+      admission.delivered(entry.stored, hasSuccessor);
     }
     if (to != null && entry.message == null) { // a loaded message: no step may follow
       to.addInternal(internal);

@@ -61,6 +61,9 @@ public interface SystemHost {
   /// Whether an actor is in the memory of this system.
   boolean isRunning(ActorId actor);
 
+  /// Whether an actor is in the memory of this system, and has messages in its mailbox.
+  boolean hasWaitingMessages(ActorId actor);
+
   /// Notes that an item of a type was late. If that keeps happening, it is a problem.
   ///
   /// @param sign the end of the problem's sentence

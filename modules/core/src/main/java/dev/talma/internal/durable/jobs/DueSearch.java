@@ -135,7 +135,8 @@ final class DueSearch {
       for (long pause = PAUSE;
           gate.due.room() == 0 && !host.isClosing();
           pause = Math.min(2 * pause, 10 * PAUSE)) {
-        queueAge.sample(true, () -> "due work waits in the store, next that of " + actor);
+        queueAge.sample(
+            !gate.isAtMaxRunning(), () -> "due work waits in the store, next that of " + actor);
         gate.admission.clock.park(pause);
       }
       boolean _ = gate.due.open(actor.name(), true);

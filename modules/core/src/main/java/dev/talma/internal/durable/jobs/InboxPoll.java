@@ -236,11 +236,10 @@ final class InboxPoll {
               first.getOrDefault(type, round == null || round.since == null ? now : round.since),
               now);
       host.problems().publish(Gauge.INBOX_AGE, type, Math.max(0, age.toMillis()) / 1e3);
+      boolean isLate = age.compareTo(LATE) > 0 && !admission.gate(type).isAtMaxRunning();
       queueAges
           .computeIfAbsent(type, _ -> new QueueAge(host, type))
-          .sample(
-              age.compareTo(LATE) > 0,
-              () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
+          .sample(isLate, () -> "calls have waited in the inbox for " + age.toSeconds() + " s");
     }
   }
 }

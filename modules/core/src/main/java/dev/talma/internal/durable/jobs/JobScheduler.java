@@ -74,7 +74,7 @@ public final class JobScheduler {
     this.admission = admission;
     this.reminderProblems = reminderProblems;
     this.cleanUp = new Job("talma-clean-up", new CleanUp(writer, host, log, outboxes, types)::run);
-    this.monitor = new StoreMonitor(writer, host);
+    this.monitor = new StoreMonitor(writer, host, admission);
     this.check = new Job("talma-checkup", this::check);
     this.inbox = new InboxPoll(writer, host, admission, types, poll::request);
   }

@@ -2,9 +2,11 @@ package dev.talma.internal.durable.jobs;
 
 import dev.talma.ActorType;
 import dev.talma.admin.Operable;
+import dev.talma.admin.Operation;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
+import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.io.StoreHealth;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
@@ -34,6 +36,7 @@ final class StoreMonitor {
 
   private final StoreWriter writer;
   private final SystemHost host;
+  private final Admission admission;
   private final Set<String> types = ConcurrentHashMap.newKeySet();
 
   private final Count parked =
@@ -87,7 +90,7 @@ final class StoreMonitor {
       for (String type : all) {
         long count = counts.getOrDefault(type, 0L);
         host.problems().publish(gauge, type, (double) count);
-        if (count == 0) {
+        if (count == 0 || (kind.equals(Kind.OVERDUE_REMINDERS) && isPlanned(type, now))) {
           firstSeen.remove(type);
           host.problems().clear(kind, type);
         } else if (!firstSeen.computeIfAbsent(type, _ -> now).plus(patience).isAfter(now)) {
@@ -97,7 +100,8 @@ final class StoreMonitor {
     }
   }
 
-  StoreMonitor(StoreWriter writer, SystemHost host) {
+  StoreMonitor(StoreWriter writer, SystemHost host, Admission admission) {
+    this.admission = admission;
     this.writer = writer;
     this.host = host;
   }
@@ -111,7 +115,11 @@ final class StoreMonitor {
     Set<String> own = Set.copyOf(types);
     try {
       Optional<Findings> found =
-          call(admin -> new Findings(admin.backlog(own, now.minus(OVERDUE)), admin.requested()));
+          call(
+              admin -> {
+                admission.shared.followReleases();
+                return new Findings(admin.backlog(own, now.minus(OVERDUE)), admin.requested());
+              });
       writer.storeHealth.answered();
       if (found.isPresent() && !host.isClosing()) {
         parked.update(found.get().backlog.parked(), now);
@@ -119,7 +127,8 @@ final class StoreMonitor {
         stuck.update(
             found.get().backlog.stuck(), now, type -> call(admin -> cause(admin, type)).orElse(""));
         found.get().requested.stream()
-            .filter(it -> own.contains(it.type()) || operable(it.type()).isPresent())
+            .filter(
+                it -> own.contains(it.type()) || operable(it.type()).isPresent() || isRelease(it))
             .forEach(this::take);
       }
       StoreDatabase database = writer.adapter.database().orElse(null);
@@ -137,6 +146,19 @@ final class StoreMonitor {
         throw failure;
       }
     }
+  }
+
+  /// Whether overdue reminders wait in a queue that the program has asked for, and that moves.
+  private boolean isPlanned(String type, Instant now) {
+    return writer.attempt(_ -> admission.shared.hasMovedSince(type, now.minus(OVERDUE))).join();
+  }
+
+  /// A type that is not durable can get stored messages, and so can have waiting retries.
+  private boolean isRelease(Intervention wanted) {
+    return host.type(wanted.type()) != null
+        && Operation.of(wanted)
+            .filter(it -> it.verb() == Operation.Verb.RELEASE_RETRIES)
+            .isPresent();
   }
 
   /// Such a type need not be durable: that of a projection into tables is not.

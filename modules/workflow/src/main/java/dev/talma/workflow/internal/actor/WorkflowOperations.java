@@ -179,7 +179,9 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
           OpenChildren.refusal(
               PlainText.of(workflow.toString()),
               actor.ask(new Command.ShowPivot(Optional.empty())),
-              it -> child(system, it));
+              () -> actor.ask(new Command.Show()).phase(),
+              it -> child(system, it),
+              system.settings().timeSource());
       if (tooLate.isPresent()) {
         return new Command.Answer(tooLate);
       }
@@ -209,7 +211,7 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
               rerun.standing(),
               rerun.isPreview(),
               rerun.isOverride());
-      case ERASE, CHANGE_LIMIT, SKIP_EVENT -> throw operation.notFor(type);
+      case ERASE, CHANGE_LIMIT, SKIP_EVENT, RELEASE_RETRIES -> throw operation.notFor(type);
     };
   }
 

@@ -1,0 +1,26 @@
+package dev.talma.cli;
+
+import dev.talma.durable.Intervention;
+import dev.talma.durable.StoreAdmin;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "retries", description = "Releases the retries that wait for a lane.")
+final class RetriesCommand {
+
+  @Command(
+      description = "Lets the running program start all retries of a type that wait for a lane.")
+  int release(
+      @Parameters(paramLabel = "TYPE") String type,
+      @Mixin Database database,
+      @Mixin Requests requests,
+      @Mixin Output output)
+      throws InterruptedException {
+    try (StoreAdmin store = database.open()) {
+      var change = new Requests.Change(Intervention.releaseRetries(type, Requests.BY), type);
+      return requests.make(List.of(change), store, output);
+    }
+  }
+}
