@@ -81,6 +81,11 @@
       <artifactId>langchain4j-open-ai</artifactId>
       <version>${langchain4j.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.langchain4j</groupId>
+      <artifactId>langchain4j-http-client-jdk</artifactId>
+      <version>${langchain4j.version}</version>
+    </dependency>
     <!-- AiServices, which the guide shows -->
     <dependency>
       <groupId>dev.langchain4j</groupId>

@@ -43,7 +43,12 @@ public class AgentApplication {
       @Value("${agent.url}") String url,
       @Value("${agent.model}") String model,
       @Value("${agent.key:none}") String key) {
-    return OpenAiStreamingChatModel.builder().baseUrl(url).modelName(model).apiKey(key).build();
+    return OpenAiStreamingChatModel.builder()
+        .httpClientBuilder(new ProviderClient.Factory())
+        .baseUrl(url)
+        .modelName(model)
+        .apiKey(key)
+        .build();
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package dev.talma.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.springframework.http.HttpStatus.BAD_REQUEST;
 import static org.springframework.http.HttpStatus.CONFLICT;
 import static org.springframework.http.HttpStatus.SERVICE_UNAVAILABLE;
@@ -13,6 +14,7 @@ import dev.talma.workflow.Cancellation;
 import dev.talma.workflow.NotDeliveredException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -33,7 +35,9 @@ import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 record ChatController(ActorRefs<Session> sessions, WorkflowRefs<Turn.Input, Done> turns) {
 
   @PutMapping("/turns/{turn}")
-  void say(@PathVariable String name, @PathVariable UUID turn, @RequestBody String text) {
+  void say(@PathVariable String name, @PathVariable UUID turn, InputStream body)
+      throws IOException {
+    String text = new String(body.readNBytes(80_000), UTF_8); // a char has at most 3 bytes
     require(!text.isBlank() && text.length() <= 20_000, BAD_REQUEST, "Send 1 to 20,000 characters");
     boolean hasStarted = sessions.get(name).askOnce(turn.toString(), new Session.Say(turn, text));
     String advice = "Wait for its end or stop it, and then send the question with a new turn id";

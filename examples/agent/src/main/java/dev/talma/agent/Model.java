@@ -1,11 +1,6 @@
 package dev.talma.agent;
 
-import dev.langchain4j.agent.tool.ToolExecutionRequest;
 import dev.langchain4j.data.message.AiMessage;
-import dev.langchain4j.data.message.ChatMessage;
-import dev.langchain4j.data.message.SystemMessage;
-import dev.langchain4j.data.message.ToolExecutionResultMessage;
-import dev.langchain4j.exception.NonRetriableException;
 import dev.langchain4j.model.chat.StreamingChatModel;
 import dev.langchain4j.model.chat.request.ChatRequest;
 import dev.langchain4j.model.chat.response.ChatResponse;
@@ -14,14 +9,14 @@ import dev.langchain4j.model.chat.response.PartialResponseContext;
 import dev.langchain4j.model.chat.response.PartialToolCall;
 import dev.langchain4j.model.chat.response.PartialToolCallContext;
 import dev.langchain4j.model.chat.response.StreamingChatResponseHandler;
+import dev.talma.agent.ProviderClient.StatusException;
 import dev.talma.agent.Session.Entry;
 import dev.talma.spring.ActorRefs;
 import dev.talma.workflow.WorkflowFailedException;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
 /// Makes one attempt of a model call: reads the history, and streams the answer.
@@ -35,8 +30,20 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
     int from = Math.max(0, turn.position() - WINDOW);
     List<Entry> history = session.ask(new Session.Read(from, Integer.MAX_VALUE));
     var tokens = new TokenFeed.Writer(session, from + history.size());
-    var answer = new CompletableFuture<AiMessage>();
-    var request = ChatRequest.builder().messages(prompt(history)).toolSpecifications(Shop.TOOLS);
+    for (Prompt prompt = Prompt.of(history); ; prompt = prompt.newerHalf()) {
+      try {
+        return Answers.complete(call(prompt, tokens));
+      } catch (StatusException e) {
+        if (!e.mayBeTooLong() || !prompt.hasEarlierTurns()) {
+          throw e.isFinal() ? new WorkflowFailedException(String.valueOf(e.getMessage())) : e;
+        }
+      }
+    }
+  }
+
+  private ChatResponse call(Prompt prompt, TokenFeed.Writer tokens) throws Exception {
+    var answer = new CompletableFuture<ChatResponse>();
+    var request = ChatRequest.builder().messages(prompt.messages()).toolSpecifications(Shop.TOOLS);
     var handler =
         new StreamingChatResponseHandler() {
           @Override
@@ -56,46 +63,29 @@ record Model(ActorRefs<Session> sessions, StreamingChatModel provider) {
 
           @Override
           public void onCompleteResponse(ChatResponse response) {
-            if (response.finishReason() == null) { // for example, a proxy has ended the stream
-              answer.completeExceptionally(new IOException("No known finish_reason has come"));
-            }
-            answer.complete(response.aiMessage()); // has no effect after a failure
+            answer.complete(response);
           }
 
           @Override
           public void onError(Throwable e) {
-            boolean isFinal = e instanceof NonRetriableException; // such as a wrong key
-            answer.completeExceptionally(isFinal ? new WorkflowFailedException(e.toString()) : e);
+            if (!answer.isDone()) {
+              answer.completeExceptionally(withoutDetails(e));
+            }
           }
         };
-    // If the response begins at once, chat reads all of it on the calling thread.
-    CompletableFuture<Boolean> _ =
-        CompletableFuture.runAsync(
-                () -> provider.chat(request.build(), handler), Thread::startVirtualThread)
-            .handle((_, thrown) -> thrown != null && answer.completeExceptionally(thrown));
+    // chat reads the whole response on the calling thread.
+    Thread.ofVirtual()
+        .uncaughtExceptionHandler((_, thrown) -> handler.onError(thrown))
+        .start(() -> provider.chat(request.build(), handler));
     return tokens.publishUntil(answer);
   }
 
-  /// Providers reject a result without its tool call, so the prompt begins at a question. They also
-  /// reject a tool call without a result, which a stopped turn leaves behind, and an answer that has
-  /// neither text nor a tool call.
-  private static List<ChatMessage> prompt(List<Entry> history) {
-    var prompt = new ArrayList<ChatMessage>(List.of(SystemMessage.from(Shop.INSTRUCTIONS)));
-    var open = new ArrayDeque<ToolExecutionRequest>();
-    for (Entry entry : history.stream().dropWhile(it -> !it.kind().equals("user")).toList()) {
-      if (entry.message() instanceof AiMessage answer) {
-        open.addAll(answer.toolExecutionRequests());
-      } else if (entry.message() instanceof ToolExecutionResultMessage) {
-        open.poll();
-      }
-      while (entry.kind().equals("end") && !open.isEmpty()) {
-        prompt.add(ToolExecutionResultMessage.from(open.remove(), "No result: the turn ended."));
-      }
-      boolean lacksText = entry.message() instanceof AiMessage && entry.text().isBlank();
-      if (entry.message() != null && (!lacksText || !open.isEmpty())) {
-        prompt.add(entry.message());
-      }
+  /// The browser shows why a turn has failed, so the provider's own words go only to the log.
+  private static Throwable withoutDetails(Throwable failure) {
+    if (failure instanceof StatusException) {
+      return failure;
     }
-    return prompt;
+    LoggerFactory.getLogger("model").warn("A call has failed", failure);
+    return new IOException("The model's server has given no answer");
   }
 }

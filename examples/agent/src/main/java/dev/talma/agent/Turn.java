@@ -27,8 +27,8 @@ record Turn(ActorRefs<Session> sessions, Model model, Shop shop, Limit modelCall
   record Approval(String call, boolean isGranted) {}
 
   Done run(Input turn, Workflow flow) {
-    var retry = Retry.upTo(5).withTimeout(MODEL_TIMEOUT);
-    var options = retry.thenFail().withLimit(modelCalls).interruptible();
+    var retry = Retry.upTo(5).withTimeout(MODEL_TIMEOUT).thenFail().interruptible();
+    var options = retry.withLimit(modelCalls).withRetryAfter(ProviderClient::retryAfter);
     int calls = 0;
     for (int round = 1; round <= 10; round++) {
       AiMessage answer = flow.step("model", AiMessage.class, _ -> model.answer(turn), options);

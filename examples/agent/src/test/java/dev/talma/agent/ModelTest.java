@@ -53,7 +53,7 @@ class ModelTest {
     }
   }
 
-  private record OneSession(ActorRef<Session> session) implements ActorRefs<Session> {
+  record OneSession(ActorRef<Session> session) implements ActorRefs<Session> {
     @Override
     public ActorRef<Session> get(String name) {
       return session;

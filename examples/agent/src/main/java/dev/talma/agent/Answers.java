@@ -1,0 +1,44 @@
+package dev.talma.agent;
+
+import dev.langchain4j.data.message.AiMessage;
+import dev.langchain4j.model.chat.response.ChatResponse;
+import dev.langchain4j.model.openai.OpenAiChatResponseMetadata;
+import dev.langchain4j.model.output.FinishReason;
+import dev.talma.workflow.WorkflowFailedException;
+import java.io.IOException;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Checks that a response of the model is complete.
+final class Answers {
+  private Answers() {}
+
+  /// {@return the answer, or the text with which the model has refused one}
+  ///
+  /// @throws IOException if the stream has ended early, so that another attempt can help
+  static AiMessage complete(ChatResponse response) throws IOException {
+    FinishReason reason = response.finishReason();
+    if (reason == null && raw(response, "/choices/0/finish_reason").isEmpty()) {
+      throw new IOException("The model's answer has broken off"); // for example, at a proxy
+    }
+    String refusal = raw(response, "/choices/0/delta/refusal");
+    if (!refusal.isBlank()) {
+      return AiMessage.from(refusal);
+    }
+    if (reason == FinishReason.LENGTH || reason == FinishReason.CONTENT_FILTER) {
+      String cause = reason == FinishReason.LENGTH ? "its length limit" : "its content filter";
+      throw new WorkflowFailedException(
+          "The answer is incomplete: the model has stopped at " + cause);
+    }
+    return response.aiMessage();
+  }
+
+  /// {@return one field of all events, joined} LangChain4j drops refusals, and reasons such as `eos`.
+  private static String raw(ChatResponse response, String field) {
+    return response.metadata() instanceof OpenAiChatResponseMetadata metadata
+        ? metadata.rawServerSentEvents().stream()
+            .map(event -> JsonMapper.shared().readTree(event.data()).at(field).stringValue(""))
+            .collect(Collectors.joining())
+        : "";
+  }
+}
