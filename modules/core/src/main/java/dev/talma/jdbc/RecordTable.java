@@ -38,14 +38,57 @@ public enum RecordTable {
   /// @param <T> the type of the result
   /// @throws Exception of the code or the database; also if the table has no transactions
   public <T> T read(Manager manager, DataSource source, Work<T> work) throws Exception {
-    return createIfMissing(
-        manager,
-        source,
-        this::create,
-        connection -> {
-          requireTransactions(connection);
-          return work.run(connection);
-        });
+    try {
+      return createIfMissing(
+          manager,
+          source,
+          this::create,
+          connection -> {
+            requireTransactions(connection);
+            return work.run(connection);
+          });
+    } catch (SQLException failure) {
+      throw withRemedy(failure);
+    }
+  }
+
+  /// {@return a failure of a statement on this table, with the remedy if PostgreSQL lacks the table
+  /// or a right on it}
+  ///
+  /// @param failure the exception of the driver
+  public SQLException withRemedy(SQLException failure) {
+    String remedy =
+        switch (String.valueOf(failure.getSQLState())) {
+          case "42P01" ->
+              "%s; grant select, insert, update, delete on %s"
+                  .formatted(standardDefinition(), table);
+          case "42501" -> "grant select, insert, update, delete on " + table;
+          default -> "";
+        };
+    String reason = String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
+    return remedy.isEmpty() || !reason.contains(table)
+        ? failure
+        : new SQLException(
+            "%s. Let the owner of the schema run: %s to <the role of the program>"
+                .formatted(reason, remedy),
+            failure.getSQLState(),
+            failure.getErrorCode(),
+            failure);
+  }
+
+  /// {@return the statement that creates this table in the owner's script for PostgreSQL}
+  ///
+  /// A new, empty table must not hide one that is in use, or projections would apply their events
+  /// again. For example, the store is in `shop`, the program's search path is `shop, public`, and
+  /// its own migration has created `public.talma_projection`. Then the statement does nothing. A
+  /// table beside another store in `public` belongs to that store's program.
+  public String postgresScript() {
+    return "do $$ begin if to_regclass('%1$s') is null and array(select tablename::text from pg_tables where schemaname = 'public' and tablename in ('%1$s', 'talma_state')) <> array['%1$s'] then %2$s; end if; end $$"
+        .formatted(table, standardDefinition());
+  }
+
+  private String standardDefinition() {
+    return "create table if not exists %s (%s)".formatted(table, columns);
   }
 
   /// {@return as [OwnTransaction#runWithTable]}
@@ -81,7 +124,7 @@ public enum RecordTable {
   /// @param connection leads to the database
   /// @throws SQLException if the connection is broken
   public String definition(Connection connection) throws SQLException {
-    String sql = "create table if not exists %s (%s)".formatted(table, columns);
+    String sql = standardDefinition();
     return hasEngines(connection)
         ? sql.replace(" text", " longtext").replace(" timestamp", " datetime")
             + " engine=InnoDB row_format=dynamic collate=utf8mb4_bin"

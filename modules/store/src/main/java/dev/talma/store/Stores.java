@@ -144,7 +144,8 @@ public final class Stores {
 
   /// {@return the SQL that creates the tables in PostgreSQL, or brings them up to date} If the role
   /// of the program may not create or change tables, let their owner run this script before each
-  /// upgrade of Talma. The script is one transaction, and can run more than once.
+  /// upgrade of Talma. The script is one transaction, and can run more than once. It includes the tables
+  /// of `flow.transaction` and of projections.
   public static String postgresSql() {
     return Tables.script(Postgres::sqlOf);
   }

@@ -248,6 +248,8 @@ public final class SqlTarget<E> implements ProjectionTarget {
         statement.setObject(i + 1, parameters[i]);
       }
       return statement.executeUpdate() == 1;
+    } catch (SQLException failure) {
+      throw RecordTable.PROJECTION.withRemedy(failure);
     }
   }
 }

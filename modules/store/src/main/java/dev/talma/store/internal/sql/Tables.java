@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql;
 
+import dev.talma.jdbc.RecordTable;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -303,7 +304,17 @@ public final class Tables {
   public static String script(UnaryOperator<String> words) {
     String script =
         Session.translated(
-            words, String.join(";\n", "begin", BEGIN, after(0), IDENTITY, VIEW, "commit;\n"));
+            words,
+            String.join(
+                ";\n",
+                "begin",
+                BEGIN,
+                after(0),
+                IDENTITY,
+                VIEW,
+                RecordTable.STEP.postgresScript(),
+                RecordTable.PROJECTION.postgresScript(),
+                "commit;\n"));
     // Liquibase splits a script at the semicolons between dollar quotes, but not within plain
     // quotes.
     return Pattern.compile("(?s)[$][$](.*?)[$][$]")

@@ -177,6 +177,8 @@ public final class SqlSteps {
             "The transaction of the step was rolled back, as after a deadlock. Do not catch errors of SQL in its code",
             "40000");
       }
+    } catch (SQLException failure) {
+      throw RecordTable.STEP.withRemedy(failure);
     }
   }
 }
