@@ -264,7 +264,11 @@ final class Ending {
             Undeliverable.noProcess(cell, each, reason);
           } else if (each.isCounted()) { // signals were meant for the ended actor
             each.taken();
-            left.add(each);
+            if (SystemStorage.wasLeftToHolder(cell)) {
+              SystemStorage.relay(cell, each);
+            } else {
+              left.add(each);
+            }
           }
         };
     Envelope front = cell.front;

@@ -1,12 +1,14 @@
 package dev.talma.internal;
 
 import dev.talma.Cancellable;
+import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.mailbox.Entry;
 import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Instances.Letter;
+import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.Poll;
@@ -172,7 +174,14 @@ final class InstanceRelay {
           .ask()
           .ifPresent(it -> it.fail(new AskFailure.Failed(TypedActors.unknownType(item.to))));
     } else {
-      AbstractActorRef.of(system.typedActors().refer(item.to)).deliver(item.envelope);
+      AbstractActorRef<?> target = AbstractActorRef.of(system.typedActors().refer(item.to));
+      try {
+        target.deliver(item.envelope);
+      } catch (TalmaException refused) {
+        // A closing node throws. Another instance then repeats its request, and takes over.
+        Undeliverable.discardOne(
+            target, item.envelope, DeadLetter.Reason.STOPPED, new AskFailure.Refused(refused));
+      }
     }
   }
 

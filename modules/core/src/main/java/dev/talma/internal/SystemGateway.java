@@ -37,6 +37,8 @@ public final class SystemGateway implements Gateway {
     SystemGateway gateway = new SystemGateway(system);
     try {
       system.extend(extend.apply(gateway));
+      // The store has to know what kind of node this is, before a message can start an actor.
+      system.typedActors().knownTypes().forEach(system.typedActors()::learn);
     } catch (Throwable refused) {
       system.close();
       throw refused;

@@ -288,10 +288,18 @@ public final class SystemStorage implements Storage {
     return actor != null && actor.committer().isHeldElsewhere();
   }
 
+  /// Passes the messages of an actor that [was left to its holder][#wasLeftToHolder] on to that holder.
+  static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
+    Objects.requireNonNull(cell.system.storageIfAny())
+        .siblings
+        .orElseThrow()
+        .relay
+        .add(Objects.requireNonNull(cell.id()), messages);
+  }
+
   /// Whether another instance holds an actor. May wait for the store.
   boolean isHeldElsewhere(ActorId actor) {
-    return siblings.isPresent()
-        && system.extension().isEmpty()
+    return siblings.filter(Siblings::isInstance).isPresent()
         && durable
             .writer
             .insist(null, it -> instances.orElseThrow().holders(List.of(actor)))

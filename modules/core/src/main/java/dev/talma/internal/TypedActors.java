@@ -264,12 +264,7 @@ final class TypedActors {
         boolean _ =
             leftMessages.pass(
                 messages -> {
-                  system
-                      .storage(leftMessages.type)
-                      .siblings
-                      .orElseThrow()
-                      .relay
-                      .add(new ActorId(leftMessages.type.name(), leftMessages.name), messages);
+                  SystemStorage.relay(former, messages);
                   return freeName(former);
                 });
       } else if (!leftMessages.pass(messages -> messages == null && freeName(former))) {

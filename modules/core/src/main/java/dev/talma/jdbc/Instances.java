@@ -27,7 +27,14 @@ public interface Instances {
   /// @param id its random number
   /// @param name its system, process and host, in words
   /// @param finishing how many pinned actors it still holds; empty until it closes
-  record Other(long id, String name, Optional<Integer> finishing) {}
+  record Other(long id, String name, Optional<Integer> finishing) {
+    /// {@return whether this instance has [joined][Instances#join] with a name}
+    ///
+    /// @param system the name
+    public boolean hasJoinedAs(String system) {
+      return name.startsWith(system + " (");
+    }
+  }
 
   /// A text between two instances. It can be lost.
   ///
@@ -54,6 +61,17 @@ public interface Instances {
   /// @param finishing the pinned actors that this instance keeps; empty for all
   /// @return whether actors may have become free since the last call
   boolean beat(Optional<Set<ActorId>> finishing);
+
+  /// Sets whether loads and searches leave actors to their holders, as they do at first. Never waits.
+  ///
+  /// @param respects false while a cluster decides between this instance and another one
+  void respectHolders(boolean respects);
+
+  /// Shows for 15 s that a cluster node uses this store. That gives the node no hold on any actor.
+  ///
+  /// @param node identifies the node
+  /// @return the other nodes that run one of the same types, in any cluster
+  List<String> announceNode(String node);
 
   /// {@return the other instances at the last heartbeat} Never waits.
   List<Other> others();
@@ -88,7 +106,7 @@ public interface Instances {
     }
   }
 
-  /// {@return whether the last heartbeat has found no other instance; true for a cluster node}
+  /// {@return whether the last heartbeat has found no other instance; true without [#join]}
   boolean isAlone();
 
   /// {@return the holders of the actors that other instances hold}

@@ -6,6 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The methods of a cluster node that the core calls.
 public interface Extension {
@@ -60,6 +61,22 @@ public interface Extension {
   /// @return whether this node has registered that class, or one of its subclasses
   default boolean repliesWith(Class<?> protocol) {
     return true;
+  }
+
+  /// {@return whether this node has neither an engine nor seeds} Such a node cannot find other
+  /// replicas, so it protects its workflows as a system without a cluster does.
+  default boolean startsAlone() {
+    return false;
+  }
+
+  /// {@return a text that identifies this run of this node}
+  default String incarnation() {
+    return system().name();
+  }
+
+  /// {@return the [incarnations][#incarnation()] of all members; empty while this node has no lease}
+  default Set<String> memberIncarnations() {
+    return Set.of();
   }
 
   /// {@return whether this node is about to leave its cluster}

@@ -41,6 +41,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -333,6 +335,24 @@ public final class ClusterNode implements Cluster, Extension {
       parts.outgoing.senderReplies.add(protocol);
     }
     return isRegistered;
+  }
+
+  @Override
+  public boolean startsAlone() {
+    return parts.startsAlone();
+  }
+
+  @Override
+  public String incarnation() {
+    return id.toString();
+  }
+
+  @Override
+  public Set<String> memberIncarnations() {
+    return parts.views.view().filter(view -> hasLease() && view.contains(id)).stream()
+        .flatMap(view -> view.members().stream())
+        .map(member -> member.id().toString())
+        .collect(Collectors.toSet());
   }
 
   @Override

@@ -319,6 +319,10 @@ final class NodeParts {
     return hasSeeds() ? ", and its seeds are " + settings.seeds() : "";
   }
 
+  boolean startsAlone() {
+    return engine.store().isEmpty() && settings.seeds().isEmpty();
+  }
+
   private boolean hasSeeds() {
     return engine.store().isEmpty() && !settings.seeds().isEmpty();
   }

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// The tables `talma_instance` and `talma_relay` of PostgreSQL. An instance counts as alive while it
 /// has a row. It deletes that row when it closes, and other instances do so after its [Silence].
 ///
+/// A row with a negative id only announces a cluster node. No holder has such an id, and the
+/// heartbeats of all releases skip these rows.
+///
 /// *Threading*: any thread. The lock of this object orders the writes of the own row.
 final class InstanceRows implements Instances {
   static final String TABLES =
@@ -81,6 +84,17 @@ final class InstanceRows implements Instances {
   /// For a role that cannot see sessions, each instance seems connected, as behind PgBouncer.
   private static final String BEAT_ONLY = BEAT.formatted("true");
 
+  private static final String ANNOUNCE =
+      """
+      with own as (
+        insert into talma_instance values (-$holder, ?, ?::text[], null, 0, now())
+        on conflict (id) do update set types = excluded.types, seen = excluded.seen
+        returning types),
+      gone as (delete from talma_instance where id in (select id from talma_instance
+        where id < 0 and id <> -$holder and seen < now() - interval '1 hour' $skip))
+      select name from talma_instance where id < 0 and id <> -$holder
+        and seen > now() - interval '15 s' and types && (select types from own) order by name""";
+
   private static final String MAY_WRITE =
       "select 1 where has_table_privilege('talma_instance', 'insert') and current_setting('transaction_read_only') = 'off'";
 
@@ -113,6 +127,8 @@ final class InstanceRows implements Instances {
   private volatile @Nullable String name;
   private volatile boolean isRegistered;
   private volatile boolean hasLeft;
+  private volatile boolean hasTables;
+  private volatile boolean respectsHolders = true;
   private volatile List<Other> others = List.of();
 
   /// The `System.nanoTime()` at which another instance was last seen to miss its heartbeats.
@@ -150,12 +166,38 @@ final class InstanceRows implements Instances {
 
   /// {@return the types whose actors a load leaves to their holders}
   Set<String> pinned() {
-    return pinned;
+    return respectsHolders ? pinned : Set.of();
+  }
+
+  @Override
+  public void respectHolders(boolean respects) {
+    respectsHolders = respects;
+  }
+
+  @Override
+  public List<String> announceNode(String node) {
+    if (!hasTables || hasLeft) {
+      return List.of();
+    }
+    return call(
+        "announce its node",
+        session -> {
+          List<String> nodes = new ArrayList<>();
+          if (session.finds(MAY_WRITE)) {
+            session.read(
+                ANNOUNCE,
+                row -> nodes.add(row.getString(1)),
+                node,
+                session.connection.createArrayOf("text", tables.types().toArray(String[]::new)));
+          }
+          return nodes;
+        });
   }
 
   /// Called before a search, when the tables exist. A system that may only read, such as a dashboard,
   /// can hold no actor, so it needs no row. It asks each time, because a standby can be promoted.
   void registerIfWritable() {
+    hasTables = true;
     if (name != null && !isRegistered && call("read its rights", it -> it.finds(MAY_WRITE))) {
       register();
     }
@@ -163,6 +205,7 @@ final class InstanceRows implements Instances {
 
   /// Called before a load, when the tables exist.
   void register() {
+    hasTables = true;
     if (name != null && !isRegistered) {
       synchronized (this) {
         if (!isRegistered) {
@@ -286,7 +329,7 @@ final class InstanceRows implements Instances {
 
   @Override
   public Map<ActorId, Long> holders(List<ActorId> actors) {
-    if (!tables.exist(Set.of())) {
+    if (!respectsHolders || !tables.exist(Set.of())) {
       return Map.of();
     }
     registerIfWritable();
