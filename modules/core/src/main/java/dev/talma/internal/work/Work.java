@@ -190,6 +190,9 @@ public abstract sealed class Work {
     /// Whether an actor has admitted this copy. The next actor of the name may get the same copy.
     public boolean wasAdmitted;
 
+    /// The hash to store with the id. It is taken before the handler can change the request.
+    public Optional<String> hash = Optional.empty();
+
     /// Whether the actor has passed the request on to another actor.
     public boolean isForwarded;
 

@@ -14,6 +14,7 @@ import dev.talma.internal.support.Lazy;
 import dev.talma.internal.work.Forward;
 import dev.talma.internal.work.Output;
 import dev.talma.internal.work.Work;
+import dev.talma.jdbc.Pinned;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.PlainText;
 import java.util.Collections;
@@ -83,6 +84,12 @@ public final class Requests implements StepPart {
       }
       return false;
     }
+    // Workflows and limits have internal requests, for which the warning has no remedy.
+    if (request.isNested
+        && !actor.type().comparesRequests()
+        && !(request.request instanceof Pinned)) {
+      request.hash = RequestHash.of(request.request, actor.translator());
+    }
     request.wasAdmitted = true;
     request.isBegun = false;
     request.begin();
@@ -130,11 +137,13 @@ public final class Requests implements StepPart {
         if (!reads.namesOf(again.request).contains(note.kind())) {
           return refusal(again, "it was a " + note.kind(), null);
         }
-        if (actor.type().comparesRequests()
-            && note.request()
-                .flatMap(ForwardTexts::requestIn)
-                .filter(text -> !isSame(again.request, text, reads))
-                .isPresent()) {
+        Optional<String> stored = note.request().flatMap(ForwardTexts::requestIn);
+        if (stored.filter(RequestHash::isHash).isPresent()) {
+          if (!stored.equals(RequestHash.of(again.request, reads))) {
+            log.replyOfAnotherRequest(actor.id(), again.request.getClass());
+          }
+        } else if (actor.type().comparesRequests()
+            && stored.filter(text -> !isSame(again.request, text, reads)).isPresent()) {
           return refusal(again, "it had other values", null);
         }
         if (note.failure().isPresent()) {
@@ -287,7 +296,7 @@ public final class Requests implements StepPart {
     try {
       return actor.type().comparesRequests()
           ? Optional.of(writes.writeMessage(request.request))
-          : Optional.empty();
+          : request.hash;
     } catch (IllegalArgumentException unwritable) { // only its class can be compared
       return Optional.empty();
     }

@@ -33,6 +33,9 @@ public final class DurableLog {
   private final Set<ValueType<?>> changedLate = ConcurrentHashMap.newKeySet();
   private final Map<ValueType<?>, LongAdder> sampled = new ConcurrentHashMap<>();
 
+  /// When [#replyOfAnotherRequest] has last warned, by the class of the request.
+  private final Map<Class<?>, Long> otherRequests = new ConcurrentHashMap<>();
+
   public DurableLog(SystemHost host) {
     this.host = host;
   }
@@ -183,6 +186,22 @@ public final class DurableLog {
                       + " storing them, so a crash can lose them",
                   type.name(),
                   cause));
+    }
+  }
+
+  /// Warns once a minute for each class of requests.
+  public void replyOfAnotherRequest(ActorId actor, Class<?> request) {
+    long now = host.time().nanoTime();
+    Long last = otherRequests.putIfAbsent(request, now);
+    if (last == null
+        || (now - last >= Duration.ofMinutes(1).toNanos()
+            && otherRequests.replace(request, last, now))) {
+      host.log(
+          () ->
+              LOG.warn(
+                  "Retried work has asked {} with a {} that differs from the request of its earlier attempt. The new request was not handled, and gets the earlier reply. Use askOnce with a business id, such as the number of an invoice. Or call withRequestComparison() on the type of the receiver, which rejects such a request. This is logged once a minute for each class",
+                  plain(actor),
+                  request.getName()));
     }
   }
 

@@ -1,0 +1,47 @@
+package dev.talma.internal.durable.actor;
+
+import dev.talma.durable.Translator;
+import java.util.Optional;
+
+/// The hash of a request whose id Talma has made. The store keeps it as a field in the JSON of
+/// [dev.talma.durable.RequestNote#request()]. It only decides about a warning: see docs/adr/0331.
+final class RequestHash {
+  private static final String BEGIN = "{\"request hash\":\"";
+
+  // The constants of FNV-1a.
+  private static final long OFFSET = 0xcbf29ce484222325L;
+  private static final long PRIME = 0x100000001b3L;
+
+  private RequestHash() {}
+
+  /// {@return the text to store; empty if the request cannot be written}
+  static Optional<String> of(Object request, Translator translator) {
+    try {
+      return Optional.of(BEGIN + Long.toHexString(hash(translator.writeMessage(request))) + "\"}");
+    } catch (RuntimeException _) {
+      return Optional.empty();
+    }
+  }
+
+  static boolean isHash(String stored) {
+    return stored.startsWith(BEGIN);
+  }
+
+  /// Adds up the hashes of the fields and elements, because the order of a set or a map can differ
+  /// after a restart.
+  private static long hash(String json) {
+    long sum = 0;
+    long part = OFFSET;
+    for (int i = 0; i < json.length(); i++) {
+      char next = json.charAt(i);
+      switch (next) {
+        case ',', '[', ']', '{', '}' -> {
+          sum += part * (part >>> Integer.SIZE);
+          part = OFFSET;
+        }
+        default -> part = (part ^ next) * PRIME;
+      }
+    }
+    return sum + part;
+  }
+}
