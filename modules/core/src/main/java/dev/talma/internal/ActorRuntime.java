@@ -167,6 +167,13 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     }
   }
 
+  /// Called when a handler's `init` has returned, and whenever a loop turns to its mailbox.
+  final void started() {
+    if (crashes != null && crashes.started()) {
+      Passivation.started(this);
+    }
+  }
+
   /// Called before the start code.
   final void beginCode() {
     requireNotKilled();
@@ -582,6 +589,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// would keep otherwise.
   void forgetState() {
     blueprint = blueprint.withoutCode();
+    if (crashes != null) {
+      crashes.lastCause = null;
+    }
     steps().forget();
     ActorResources had = resourcesIfAny();
     if (had != null) {
@@ -662,6 +672,10 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     Life before = change(Life::runAgain);
     if (before.order() != null) {
       return before.order().reason();
+    }
+    ExitReason idle = Passivation.endBeforeRestart(this);
+    if (idle != null) {
+      return idle;
     }
     reopenToChildren();
     if (!TrialMoves.isReason(runEndReason)) {

@@ -193,6 +193,7 @@ final class Conclusion {
 
   private static RunResult restarted(
       ActorRuntime<?> cell, Restart policy, ExitReason reason, Throwable cause) {
+    Objects.requireNonNull(cell.crashes).lastCause = cause;
     if (LateRequests.explainCrash(
         cell, cause)) { // a back-off would make the next request late, too
       Objects.requireNonNull(cell.crashes).interrupted(cell.system.time().nanoTime());

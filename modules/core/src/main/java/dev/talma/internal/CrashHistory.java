@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// Decides whether and when an actor restarts: compares the crashes of one actor with the limit of
 /// its [Restart], and chooses the delay.
@@ -35,10 +36,26 @@ final class CrashHistory {
   /// message learns of the crash, so a router never gives the asker's next message to this actor.
   private volatile boolean isDelayed;
 
+  /// The cause of the last crash, until the start code succeeds again. Every thread may read it.
+  volatile @Nullable Throwable lastCause;
+
+  private boolean isStarting;
+
+  /// Called after the start code. {@return true for the first call in a run}
+  boolean started() {
+    if (!isStarting) {
+      return false;
+    }
+    isStarting = false;
+    lastCause = null;
+    return true;
+  }
+
   /// Called when a run begins.
   void runBegins(LocalSystem system) {
     startedAt = system.time().nanoTime();
     firstId = system.nextId();
+    isStarting = true;
     isDelayed = false;
   }
 

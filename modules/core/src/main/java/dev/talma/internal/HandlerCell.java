@@ -323,6 +323,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
       steps().started();
       endStep();
       betweenMessages(null);
+      started();
       phase = Phase.RUNNING;
       forgetInterrupt();
     } catch (Throwable t) {

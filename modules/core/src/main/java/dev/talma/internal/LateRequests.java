@@ -163,6 +163,9 @@ final class LateRequests {
             each ->
                 each instanceof AskEnvelope ask && ask.isCounted() && ask.pending.isAbandoned());
     if (removed != null) {
+      for (Envelope each = removed; each != null; each = each.next) {
+        Passivation.expired(cell, (AskEnvelope) each);
+      }
       Undeliverable.discard(cell, removed, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
       SystemStorage storage = system.storageIfAny();
       if (storage == null || !storage.fails()) {

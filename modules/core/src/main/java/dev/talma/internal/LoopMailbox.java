@@ -110,6 +110,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   }
 
   private void endStep() {
+    cell.started();
     if (cell.gate != null) {
       cell.steps().started();
       cell.endStep();

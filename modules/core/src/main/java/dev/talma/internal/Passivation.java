@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
+import dev.talma.Supervision;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.remote.Extension;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Ends a named actor after its idle timeout. An alarm in the system's time source puts a
 /// [SystemSignal.IdleQuestion] into the mailbox. The actor then checks whether it is idle.
 ///
-/// *Threading*: only the actor uses this object, except for [#cancel()].
+/// *Threading*: only the actor uses this object, except for [#cancel()] and [#expired].
 final class Passivation {
   /// The shortest time between two checks, if the actor is not idle. Without this limit, a very
   /// short idle timeout would keep the actor busy.
@@ -37,6 +38,9 @@ final class Passivation {
   /// Whether the actor ends because it was idle.
   private boolean ended;
 
+  /// Null if the actor has started once, has moved here, or never restarts.
+  private volatile @Nullable FailedStarts failedStarts;
+
   @GuardedBy("this")
   private boolean cancelled;
 
@@ -50,8 +54,11 @@ final class Passivation {
   }
 
   /// Called before the actor starts: sets the first alarm.
-  static void begin(ActorCell<?> cell, Duration limit) {
+  static void begin(ActorCell<?> cell, Duration limit, boolean hasMoved) {
     Passivation made = new Passivation(cell, Nanos.of(limit));
+    if (!hasMoved && !(cell.supervision() instanceof Supervision.Plain)) {
+      made.failedStarts = new FailedStarts();
+    }
     cell.resources().passivation = made;
     made.lookAtLimit();
   }
@@ -69,15 +76,12 @@ final class Passivation {
   }
 
   /// Sets the next check of an actor whose idle timeout is over already.
-  private synchronized void poll(long nanos) {
+  private synchronized void poll(long nanos, boolean isAtRest) {
     if (!cancelled) {
       Duration period = Duration.ofNanos(nanos);
       TimeSource time = cell.system.time();
       // a durable actor can come to rest by the work of its store alone, which no counter shows
-      alarm =
-          !cell.steps().isAtRest()
-              ? time.schedule(period, this::ask)
-              : time.schedulePoll(period, this::ask);
+      alarm = !isAtRest ? time.schedule(period, this::ask) : time.schedulePoll(period, this::ask);
     }
   }
 
@@ -131,10 +135,44 @@ final class Passivation {
       lookAtLimit();
       return;
     }
-    poll(Math.max(limit, SHORTEST_WAIT));
+    poll(Math.max(limit, SHORTEST_WAIT), self.steps().isAtRest());
     if (isIdle(self)) {
       end(self);
     }
+  }
+
+  /// Called when the start code has succeeded.
+  static void started(ActorCell<?> cell) {
+    Passivation kept = of(cell);
+    if (kept != null) {
+      kept.failedStarts = null;
+    }
+  }
+
+  /// Called by any thread that removes an abandoned ask from the mailbox.
+  static void expired(ActorCell<?> cell, AskEnvelope ask) {
+    Passivation kept = of(cell);
+    FailedStarts starts = kept == null ? null : kept.failedStarts;
+    if (starts != null) {
+      starts.expired(ask);
+    }
+  }
+
+  /// Replaces a [SystemSignal.IdleQuestion] that has come between two runs.
+  static void askAgain(ActorRuntime<?> cell) {
+    Passivation kept = ofOrNew(cell);
+    kept.poll(Math.max(kept.limit, SHORTEST_WAIT), false);
+  }
+
+  /// {@return why an actor ends instead of its restart; null if it restarts} See [FailedStarts].
+  static @Nullable ExitReason endBeforeRestart(ActorRuntime<?> cell) {
+    Passivation kept = of(cell);
+    FailedStarts starts = kept == null ? null : kept.failedStarts;
+    if (kept == null || starts == null || !starts.isIdle(cell, kept.limit)) {
+      return null;
+    }
+    endUnused(cell);
+    return REASON;
   }
 
   /// Called for a [SystemSignal.MemoryQuestion]. {@return whether the actor ends}

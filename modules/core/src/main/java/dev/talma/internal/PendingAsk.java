@@ -293,6 +293,22 @@ abstract class PendingAsk implements PendingReply {
           true);
     }
     String delayed = failure instanceof AskFailure.TimedOut ? delayOf(asked) : "";
+    Throwable crash =
+        failure instanceof AskFailure.TimedOut
+                && AbstractActorRef.here(asked) instanceof ActorRuntime<?> cell
+                && cell.crashes != null
+            ? cell.crashes.lastCause
+            : null;
+    if (crash != null) {
+      return new AskTimeoutException(
+          "%s%s did not reply to %s within %s. Its last crash: %s"
+              .formatted(
+                  asked,
+                  delayed,
+                  request.getClass().getName(),
+                  Texts.of(Duration.ofNanos(timeoutNanos)),
+                  Texts.of(crash)));
+    }
     return failure.exception(request, asked + delayed, Duration.ofNanos(timeoutNanos));
   }
 

@@ -214,7 +214,7 @@ final class TypedActors {
       }
       type.idleTimeout()
           .filter(_ -> !type.alwaysRunning().contains(name))
-          .ifPresent(limit -> Passivation.begin(child, limit));
+          .ifPresent(limit -> Passivation.begin(child, limit, state.isPresent()));
     };
   }
 
