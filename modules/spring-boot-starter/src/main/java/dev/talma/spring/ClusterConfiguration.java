@@ -11,7 +11,6 @@ import java.sql.SQLException;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -68,7 +67,7 @@ class ClusterConfiguration {
 
   @Bean(destroyMethod = "")
   Cluster talmaSystem(SystemLifecycle lifecycle) {
-    return ProxyFactory.getProxy(Cluster.class, lifecycle);
+    return lifecycle.proxy(Cluster.class);
   }
 
   @Bean

@@ -1,7 +1,6 @@
 package dev.talma.spring;
 
 import dev.talma.ActorSystem;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.BindHandler;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -18,7 +17,7 @@ class LocalConfiguration {
 
   @Bean(destroyMethod = "")
   ActorSystem talmaSystem(SystemLifecycle lifecycle) {
-    return ProxyFactory.getProxy(ActorSystem.class, lifecycle);
+    return lifecycle.proxy(ActorSystem.class);
   }
 
   /// @throws IllegalStateException if the properties describe a cluster node, but the classes of

@@ -13,6 +13,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -25,7 +26,13 @@ import org.springframework.core.env.Environment;
 class SystemConfiguration {
 
   @Bean
+  static SystemLiveness talmaSystemLiveness(ApplicationEventPublisher events) {
+    return new SystemLiveness(events);
+  }
+
+  @Bean
   SystemLifecycle talmaSystemLifecycle(
+      SystemLiveness liveness,
       TalmaProperties properties,
       Environment environment,
       ObjectProvider<ActorSystemFactory> factory,
@@ -35,6 +42,7 @@ class SystemConfiguration {
       ObjectProvider<Tracing> tracing,
       ObjectProvider<SystemSettingsCustomizer> customizers) {
     return new SystemLifecycle(
+        liveness,
         () -> migrate(beans),
         () -> {
           SystemSettings settings =

@@ -4,7 +4,10 @@ import dev.talma.ActorSystem;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.MethodBeforeAdvice;
 import org.springframework.aop.TargetSource;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -23,6 +26,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   /// pools close after all phases, and thread pools in an earlier phase.
   static final int PHASE = WebServerApplicationContext.START_STOP_LIFECYCLE_PHASE - 1024;
 
+  private final SystemLiveness liveness;
   private final Runnable migrations;
   private final Supplier<ActorSystem> factory;
   private final ReentrantLock lock = new ReentrantLock();
@@ -33,7 +37,8 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   private volatile boolean wasCalled;
 
   /// @param migrations runs before each start, and may call the system
-  SystemLifecycle(Runnable migrations, Supplier<ActorSystem> factory) {
+  SystemLifecycle(SystemLiveness liveness, Runnable migrations, Supplier<ActorSystem> factory) {
+    this.liveness = liveness;
     this.migrations = migrations;
     this.factory = factory;
   }
@@ -53,6 +58,16 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
     return present == null ? create(/* again= */ false) : present;
   }
 
+  /// {@return the system as the beans get it} A bean may close it on purpose, for example to drain a node.
+  <T extends ActorSystem> T proxy(Class<T> type) {
+    MethodBeforeAdvice expectEnd = (_, _, _) -> liveness.expectEnd();
+    var closing = new NameMatchMethodPointcutAdvisor(expectEnd);
+    closing.setMappedNames("close", "terminate");
+    var proxies = new ProxyFactory(type, this);
+    proxies.addAdvisor(closing);
+    return type.cast(proxies.getProxy());
+  }
+
   boolean wasCalled() {
     return wasCalled;
   }
@@ -70,6 +85,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
       if (present == null || (again && present.isTerminated())) {
         present = factory.get();
         system = present;
+        liveness.watch(present);
       }
       return present;
     } finally {
@@ -88,6 +104,7 @@ final class SystemLifecycle implements SmartLifecycle, TargetSource, DisposableB
   /// closes the application, this call does not wait, because the actor would wait for itself.
   @Override
   public void stop() {
+    liveness.expectEnd();
     ActorSystem present = system;
     if (present == null) {
       return;
