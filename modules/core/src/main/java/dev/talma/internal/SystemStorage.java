@@ -79,6 +79,11 @@ public final class SystemStorage implements Storage {
     return system.settings().store().flatMap(_ -> ((SystemStorage) of(system)).instances);
   }
 
+  /// See [dev.talma.remote.Extension#expectsHost].
+  public boolean expectsHost(String type, Throwable failure) {
+    return system.extension().filter(node -> node.expectsHost(type, failure)).isPresent();
+  }
+
   /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
   /// reference that they make leads to it.
   public static Storage of(ActorSystem any) {

@@ -106,6 +106,16 @@ public interface Instances {
     }
   }
 
+  /// {@return whether an ask has failed because the last node with the role of a type has left recently}
+  /// Another node will probably take over, and the request was not handled.
+  ///
+  /// @param system the system of the asker
+  /// @param type the name of the type
+  /// @param failure the exception of the ask
+  static boolean awaitsTakeover(ActorSystem system, String type, Throwable failure) {
+    return ((SystemStorage) SystemStorage.of(system)).expectsHost(type, failure);
+  }
+
   /// {@return whether the last heartbeat has found no other instance; true without [#join]}
   boolean isAlone();
 

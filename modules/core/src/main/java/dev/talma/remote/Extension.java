@@ -79,6 +79,14 @@ public interface Extension {
     return Set.of();
   }
 
+  /// {@return whether an ask has failed for lack of a node with a role that a member has had recently}
+  ///
+  /// @param type the type of the asked actor
+  /// @param failure the exception of the ask
+  default boolean expectsHost(String type, Throwable failure) {
+    return false;
+  }
+
   /// {@return whether this node is about to leave its cluster}
   default boolean isLeaving() {
     return false;

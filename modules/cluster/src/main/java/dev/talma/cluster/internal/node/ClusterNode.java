@@ -11,6 +11,7 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterCounters;
 import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.ClusterView;
 import dev.talma.cluster.LeaderTask;
 import dev.talma.cluster.Lease;
@@ -353,6 +354,11 @@ public final class ClusterNode implements Cluster, Extension {
         .flatMap(view -> view.members().stream())
         .map(member -> member.id().toString())
         .collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean expectsHost(String type, Throwable failure) {
+    return failure instanceof ClusterUnavailableException && parts.recentHosts.hadHost(type);
   }
 
   @Override

@@ -101,6 +101,7 @@ final class NodeParts {
   final Engine engine;
   final ViewChanges viewChanges;
   final Reachability reachability;
+  final RecentHosts recentHosts;
   private final ClusterSettings settings;
   private final NodeId id;
   private final Runnable end;
@@ -141,6 +142,7 @@ final class NodeParts {
             detail -> gateway.local().problems().report(Problem.Kind.LOST_COMMITS, "", detail));
     this.isDevelopment = memory != null;
     this.gateway = gateway;
+    this.recentHosts = new RecentHosts(settings.system().timeSource());
     if (settings.isClient()) {
       gateway.runNoNamedActors();
     }

@@ -49,6 +49,7 @@ final class ViewChanges implements AgreedViews.Listener {
         view.number(),
         view.members(),
         view.voters());
+    parts.recentHosts.follow(view);
     View former = before.orElse(view);
     if (former.contains(id) && !view.keeps(former, id)) {
       removed(former.origin(), view.origin());
