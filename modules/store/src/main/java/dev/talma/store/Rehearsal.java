@@ -175,6 +175,7 @@ public final class Rehearsal {
       try (ActorSystem system = system(schemas);
           var checks = new RehearsalChecks(system, schemas, rows, ignored, TIMEOUT)) {
         settings.types().forEach(checks::checkClasses);
+        checks.findStranded();
         for (Table table : Table.values()) {
           scan(table, rows, checks, progress);
         }

@@ -230,7 +230,9 @@ class RehearsalTest {
 
   @Test
   void removedTypeIsABreakUnlessIgnoredAndRemovedRequestIsAWarning() throws SQLException {
-    assertEquals(Set.of("checkout states 1"), found(readOnly(source, ACCOUNT).run()));
+    assertEquals(
+        Set.of("checkout states 1", "checkout open workflows 1"),
+        found(readOnly(source, ACCOUNT).run()));
     execute(source, "update talma_reply set kind = 'Gone'");
     var report = readOnly(source, ACCOUNT).withIgnored("checkout").run();
     assertEquals(Set.of("account replies 1"), found(report));

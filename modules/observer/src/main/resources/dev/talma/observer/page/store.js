@@ -29,6 +29,7 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
 const PAGE = 25;
 const BATCH = 50;
 const MOST_COUNTED = 10_000;
+const OPEN = ["RUNNING", "WAITING", "STUCK"];
 
 /** What this view shows. */
 const shown = {
@@ -98,7 +99,8 @@ export function store(state, act) {
     return article({ class: "trouble bad" }, p(null, strong(null, "The store cannot be read")), p(null, inventory.reason));
   }
   const actions = inventory.actions.length === 0 ? null : card("Last actions of operators", null, actionList(inventory.actions));
-  return div(null, parkedWork(state, act, inventory), storedActors(state, act, inventory.groups), reminders(state, inventory), actions);
+  const { groups } = inventory;
+  return div(null, parkedWork(state, act, inventory), storedActors(state, act, groups), unknownTypes(state, groups), reminders(state, inventory), actions);
 }
 
 // --- parked work
@@ -202,6 +204,33 @@ async function* retries(act, all, reason) {
 // --- stored actors and workflows
 
 /**
+ * Names the open workflows whose type no node has registered, as after a rename. A node that does not answer may have the type,
+ * and a process without durable types only sends or looks.
+ * @param {State} state
+ * @param {Group[]} groups
+ */
+export function unknownTypes(state, groups) {
+  const nodes = Object.values(state.nodes);
+  const known = new Set(nodes.flatMap((node) => node.durableTypes ?? []));
+  const open = groups.filter((group) => !known.has(group.actorType) && OPEN.includes(group.label ?? ""));
+  if (open.length === 0 || known.size === 0 || nodes.some((node) => node.durableTypes === undefined)) return null;
+  return card(
+    "Open workflows of unregistered types",
+    "If a type was renamed, register its former name until these workflows have ended. The types of another service need no action",
+    list(
+      [["Type", "main"], ["Phase", "words"], ["Workflows", "number"]],
+      open.map((group) => ({
+        key: `${group.actorType} ${group.label}`,
+        cells: [group.actorType, group.label?.toLowerCase() ?? "", size(group)],
+      })),
+    ),
+  );
+}
+
+/** @param {Group} group */
+const size = (group) => `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`;
+
+/**
  * @param {Group} group
  * @param {boolean} isChosen
  * @param {() => unknown} onClick
@@ -211,7 +240,7 @@ export const chip = (group, isChosen, onClick) =>
     { key: `${group.actorType} ${group.label}`, class: "chip", "aria-pressed": isChosen, onClick },
     group.actorType,
     group.label === null ? null : span({ class: `state phase ${group.label.toLowerCase()}` }, group.label.toLowerCase()),
-    strong(null, `${number(group.count)}${group.count >= MOST_COUNTED ? "+" : ""}`),
+    strong(null, size(group)),
   );
 
 /**

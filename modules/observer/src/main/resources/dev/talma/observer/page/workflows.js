@@ -4,7 +4,7 @@
 import { limits } from "./limits.js";
 import { askReason, changeAll } from "./mend.js";
 import { actor, brief, card, count, duration, list, nothing, tag, ZONE } from "./parts.js";
-import { chip, storeNode } from "./store.js";
+import { chip, storeNode, unknownTypes } from "./store.js";
 import { ACTIONS, attempt } from "./workflow.js";
 
 const { button, div, input, label, option, p, select, span } = tag;
@@ -102,6 +102,7 @@ export function workflows(state, act) {
       filters(state, act),
       found === null ? nothing("Asking…") : found.type === "Failed" ? p({ class: "error" }, found.reason) : matches(state, act, found),
     ),
+    unknownTypes(state, outline?.groups ?? []),
     outline === null || outline.limits.length === 0 ? null : limits(state, act, outline.limits),
   );
 }

@@ -89,6 +89,22 @@ public final class RehearsalChecks implements AutoCloseable {
     }
   }
 
+  /// Lists the open workflows of the types that the program lacks, as after a rename.
+  public void findStranded() {
+    for (String type : rows.types(Table.STATE)) {
+      if (!types.containsKey(type) && !ignored.contains(type)) {
+        rows.openWorkflows(
+            type,
+            name ->
+                findings.addExactly(
+                    Sort.NO_TYPE,
+                    WORKFLOWS,
+                    new ActorId(type, name),
+                    "The program has no workflow type of this name, so these workflows would never continue"));
+      }
+    }
+  }
+
   /// A running service deletes a little later than its retention says, so those actors do not count.
   private void countExpired(ActorType<?> type, Duration retention) {
     Duration late = Collections.min(List.of(retention.dividedBy(50), Duration.ofMinutes(2)));

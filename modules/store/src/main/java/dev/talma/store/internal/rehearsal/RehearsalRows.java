@@ -8,6 +8,7 @@ import dev.talma.store.internal.sql.Database;
 import dev.talma.store.internal.sql.EndedRows;
 import dev.talma.store.internal.sql.JournalRows;
 import dev.talma.store.internal.sql.Marks;
+import dev.talma.store.internal.sql.RecentWorkflows;
 import dev.talma.store.internal.sql.Schemas;
 import dev.talma.store.internal.sql.Session;
 import dev.talma.store.internal.sql.Sessions;
@@ -193,6 +194,24 @@ public final class RehearsalRows {
                 EndedRows.list(session, type, now.minus(time), names);
                 return true;
               });
+    }
+  }
+
+  /// Gives a reader the name of each open workflow of a type. That needs none of its classes.
+  void openWorkflows(String type, Consumer<String> names) {
+    // The column `label` and the table of journals came with the same migration.
+    if (!sessions.read("find its tables", session -> session.finds("$exists", "talma_entry"))) {
+      return;
+    }
+    String sql =
+        "select name from talma_state where type = ? and label = ? and name > ? order by name limit "
+            + PAGE;
+    for (String label : RecentWorkflows.OPEN_LABELS) {
+      List<String> page = List.of("");
+      while (!page.isEmpty()) {
+        page = list(sql, List.of(type, label, page.getLast()), row -> row.getString(1));
+        page.forEach(name -> names.accept(Texts.read(name)));
+      }
     }
   }
 

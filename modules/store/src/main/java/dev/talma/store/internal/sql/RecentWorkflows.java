@@ -15,9 +15,9 @@ import java.util.TreeSet;
 
 /// Implements [StoreAdmin#recent]. An index of the last change would slow down each change. So this
 /// class collects the workflows that are open, or have ended since a time, from three other indexes.
-final class RecentWorkflows {
+public final class RecentWorkflows {
   /// The labels of the workflows that `talma_ended` lacks.
-  static final List<String> OPEN_LABELS = List.of("RUNNING", "WAITING", StoreAdmin.STUCK);
+  public static final List<String> OPEN_LABELS = List.of("RUNNING", "WAITING", StoreAdmin.STUCK);
 
   /// With more such workflows, a list reads all workflows in their order.
   private static final int MOST = 10_000;
