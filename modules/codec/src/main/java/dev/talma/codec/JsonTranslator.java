@@ -86,6 +86,15 @@ public final class JsonTranslator implements Translator {
       }
 
       @Override
+      public Optional<String> writeUpTo(T value, int maxLength) {
+        try {
+          return values.writeUpTo(value, maxLength);
+        } catch (UnwritableException e) {
+          throw unwritable(e);
+        }
+      }
+
+      @Override
       @SuppressWarnings("unchecked") // the caller has named the type
       public T read(String json) {
         return (T) JsonTranslator.this.read(values, json);

@@ -1,5 +1,7 @@
 package dev.talma.durable;
 
+import java.util.Optional;
+
 /// Converts the values of one [ValueType] to JSON, and back. Every thread may use a codec.
 ///
 /// @param <T> the type of the values
@@ -10,6 +12,16 @@ public interface ValueCodec<T> {
   /// @param value the value
   /// @throws IllegalArgumentException if the value cannot be stored; the message names the place
   String write(T value);
+
+  /// {@return a value as JSON; empty if the JSON would be too long} Talma's codecs stop encoding soon
+  /// after the limit. By default, this method calls [#write].
+  ///
+  /// @param value the value
+  /// @param maxLength the greatest number of characters
+  /// @throws IllegalArgumentException if the value cannot be stored
+  default Optional<String> writeUpTo(T value, int maxLength) {
+    return Optional.of(write(value)).filter(json -> json.length() <= maxLength);
+  }
 
   /// {@return a value}
   ///

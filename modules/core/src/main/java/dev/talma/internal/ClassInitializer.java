@@ -140,7 +140,9 @@ final class ClassInitializer implements Runnable {
       jdbc.Instances
       jdbc.PoolBypass
       jdbc.RecordTable
+      jdbc.SetupAdvice
       jdbc.Standby
+      jdbc.StoreFeatures
       jdbc.WriteLimit
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style

@@ -39,7 +39,7 @@ record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements Eff
         return;
       }
     } else if (to != null && target instanceof NamedRef<?> && target.system == self.system) {
-      throw TypedActors.unknownType(to);
+      throw self.system.typedActors().unknownType(to);
     }
     steps
         .outputs()

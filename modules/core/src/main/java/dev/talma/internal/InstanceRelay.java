@@ -172,7 +172,8 @@ final class InstanceRelay {
     if (system.typedActors().type(item.to.type()) == null) {
       item.envelope
           .ask()
-          .ifPresent(it -> it.fail(new AskFailure.Failed(TypedActors.unknownType(item.to))));
+          .ifPresent(
+              it -> it.fail(new AskFailure.Failed(system.typedActors().unknownType(item.to))));
     } else {
       AbstractActorRef<?> target = AbstractActorRef.of(system.typedActors().refer(item.to));
       try {

@@ -19,6 +19,7 @@ import dev.talma.internal.support.RuntimeTimers;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.SystemTime;
 import dev.talma.internal.support.Texts;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
@@ -97,6 +98,8 @@ public final class LocalSystem implements ActorSystem {
 
   /// Whether the system will never have an extension. A node learns its types before it has one.
   volatile boolean isWithoutCluster;
+
+  final SetupAdvice advice = SetupAdvice.current();
 
   /// {@return a new system without a cluster}
   public static LocalSystem start(String name, SystemSettings settings) {
@@ -185,7 +188,8 @@ public final class LocalSystem implements ActorSystem {
               + type.name()
               + "\" is durable, and the system \""
               + name
-              + "\" has no store; give it one with SystemSettings.withStore");
+              + "\" has no store; "
+              + advice.store());
     }
     return storage;
   }
@@ -211,8 +215,7 @@ public final class LocalSystem implements ActorSystem {
 
   private IllegalStateException noStoreFor(String what) {
     return new IllegalStateException(
-        "The system \"%s\" has no store, and so no %s; give it one with SystemSettings.withStore"
-            .formatted(name, what));
+        "The system \"%s\" has no store, and so no %s; %s".formatted(name, what, advice.store()));
   }
 
   /// Whether the system has begun to stop its actors.

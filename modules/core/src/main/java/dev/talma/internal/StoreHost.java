@@ -15,6 +15,7 @@ import dev.talma.internal.support.Names;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.Threads;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -28,6 +29,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public SystemSettings settings() {
     return system.settings();
+  }
+
+  @Override
+  public SetupAdvice advice() {
+    return system.advice;
   }
 
   @Override
@@ -130,7 +136,7 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public boolean retry(ActorId owner, String id) {
     if (type(owner.type()) == null) {
-      throw TypedActors.unknownType(owner);
+      throw system.typedActors().unknownType(owner);
     }
     try {
       return askToRetry(owner, id);

@@ -115,7 +115,10 @@ final class TypedActors {
     }
     if (system.extension().isPresent() && !types.containsKey(type.name())) {
       throw new IllegalArgumentException(
-          "This node does not know the type \"" + type.name() + "\"; add it to withTypes(…)");
+          "This node does not know the type \""
+              + type.name()
+              + "\"; "
+              + system.advice.typeOfNode());
     }
     learn(type);
   }
@@ -356,11 +359,12 @@ final class TypedActors {
     return List.copyOf(types.values());
   }
 
-  static IllegalStateException unknownType(ActorId actor) {
+  IllegalStateException unknownType(ActorId actor) {
     return new IllegalStateException(
         "A stored reference leads to "
             + Texts.of(actor)
-            + ", and this system does not know its type yet; name it in SystemSettings.withTypes");
+            + ", and this system does not know its type yet; "
+            + system.advice.type());
   }
 
   // --- references

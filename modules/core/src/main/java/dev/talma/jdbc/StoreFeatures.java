@@ -2,9 +2,19 @@ package dev.talma.jdbc;
 
 import dev.talma.durable.Store;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Asks a store for a [feature][Store#feature].
 public final class StoreFeatures {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  /// Each search asks for a feature, so only the first failure of a class of stores is a warning.
+  private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
   private StoreFeatures() {}
 
   /// {@return the feature; empty if the store lacks it} A test's proxy may answer each call with an
@@ -16,7 +26,16 @@ public final class StoreFeatures {
   public static <T> Optional<T> of(Store store, Class<T> type) {
     try {
       return store.feature(type);
-    } catch (RuntimeException _) {
+    } catch (RuntimeException failure) {
+      LOG.atLevel(
+              REPORTED.add(store.getClass().getName() + " " + type.getName())
+                  ? Level.WARN
+                  : Level.DEBUG)
+          .log(
+              "The store {} has thrown an exception for its feature {}, so Talma works without that feature",
+              store.getClass().getName(),
+              type.getSimpleName(),
+              failure);
       return Optional.empty();
     }
   }

@@ -4,6 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.Store;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
 import java.util.stream.Stream;
@@ -24,6 +25,10 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(ActorSystem.class)
 @Import({ClusterConfiguration.class, LocalConfiguration.class}) // in this order
 class SystemConfiguration {
+  private static final SetupAdvice ADVICE =
+      new SetupAdvice(
+          "add the artifact talma-store, set spring.datasource.url or talma.store.file, and leave talma.store.enabled on. In a test, set talma.store.in-memory=true",
+          "declare its ActorType or WorkflowType as a @Bean");
 
   @Bean
   static SystemLiveness talmaSystemLiveness(ApplicationEventPublisher events) {
@@ -63,7 +68,9 @@ class SystemConfiguration {
             for (SystemSettingsCustomizer each : customizers.orderedStream().toList()) {
               settings = each.customize(settings);
             }
-            return factory.getObject().create(name(properties, environment), settings);
+            SystemSettings complete = settings;
+            return ADVICE.create(
+                () -> factory.getObject().create(name(properties, environment), complete));
           } catch (RuntimeException | Error notStarted) {
             settings.store().ifPresent(Store::close); // there is no system that would close it
             throw notStarted;

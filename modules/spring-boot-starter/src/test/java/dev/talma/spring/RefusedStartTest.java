@@ -3,6 +3,7 @@ package dev.talma.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.workflow.WorkflowType;
 import org.junit.jupiter.api.Test;
@@ -71,5 +72,30 @@ class RefusedStartTest {
   void otherVersionOfSpringBootIsRefused(String version) {
     assertThatThrownBy(() -> BootVersionCheck.require(version))
         .hasMessageContainingAll("3.5 and 4", version);
+  }
+
+  @Test
+  void missingStoreNamesTheProperties() {
+    runner
+        .withBean(ActorType.class, () -> Device.type().withState(Integer.class).durable())
+        .run(
+            context ->
+                assertThat(context)
+                    .getFailure()
+                    .rootCause()
+                    .hasMessageContaining("spring.datasource.url")
+                    .hasMessageNotContaining("withStore"));
+  }
+
+  @Test
+  void unknownTypeOfANodeNamesTheBean() {
+    runner
+        .withPropertyValues("talma.cluster.enabled=true")
+        .run(
+            context ->
+                assertThatThrownBy(
+                        () -> context.getBean(ActorSystem.class).actor(Device.type(), "1"))
+                    .hasMessageContaining("@Bean")
+                    .hasMessageNotContaining("withTypes"));
   }
 }

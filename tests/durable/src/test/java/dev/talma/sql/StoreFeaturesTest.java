@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
 import dev.talma.durable.Spy;
 import dev.talma.durable.Store;
+import dev.talma.jdbc.StoreFeatures;
 import dev.talma.store.MemoryStore;
 import dev.talma.store.Stores;
+import dev.talma.support.LoggedErrors;
 import dev.talma.testkit.Simulation;
 import java.sql.SQLException;
 import java.util.List;
@@ -72,6 +75,28 @@ class StoreFeaturesTest extends OnPostgres {
                 var _ = trial.request(it -> it.actor(Shop.ACCOUNT, "ann").ask(new Shop.History()));
                 assertEquals(List.of("1"), sql(INSTANCES));
               });
+    }
+  }
+
+  @Test
+  void exceptionOfAFeatureIsLoggedOnce() {
+    record Feature() {}
+    Store store =
+        Spy.on(
+            new MemoryStore(),
+            (_, _, _) -> {
+              throw new IllegalStateException("not forwarded");
+            });
+    try (var log = new LoggedErrors(Level.WARN)) {
+      assertEquals(Optional.empty(), StoreFeatures.of(store, Feature.class));
+      assertEquals(Optional.empty(), StoreFeatures.of(store, Feature.class));
+
+      assertEquals(
+          List.of("not forwarded"),
+          log.events().stream()
+              .filter(it -> it.getFormattedMessage().contains("its feature Feature"))
+              .map(it -> it.getThrowableProxy().getMessage())
+              .toList());
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.talma.upgrade;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -301,5 +302,21 @@ class RehearsalTest {
             .contains("nothing was rehearsed"));
     execute(source, "update talma_version set version = 99");
     assertThrows(IllegalStateException.class, readOnly(source, ACCOUNT)::run);
+  }
+
+  record Renamed(int pence) {}
+
+  @Test
+  void renamedFieldSuggestsKnownAsAndHidesNoOtherKindOfFinding() throws SQLException {
+    execute(
+        source,
+        "update talma_event set body = '[]'",
+        "insert into talma_row values ('account', 'ada', 'cards', '1', '1')");
+
+    var report = readOnly(source, ACCOUNT.withState(Renamed.class)).withIgnored("checkout").run();
+
+    assertEquals(Set.of("account types 3", "account events 1", "account rows 1"), found(report));
+    assertTrue(report.toString().contains("@KnownAs(\"cents\")"), report::toString);
+    assertFalse(report.toString().contains("delete the database"), report::toString);
   }
 }

@@ -159,7 +159,7 @@ public final class History {
               .toList();
       List<String> gained = present.stream().filter(it -> !each.fields.contains(it)).toList();
       if (!lost.isEmpty() && !gained.isEmpty()) {
-        refuse(
+        refuseRename(
             each.schema,
             ("%s has lost the field %s and gained the field %s, which may be a rename. If it is, write"
                     + " @KnownAs(\"%s\") before the new field. If the stored values are not needed,"
@@ -193,6 +193,16 @@ public final class History {
           .filter(shape.guessed()::contains)
           .ifPresent(
               it -> refuse(each.schema, simple(record) + " " + Compatibility.guess(shape, it)));
+    }
+  }
+
+  /// A renamed field also looks like a new one without a default. The remedy for that alone would lose
+  /// the stored values, so each possible rename is named, too.
+  private void refuseRename(int schema, String sentence) {
+    if (problem == null) {
+      refuse(schema, sentence);
+    } else if (!problem.sentence.contains(sentence)) {
+      problem = new Problem(problem.schema, sentence + ". " + problem.sentence);
     }
   }
 

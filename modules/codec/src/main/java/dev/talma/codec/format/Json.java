@@ -7,6 +7,8 @@ import dev.talma.durable.Translator.LoadedState;
 import dev.talma.durable.Translator.Snapshot;
 import dev.talma.durable.Translator.StateWriter;
 import dev.talma.durable.Translator.WrittenState;
+import java.io.StringWriter;
+import java.io.Writer;
 import java.lang.reflect.Type;
 import java.util.Collections;
 import java.util.HashMap;
@@ -183,6 +185,19 @@ public final class Json {
       return write(value, null);
     }
 
+    /// See [dev.talma.durable.ValueCodec#writeUpTo].
+    public Optional<String> writeUpTo(Object value, int maxLength) {
+      var text = new BoundedText(maxLength);
+      try {
+        return Optional.of(write(value, null, text)).filter(json -> json.length() <= maxLength);
+      } catch (UnwritableException e) {
+        if (text.isExceeded()) {
+          return Optional.empty();
+        }
+        throw e;
+      }
+    }
+
     Copier copier() {
       Copier known = copier;
       if (known == null) {
@@ -242,8 +257,13 @@ public final class Json {
     }
 
     String write(Object value, @Nullable Sites sites) {
+      return write(value, sites, new StringWriter());
+    }
+
+    private String write(Object value, @Nullable Sites sites, Writer text) {
       try {
-        return JsonText.write(out -> converter.write(value, new JsonConverter.To(out, sites)));
+        return JsonText.write(
+            text, out -> converter.write(value, new JsonConverter.To(out, sites)));
       } catch (UnwritableException e) {
         throw new UnwritableException(what + " cannot be stored. " + e.getMessage(), e);
       } catch (RuntimeException | StackOverflowError e) {

@@ -226,6 +226,9 @@ final class JsonConverters {
     return new JsonConverter() {
       @Override
       public void write(Object value, To to) {
+        if (to.out.streamWriteOutputTarget() instanceof BoundedText text) {
+          text.requireRoom(((byte[]) value).length);
+        }
         to.out.writeString(Base64.getEncoder().encodeToString((byte[]) value));
       }
 

@@ -7,6 +7,7 @@ import dev.talma.codec.format.JsonNode.Items;
 import dev.talma.codec.format.JsonNode.Null;
 import dev.talma.codec.format.JsonNode.Text;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,7 +57,10 @@ final class JsonText {
 
   /// {@return the JSON that a function writes}
   static String write(Consumer<JsonGenerator> body) {
-    StringWriter text = new StringWriter();
+    return write(new StringWriter(), body);
+  }
+
+  static String write(Writer text, Consumer<JsonGenerator> body) {
     try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), text)) {
       body.accept(out);
     }

@@ -67,7 +67,7 @@ public final class NodeLog {
     warn(
         UNKNOWN_TYPES,
         "{} belongs to this node, but this node does not know its type, so its messages are dropped."
-            + " Add the type to withTypes(…), on all nodes",
+            + " Add the type to withTypes(…), on all nodes. In Spring, declare it as a bean",
         target);
   }
 

@@ -43,6 +43,6 @@ public final class UnknownType {
             + node
             + ", which does not know the type \""
             + target.type()
-            + "\"; add it to withTypes(…), on all nodes");
+            + "\"; add it to withTypes(…), on all nodes. In Spring, declare it as a bean");
   }
 }

@@ -29,6 +29,7 @@ import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.ParkedWork;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.Problems;
@@ -65,6 +66,7 @@ public final class ClusterNode implements Cluster, Extension {
   private final Gateway gateway;
   private final ActorSystem local;
   private final NodeParts parts;
+  private final SetupAdvice advice = SetupAdvice.current();
   private final ReentrantLock closing = new ReentrantLock();
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -146,8 +148,9 @@ public final class ClusterNode implements Cluster, Extension {
               + type.name()
               + "\" with the protocol "
               + type.protocol().getName()
-              + " is none of those that this node has joined with; add it to withTypes(…), on all"
-              + " nodes");
+              + " is none of those that this node has joined with; "
+              + advice.typeOfNode()
+              + ", on all nodes");
     }
     String checked = Gateway.checkedName(type.name(), actorName);
     return typed(parts.actors.handle(new Target.Named(type.name(), checked)).ref());

@@ -63,8 +63,8 @@ public record StoredParkedWork(Store store, SystemHost host) implements ParkedWo
     Optional<StoredFailure> work = store.parked(Objects.requireNonNull(id, "id"));
     if (work.isPresent() && host.type(work.get().owner().type()) == null) {
       throw new IllegalStateException(
-          "The parked work %s belongs to %s, and this system does not know its type. If the type is not that of another program, name it in SystemSettings.withTypes"
-              .formatted(id, PlainText.of(work.get().owner().toString())));
+          "The parked work %s belongs to %s, and this system does not know its type. If the type is not that of another program, %s"
+              .formatted(id, PlainText.of(work.get().owner().toString()), host.advice().type()));
     }
     return store.discard(id);
   }

@@ -219,9 +219,10 @@ public final class DurableLog {
         () ->
             LOG.warn(
                 "{} has a stored message to {}, whose type this system does not know yet. The message"
-                    + " is sent once it does. Name the type in SystemSettings.withTypes",
+                    + " is sent once it does. To register the type, {}",
                 plain(sender),
-                plain(target)));
+                plain(target),
+                host.advice().type()));
   }
 
   public void notStored(ActorId actor, Throwable cause) {

@@ -5,6 +5,7 @@ import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.References;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.Problems;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
@@ -19,6 +20,10 @@ public interface SystemHost {
   SystemSettings settings();
 
   TimeSource time();
+
+  default SetupAdvice advice() {
+    return SetupAdvice.current();
+  }
 
   References references();
 

@@ -26,6 +26,7 @@ final class RefusedClasses {
     private final Set<String> others = new LinkedHashSet<>();
     private final Set<String> examples = new LinkedHashSet<>();
     private long values;
+    private boolean hasStoppedReplay;
 
     Refused(String kind, String cause) {
       this.kind = kind;
@@ -38,6 +39,7 @@ final class RefusedClasses {
   /// @param actor has an empty name if the classes of the type were just compared
   void add(Change change, String kind, ActorId actor, String cause) {
     Refused known = refused.computeIfAbsent(change, _ -> new Refused(kind, cause));
+    known.hasStoppedReplay |= kind.equals(RehearsalChecks.WORKFLOWS);
     if (!actor.type().equals(change.type)) { // a workflow that asks an actor of that type
       known.others.add(actor.type());
     } else if (!actor.name().isEmpty()) {
@@ -82,6 +84,9 @@ final class RefusedClasses {
         others.isEmpty()
             ? it.cause
             : it.cause + ". The same change breaks " + String.join(", ", others),
-        Findings.Sort.CLASSES.remedy);
+        Findings.Sort.CLASSES.remedy
+            + (it.hasStoppedReplay
+                ? ". Then rehearse again, because replays have stopped at these classes"
+                : ""));
   }
 }

@@ -39,7 +39,7 @@ import java.util.function.Supplier;
 
 /// Gives each stored value to the code that would read it in a running system.
 public final class RehearsalChecks implements AutoCloseable {
-  private static final String WORKFLOWS = "open workflows";
+  static final String WORKFLOWS = "open workflows";
 
   public final Findings findings = new Findings();
 
@@ -81,6 +81,7 @@ public final class RehearsalChecks implements AutoCloseable {
     if (type.isDurable() && !ignored.contains(type.name())) {
       findings.count("types");
       projections.findGaps(type.name(), findings);
+      var _ = refusalOfEvents(type);
       if (refusal(type).isEmpty() && type.companion().isPresent()) {
         new TreeMap<>(storage.companion(type.name()).valueTypes(schemas.storedAs(type)))
             .forEach((name, values) -> compare(type, () -> storage.codec(type, name, values)));
@@ -120,10 +121,22 @@ public final class RehearsalChecks implements AutoCloseable {
 
   private Optional<RuntimeException> refusal(ActorType<?> type) {
     return refusals.computeIfAbsent(
-        type.name(),
-        name ->
-            compare(type, () -> storage.translator(name))
-                .or(() -> compare(type, () -> type.events().map(it -> storage.events(type, it)))));
+        type.name(), name -> compare(type, () -> storage.translator(name)));
+  }
+
+  private Optional<RuntimeException> refusalOfEvents(ActorType<?> type) {
+    return refusals.computeIfAbsent(
+        type.name() + " events",
+        _ -> compare(type, () -> type.events().map(it -> storage.events(type, it))));
+  }
+
+  /// Events and rows have classes of their own, so a refused state hides none of their findings.
+  private Optional<RuntimeException> refusalFor(Table table, ActorType<?> type) {
+    return switch (table) {
+      case EVENT -> refusalOfEvents(type);
+      case ROW -> Optional.empty();
+      default -> refusal(type);
+    };
   }
 
   /// {@return the refusal of some classes of a type}
@@ -171,7 +184,7 @@ public final class RehearsalChecks implements AutoCloseable {
             item.receiver(),
             "The program has no type of this name for the receiver");
       } else {
-        refusal(type)
+        refusalFor(table, type)
             .ifPresentOrElse(
                 why -> addRefused(table.kind, item.receiver(), why),
                 () -> decode(table, type, item, open));

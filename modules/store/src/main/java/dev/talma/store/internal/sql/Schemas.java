@@ -85,8 +85,13 @@ public final class Schemas {
     JsonTranslator.Refusal refusal = informed.refusal().orElse(null);
     if (refusal != null) {
       if (hasValues(session, type, _ -> true)) {
+        // A PostgreSQL database has other tables, and is often that of production.
+        String forFile =
+            database instanceof Postgres
+                ? ""
+                : ". If you do not need any value of this store, delete the database";
         return new Comparison(
-            informed, Optional.of(problem(database.name(), key, schemas, refusal)));
+            informed, Optional.of(problem(database.name(), key, schemas, refusal) + forFile));
       }
       session.write(FORGET_SCHEMAS, key);
       schemas.clear();
@@ -123,7 +128,6 @@ public final class Schemas {
     long row = List.copyOf(schemas.keySet()).get(refusal.schema());
     return """
             The store %s has values of the type %s that the present classes cannot read: %s. \
-            If you do not need any value of this store, delete the database. \
             If no such value is left, delete row %d of this type in talma_schema\
             """
         .formatted(store, key, refusal.reason(), row);

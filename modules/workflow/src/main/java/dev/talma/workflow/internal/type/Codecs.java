@@ -30,14 +30,23 @@ public record Codecs(Storage storage, ActorType<?> owner) {
   }
 
   public <T> Encoded write(ValueType<T> type, T value) {
-    return checked(type.name(), of(type).write(value));
+    return bounded(type.name(), of(type), value);
+  }
+
+  /// Stops at the limit, because the JSON of a huge value could fill the heap.
+  public static <T> Encoded bounded(String type, ValueCodec<T> codec, T value) {
+    return new Encoded(type, codec.writeUpTo(value, LONGEST).orElseThrow(() -> tooLong(type)));
+  }
+
+  private static IllegalArgumentException tooLong(String type) {
+    return new IllegalArgumentException(
+        "A %s has too many characters as JSON: a workflow stores up to %,d. Keep large data elsewhere, and pass its key"
+            .formatted(type, LONGEST));
   }
 
   public static Encoded checked(String type, String json) {
     if (json.length() > LONGEST) {
-      throw new IllegalArgumentException(
-          "A %s has %,d characters as JSON, and a workflow stores up to %,d. Keep large data elsewhere, and pass its key"
-              .formatted(type, json.length(), LONGEST));
+      throw tooLong(type);
     }
     return new Encoded(type, json);
   }
