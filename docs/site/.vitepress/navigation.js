@@ -49,6 +49,7 @@ const PARTS = {
     'Fix stuck work': 'docs/manual/stuck-work.md',
     'Upgrade Talma': 'docs/manual/upgrading.md',
     Performance: 'docs/manual/performance.md',
+    'When one PostgreSQL is not enough': 'docs/manual/scaling.md',
   },
   Guides: {
     'AI agents': 'docs/manual/agents.md',
