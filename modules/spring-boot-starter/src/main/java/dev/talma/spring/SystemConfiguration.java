@@ -4,6 +4,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.Store;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.spi.Metrics;
 import dev.talma.spi.Tracing;
 import java.util.stream.Stream;
@@ -13,6 +14,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -23,9 +25,19 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(ActorSystem.class)
 @Import({ClusterConfiguration.class, LocalConfiguration.class}) // in this order
 class SystemConfiguration {
+  private static final SetupAdvice ADVICE =
+      new SetupAdvice(
+          "add the artifact talma-store, set spring.datasource.url or talma.store.file, and leave talma.store.enabled on. In a test, set talma.store.in-memory=true",
+          "declare its ActorType or WorkflowType as a @Bean");
+
+  @Bean
+  static SystemLiveness talmaSystemLiveness(ApplicationEventPublisher events) {
+    return new SystemLiveness(events);
+  }
 
   @Bean
   SystemLifecycle talmaSystemLifecycle(
+      SystemLiveness liveness,
       TalmaProperties properties,
       Environment environment,
       ObjectProvider<ActorSystemFactory> factory,
@@ -35,6 +47,7 @@ class SystemConfiguration {
       ObjectProvider<Tracing> tracing,
       ObjectProvider<SystemSettingsCustomizer> customizers) {
     return new SystemLifecycle(
+        liveness,
         () -> migrate(beans),
         () -> {
           SystemSettings settings =
@@ -55,7 +68,9 @@ class SystemConfiguration {
             for (SystemSettingsCustomizer each : customizers.orderedStream().toList()) {
               settings = each.customize(settings);
             }
-            return factory.getObject().create(name(properties, environment), settings);
+            SystemSettings complete = settings;
+            return ADVICE.create(
+                () -> factory.getObject().create(name(properties, environment), complete));
           } catch (RuntimeException | Error notStarted) {
             settings.store().ifPresent(Store::close); // there is no system that would close it
             throw notStarted;

@@ -11,6 +11,7 @@ import dev.talma.cluster.Address;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterCounters;
 import dev.talma.cluster.ClusterSettings;
+import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.ClusterView;
 import dev.talma.cluster.LeaderTask;
 import dev.talma.cluster.Lease;
@@ -28,6 +29,7 @@ import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.ParkedWork;
+import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.Problems;
@@ -41,6 +43,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +51,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +66,7 @@ public final class ClusterNode implements Cluster, Extension {
   private final Gateway gateway;
   private final ActorSystem local;
   private final NodeParts parts;
+  private final SetupAdvice advice = SetupAdvice.current();
   private final ReentrantLock closing = new ReentrantLock();
   private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -143,8 +148,9 @@ public final class ClusterNode implements Cluster, Extension {
               + type.name()
               + "\" with the protocol "
               + type.protocol().getName()
-              + " is none of those that this node has joined with; add it to withTypes(…), on all"
-              + " nodes");
+              + " is none of those that this node has joined with; "
+              + advice.typeOfNode()
+              + ", on all nodes");
     }
     String checked = Gateway.checkedName(type.name(), actorName);
     return typed(parts.actors.handle(new Target.Named(type.name(), checked)).ref());
@@ -333,6 +339,29 @@ public final class ClusterNode implements Cluster, Extension {
       parts.outgoing.senderReplies.add(protocol);
     }
     return isRegistered;
+  }
+
+  @Override
+  public boolean startsAlone() {
+    return parts.startsAlone();
+  }
+
+  @Override
+  public String incarnation() {
+    return id.toString();
+  }
+
+  @Override
+  public Set<String> memberIncarnations() {
+    return parts.views.view().filter(view -> hasLease() && view.contains(id)).stream()
+        .flatMap(view -> view.members().stream())
+        .map(member -> member.id().toString())
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public boolean expectsHost(String type, Throwable failure) {
+    return failure instanceof ClusterUnavailableException && parts.recentHosts.hadHost(type);
   }
 
   @Override
