@@ -27,6 +27,16 @@ public final class Attempt {
     return attempt.step().attempts() + 1;
   }
 
+  /// {@return inside a [tied undo][StepOptions#withUndo], the idempotency key of the step that it
+  /// reverses} The key is also known if the step's answer was lost. If an order has tried two cards,
+  /// a refund by this key takes back only the charge of its own try.
+  ///
+  /// @throws IllegalStateException in a step, in a [Workflow#undo], and in the undo of a child, whose
+  ///   steps have keys of their own
+  public String stepKey() {
+    return attempt.stepKey();
+  }
+
   /// {@return the last checkpoint of this step, from any of its attempts; empty if there is none}
   ///
   /// @param type the class of the checkpoint

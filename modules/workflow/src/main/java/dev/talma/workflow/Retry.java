@@ -69,7 +69,8 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
   }
 
   /// {@return the options of a step that throws a [StepFailedException] after these attempts} It
-  /// does so in spite of [WorkflowType#withWaitingForHelp()] and [Workflow#pivot].
+  /// does so in spite of [WorkflowType#withWaitingForHelp()], [WorkflowType#withKeepTrying] and
+  /// [Workflow#pivot].
   ///
   /// @param <T> the type of the step's result
   public <T> StepOptions<T> thenFail() {

@@ -13,8 +13,8 @@ import java.util.function.Function;
 /// The options of a step or an ask: its attempts, the undo that is tied to it, and its limit.
 ///
 /// {@snippet :
-/// String payment = flow.step("charge", String.class, key -> shop.post("/charge", key, order),
-///     StepOptions.undo((key, _) -> shop.post("/refund", key, flow.name())));
+/// String payment = flow.step("charge", String.class, key -> shop.charge(key, order),
+///     StepOptions.undo((key, _) -> shop.refund(key, flow.attempt().stepKey())));
 /// }
 ///
 /// The options are immutable.
@@ -81,10 +81,13 @@ public final class StepOptions<T> {
 
   /// {@return a copy with an undo} If the workflow fails or is cancelled, the undo runs as those of
   /// [Workflow#undo] do, but only if its step may have begun. It does not run for an ask that the
-  /// actor has refused, or for a transaction that was not committed.
+  /// actor has refused, for a transaction that was not committed, or for a step whose first attempt
+  /// was [rejected][StepRejectedException]. Each attempt of the undo may take 5 minutes, or the
+  /// timeout of the step if that is longer.
   ///
   /// In a [strict][WorkflowType#strict()] workflow, the undo also runs if the call has failed, or its
-  /// promise was cancelled, and the function continues. So it must take back only its own call.
+  /// promise was cancelled, and the function continues. So it must take back only its own call:
+  /// see [Attempt#stepKey()].
   ///
   /// @param code the code; its key differs from the key of the step
   /// @param <U> the type of the step's result
@@ -172,6 +175,9 @@ public final class StepOptions<T> {
   /// [restart][WorkflowHandle#restart()] gives this step a new idempotency key. Otherwise the step
   /// keeps its key. Without this option, a step that has succeeded after an undone one needs the
   /// answer of an operator.
+  ///
+  /// This option runs no undo. If the step fails, and the workflow ends without having run one of
+  /// these undos, its final status names the step. Before a fallback, give the step its own undo.
   ///
   /// @param undos the names of the undos; none if no undo takes the step back. A tied undo has the
   ///   name of its step

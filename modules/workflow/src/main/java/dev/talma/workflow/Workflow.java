@@ -432,7 +432,7 @@ public interface Workflow {
   /// @param value an object of the class of [WorkflowType#withProgress]
   void progress(Object value);
 
-  /// {@return the attempt of the step whose code calls this method}
+  /// {@return the attempt of the step or undo whose code calls this method}
   ///
   /// @throws IllegalStateException outside of a step
   Attempt attempt();
@@ -464,6 +464,20 @@ public interface Workflow {
   ///
   /// @param name names the point in the journal
   void pivot(String name);
+
+  /// Runs the tied undos of the calls that have failed, or whose promises were cancelled, now. Without
+  /// this call, they wait for the next [#pivot] or the return. For example, a card's answer is lost,
+  /// the wallet pays instead, and this call refunds the card before a wait of 60 days.
+  ///
+  /// Successful calls keep their undos, and the workflow can still be cancelled. If there is anything
+  /// to compensate, this call is a wait: it returns when the undos have succeeded, and can throw a
+  /// cancellation. Adding this call needs no [#changed(String)].
+  ///
+  /// The type must be [strict][WorkflowType#strict()], or the workflow is stuck. In a workflow that
+  /// has started before its type became strict, the call does nothing.
+  default void compensate() {
+    throw new UnsupportedOperationException("Only the Workflow that Talma passes can compensate");
+  }
 
   /// Marks a change of the function, for workflows that are running during a deploy. Within one
   /// workflow, later calls with the same name give the answer of the first call.
@@ -521,7 +535,8 @@ public interface Workflow {
     ///
     /// @param key the idempotency key: a UUID that is the same for all attempts of this step
     /// @return the result; not null
-    /// @throws Exception the attempt has failed. A [WorkflowFailedException] ends the attempts
+    /// @throws Exception the attempt has failed. A [WorkflowFailedException] ends the attempts.
+    ///   A [StepRejectedException] also says that this attempt has had no effect
     T run(String key) throws Exception;
   }
 
@@ -532,7 +547,7 @@ public interface Workflow {
   interface Undo<T> {
     /// Makes one attempt.
     ///
-    /// @param key the idempotency key of the undo
+    /// @param key the idempotency key of the undo. [Attempt#stepKey()] has the key of its step
     /// @param result the stored result of the step. If it is empty, the step has failed or was cut
     ///   off, and may or may not have had an effect
     /// @throws Exception the attempt has failed

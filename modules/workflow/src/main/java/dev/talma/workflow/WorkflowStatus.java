@@ -20,7 +20,8 @@ public record WorkflowStatus(Phase phase, String detail, Optional<Instant> until
     /// a step.
     WAITING,
     /// The code differs from the journal, or has thrown an exception outside of a step. Or an undo,
-    /// or a step after the [point of no return][Workflow#pivot], has no attempts left. Nothing more
+    /// a step after the [point of no return][Workflow#pivot], or a step of a type that [keeps
+    /// trying][WorkflowType#withKeepTrying] has no attempts left. Nothing more
     /// is undone. Talma tries again each minute, unless a step has left no outcome that can be
     /// stored, or [waits for
     /// help][Retry#thenWaitForHelp()].

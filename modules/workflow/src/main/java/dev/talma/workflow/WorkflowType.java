@@ -83,7 +83,12 @@ public final class WorkflowType<I, R> {
             .withJournal()
             .withSqlCalls(sqlCalls())
             .withCompanion(this::beginIn);
-    anywhere = options.retryLanes.map(anywhere::withRetryLanes).orElse(anywhere);
+    anywhere =
+        options
+            .retryLanes
+            .or(() -> options.keepTrying.map(_ -> RetryLanes.off()))
+            .map(anywhere::withRetryLanes)
+            .orElse(anywhere);
     anywhere = options.maxRunning.map(anywhere::withMaxRunning).orElse(anywhere); // for operators
     this.definition =
         new Definition<>(
@@ -97,6 +102,7 @@ public final class WorkflowType<I, R> {
             options.maxRunning,
             options.maxEntries,
             options.waitsForHelp,
+            options.keepTrying,
             options.isStrict,
             options.deadline,
             options.retention,
@@ -223,7 +229,8 @@ public final class WorkflowType<I, R> {
 
   /// {@return a copy of this type whose new workflows are strict} Use it for every new type.
   ///
-  /// 1. A step that has used up its attempts [waits for help][#withWaitingForHelp()].
+  /// 1. A step that has used up its attempts [waits for help][#withWaitingForHelp()]. To outlast
+  ///    an outage without an operator, add [#withKeepTrying].
   /// 2. A call that has failed, or whose promise was cancelled, is compensated by its tied undo
   ///    before the next [pivot][Workflow#pivot] or the return.
   /// 3. Each [child][Workflow#child(WorkflowType, String, Object, StepOptions)] declares its meaning.
@@ -237,9 +244,25 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.isStrict = true);
   }
 
+  /// {@return a copy of this type whose steps outlast an outage without an operator} A step that has
+  /// used up its attempts leaves the workflow [stuck][Phase#STUCK], and is tried again every 30 to 90
+  /// seconds. When the time is over, the step [waits for help][Retry#thenWaitForHelp()].
+  ///
+  /// This includes parallel steps, but no step with [Retry#thenFail()] or [Retry#thenWaitForHelp()].
+  /// Undos, and steps after a pivot, are tried without a time limit. The type of a child needs its own
+  /// call. The type has no retry lanes, unless it calls [#withRetryLanes].
+  ///
+  /// @param time a positive duration, such as 12 hours. It counts for each step from the failure that
+  ///   has used up its attempts. Keep it shorter than the time for which your services remember a key
+  public WorkflowType<I, R> withKeepTrying(Duration time) {
+    requirePositive(time.isPositive(), "time to keep trying", time);
+    return with(copy -> copy.keepTrying = Optional.of(Durations.bounded(time)));
+  }
+
   /// {@return a copy of this type with other retry lanes} They bound how many failed steps and undos
   /// of this type are retried at a time on each node. Without this call,
-  /// [dev.talma.SystemSettings#defaultRetryLanes()] applies.
+  /// [dev.talma.SystemSettings#defaultRetryLanes()] applies, unless the type [keeps
+  /// trying][#withKeepTrying].
   ///
   /// @param value the lanes, or [RetryLanes#off()]
   public WorkflowType<I, R> withRetryLanes(RetryLanes value) {
@@ -454,6 +477,7 @@ public final class WorkflowType<I, R> {
   /// The optional settings of a type. The fields do not change after the type has been created.
   private static final class Options<I> {
     private boolean waitsForHelp;
+    private Optional<Duration> keepTrying = Optional.empty();
     private boolean isStrict;
     private boolean startsFromSql;
     private List<Class<?>> sqlMessages = List.of();
@@ -481,6 +505,7 @@ public final class WorkflowType<I, R> {
 
     Options(Options<I> from) {
       waitsForHelp = from.waitsForHelp;
+      keepTrying = from.keepTrying;
       isStrict = from.isStrict;
       startsFromSql = from.startsFromSql;
       sqlMessages = from.sqlMessages;

@@ -13,7 +13,7 @@ public enum StuckKind {
   UNDO,
   /// A step has used up its attempts, and waits for an operator.
   WAITS_FOR_HELP,
-  /// A step fails after a pivot, and is tried again each minute.
+  /// A step fails after a pivot or in a type that keeps trying, and is tried again each minute.
   KEEPS_FAILING,
   /// The code fails or differs from the journal, or the workflow is in a deadlock.
   CODE;

@@ -380,6 +380,11 @@ public final class WorkflowActor {
               "The workflow {} is done, but {}. Check for a side effect that was not compensated. With WorkflowType.strict(), these undos run. This is logged once for each type",
               self,
               calls);
+      case Action.Notice.Uncompensated(String steps) ->
+          LOG.warn(
+              "The workflow {} may have left a side effect that was not compensated: {}. Before a fallback, give such a step its own undo. This is logged once for each type",
+              self,
+              steps);
       case Action.Notice.StartedOver(String successor) ->
           LOG.info("The workflow {} starts over as {}", self, successor);
       case Action.Notice.UndoSkipped(Call undo) ->

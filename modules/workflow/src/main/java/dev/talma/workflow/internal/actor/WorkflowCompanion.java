@@ -121,7 +121,9 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   /// Notes that a notice is due. {@return whether it repeats advice about the code of this type} A correct
   /// program can cause such a notice in each workflow, for example at each declined card.
   boolean repeatsAdvice(Action.Notice notice) {
-    return (notice instanceof Action.Notice.UnusedUndos || notice instanceof Action.Notice.Shared)
+    return (notice instanceof Action.Notice.UnusedUndos
+            || notice instanceof Action.Notice.Uncompensated
+            || notice instanceof Action.Notice.Shared)
         && !loggedAdvice.add(notice.getClass());
   }
 

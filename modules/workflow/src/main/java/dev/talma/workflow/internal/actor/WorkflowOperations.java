@@ -91,7 +91,7 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
     Optional<String> trace =
         state
             .failures()
-            .max(Comparator.comparing(it -> state.status().detail().endsWith(it.toString())))
+            .max(Comparator.comparing(it -> (state.status().detail() + ";").contains(it + ";")))
             .map(it -> it.trace().orElseGet(it::toString));
     return Stream.concat(lines.stream().filter(_ -> lines.size() > 1), trace.stream())
         .collect(Collectors.joining("\n"));

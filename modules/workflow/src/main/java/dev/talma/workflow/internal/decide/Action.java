@@ -172,6 +172,9 @@ public sealed interface Action {
     /// The workflow is done, and a failed call may have left a side effect.
     record UnusedUndos(String calls) implements Notice {}
 
+    /// The workflow has ended with failed steps whose `undoneBy` has not run.
+    record Uncompensated(String steps) implements Notice {}
+
     record StartedOver(String successor) implements Notice {}
 
     record Restarted(WorkflowStatus before) implements Notice {}

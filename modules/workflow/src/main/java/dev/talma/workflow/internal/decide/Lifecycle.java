@@ -161,11 +161,20 @@ final class Lifecycle {
   }
 
   void finish(End reached) {
+    finish(reached, "");
+  }
+
+  /// @param uncompensated see `Report.Finished`
+  void finish(End reached, String uncompensated) {
+    if (!uncompensated.isEmpty()) {
+      state.emit(new Action.Notice.Uncompensated(uncompensated));
+    }
     if (reached.status().phase() == Phase.DONE && !reached.status().detail().isEmpty()) {
       state.emit(new Action.Notice.UnusedUndos(reached.status().detail()));
     }
     End end =
         explained(reached)
+            .noting(uncompensated)
             .leaving(reached.remains().orElse(Remains.NONE).withPivot(state.history.hasPivot()));
     if (end.result().isEmpty() && state.extras().lineage().fork().isEmpty()) {
       state.change(Recipients::tellingAgain); // the fork of a done workflow has lost its result

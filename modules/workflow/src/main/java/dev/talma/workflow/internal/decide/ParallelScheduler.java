@@ -250,12 +250,12 @@ final class ParallelScheduler {
 
   private void pause(ParallelStep step, Report report) {
     switch (report) {
-      case Report.Waiting(Pending pending, boolean needsHelp) -> {
+      case Report.Waiting waiting -> {
         signal(step, Action.Signal.Kind.DISMISS);
-        pause(step, pending, needsHelp);
+        await(step, waiting);
       }
       case Report.Stuck(_, _, _, Optional<Pending> halted) when halted.isPresent() ->
-          pause(step, halted.get(), true);
+          await(step, new Report.Waiting(halted.get(), true));
       case Report.AwaitsLane(Activity.AwaitingLane pause) -> {
         if (!step.hasOffer) {
           step.activity = pause;
@@ -263,7 +263,9 @@ final class ParallelScheduler {
       }
       case Report.Stuck(_, _, Failure why, _) -> {
         Optional<Instant> nextTry = Optional.of(state.now().plus(RetryRule.WHILE_STUCK));
-        pause(step, step.pending.failed(why, step.pending.attempts(), nextTry), true);
+        await(
+            step,
+            new Report.Waiting(step.pending.failed(why, step.pending.attempts(), nextTry), true));
       }
       case Report.Queued(Permit.Queue queue, Activity.AwaitingPermit pause) -> {
         if (!step.hasOffer) {
@@ -275,10 +277,10 @@ final class ParallelScheduler {
     }
   }
 
-  private void pause(ParallelStep step, Pending pending, boolean needsHelp) {
-    step.pending = pending;
-    step.activity = Activity.of(pending, needsHelp);
-    if (needsHelp) {
+  private void await(ParallelStep step, Report.Waiting waiting) {
+    step.pending = waiting.pending();
+    step.activity = waiting.activity();
+    if (waiting.needsHelp()) {
       state.emit(new Action.Count("stuck", "step"));
     }
   }

@@ -90,12 +90,12 @@ final class Reports {
         rest(run, pause);
       }
       case Report.Stuck stuck -> stuck(run, stuck);
-      case Report.Finished(End end, Map<String, Lineage.Undone> undone) -> {
+      case Report.Finished(End end, Map<String, Lineage.Undone> undone, String uncompensated) -> {
         function.forgetRun();
         if (!undone.isEmpty()) {
           state.changeExtras(it -> it.withLineage(it.lineage().withUndone(undone)));
         }
-        lifecycle.finish(end);
+        lifecycle.finish(end, uncompensated);
       }
     }
   }
@@ -151,7 +151,7 @@ final class Reports {
     if (!parallel.hasWork()) { // a parallel step may end the process, too
       state.change(it -> it.with(Progress.Restarts.NONE));
     }
-    function.pause(Activity.of(pending, waiting.needsHelp()));
+    function.pause(waiting.activity());
     run.hasRetry = false;
     run.isWaiting = true;
     state.emit(new Action.Rest());

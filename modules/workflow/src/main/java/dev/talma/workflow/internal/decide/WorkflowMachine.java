@@ -180,7 +180,7 @@ public final class WorkflowMachine {
       case Command.RetryNow retry -> state.reply(retry, repairs.retry());
       case Command.SkipUndo skip -> repairs.skipUndo(skip);
       case Command.Abandon abandon -> repairs.abandon(abandon);
-      case Command.Show show -> state.reply(show, function.status());
+      case Command.Show show -> state.reply(show, state.undoNote().addTo(function.status()));
       case Command.ShowCause show -> state.reply(show, cause());
       case Command.ShowValue show -> state.reply(show, arrivals.show(show));
       case Command.ShowCancellation show -> state.reply(show, cancellations.outcome());

@@ -16,6 +16,7 @@ import dev.talma.workflow.internal.model.Extras;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
+import dev.talma.workflow.internal.model.UndoNote;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -54,6 +55,7 @@ final class WorkflowState {
   /// The started workflows that have run again since their failure, as the present rerun has found.
   Set<String> mended = Set.of();
 
+  private UndoNote undoNote;
   private boolean hasChanged;
   private boolean marksWork;
   private boolean isLeaving;
@@ -63,9 +65,11 @@ final class WorkflowState {
     this.history = history;
     this.reminders.putAll(reminders);
     this.stored = stored;
-    this.progress = stored.ofFunction();
-    this.activity = ActivityReader.of(stored);
-    this.parallel = stored.parts().own().map(_ -> stored.status());
+    this.undoNote = UndoNote.in(stored.status());
+    Progress plain = UndoNote.removeFrom(stored);
+    this.progress = plain.ofFunction();
+    this.activity = ActivityReader.of(plain);
+    this.parallel = plain.parts().own().map(_ -> plain.status());
   }
 
   // --- the present event
@@ -105,7 +109,9 @@ final class WorkflowState {
     if (marksWork) {
       actions.addFirst(new Action.MarkWork(functionRuns || stepRuns));
     }
-    Progress whole = hasChanged ? whole() : stored;
+    UndoNote before = undoNote;
+    undoNote = history.pendingUndos(progress).map(UndoNote::of).orElse(before);
+    Progress whole = hasChanged || !undoNote.equals(before) ? undoNote.addTo(whole()) : stored;
     if (!whole.equals(stored)) {
       stored = whole;
       actions.addFirst(new Action.Save(whole));
@@ -175,6 +181,10 @@ final class WorkflowState {
   /// {@return the status that callers see, without the step that runs now}
   WorkflowStatus status() {
     return shown().orElse(progress.status());
+  }
+
+  UndoNote undoNote() {
+    return undoNote;
   }
 
   /// {@return why the workflow has no result}

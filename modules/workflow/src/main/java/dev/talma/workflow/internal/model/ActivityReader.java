@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Reads the [Activity] from a stored state of any version. These states have a status for people,
-/// so this is the only class that looks into such a text.
+/// so this is the only class that takes a decision from such a text.
 public final class ActivityReader {
   private static final Pattern BACKING_OFF = Pattern.compile("the next run, after (\\d{1,9}) .*");
   private static final Pattern PERMIT =

@@ -1,6 +1,9 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// A value as JSON, or the mark of a call that has no value.
 ///
@@ -51,7 +54,7 @@ public record Encoded(String type, String json) {
   /// The mark of a [Failure].
   public static final String FAILED = "!failed";
 
-  /// The mark of the [Failure] of an ask with an undo, if the request has had no effect.
+  /// The mark of the [Failure] of a rejected step, or of an ask with an undo, that has had no effect.
   public static final String REFUSED = "!refused";
 
   /// The mark of an undo that an operator has skipped. The JSON is the id of that request.
@@ -76,6 +79,11 @@ public record Encoded(String type, String json) {
     return !equals(CANCELLED_BEFORE) && !type.equals(REFUSED);
   }
 
+  /// Whether a step has begun, and has left neither a result nor a proof that it has done nothing.
+  public boolean isInDoubt() {
+    return type.equals(FAILED) || equals(CANCELLED_AFTER);
+  }
+
   public boolean is(Encoded mark) {
     return type.equals(mark.type);
   }
@@ -83,5 +91,13 @@ public record Encoded(String type, String json) {
   /// Whether a function of SQL has written this value.
   public boolean isFromSql() {
     return json.startsWith(" ");
+  }
+
+  /// {@return the numbers of the calls in the value of [Call#FAILED_CALLS]}
+  public Set<Integer> places() {
+    return Stream.of(json.split("\\D+", -1))
+        .filter(it -> !it.isEmpty())
+        .map(Integer::valueOf)
+        .collect(Collectors.toSet());
   }
 }

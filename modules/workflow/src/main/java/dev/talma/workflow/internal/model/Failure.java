@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.model;
 
 import dev.talma.codec.KnownAs;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.WorkflowFailedException;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +48,12 @@ public record Failure(String exception, String message, Optional<String> trace, 
     return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
   }
 
+  /// Whether the last attempt has had no effect. Such a failure is final only if no earlier attempt
+  /// can have begun.
+  public boolean isRejection() {
+    return exception.equals(StepRejectedException.class.getName());
+  }
+
   public Failure asFinal() {
     return new Failure(exception, message, trace, true);
   }
@@ -58,7 +65,7 @@ public record Failure(String exception, String message, Optional<String> trace, 
 
   @Override
   public String toString() {
-    if (exception.equals(WorkflowFailedException.class.getName())) {
+    if (exception.equals(WorkflowFailedException.class.getName()) || isRejection()) {
       return message;
     }
     return message.isEmpty() ? exception : exception + ": " + message;

@@ -19,6 +19,7 @@ import java.util.Optional;
 /// @param refusals for an undo, how often an actor has refused each of its asks
 /// @param since when the call has begun; empty if `95c412dd` has stored it
 /// @param halt read it with [#halted()]
+/// @param exhaustion read it with [#exhaustedSince()]
 @KnownAs("dev.talma.workflow.Pending")
 public record Pending(
     StoredCall call,
@@ -28,7 +29,12 @@ public record Pending(
     Optional<Failure> failure,
     Map<String, Integer> refusals,
     Optional<Instant> since,
-    Optional<Halt> halt) {
+    Optional<Halt> halt,
+    Optional<Exhaustion> exhaustion) {
+  /// Says when a step of a type that keeps trying has used up its attempts.
+  ///
+  /// @param key as in [Halt]
+  public record Exhaustion(String key, Instant time) {}
 
   /// Says that the code of a step has run, and that Talma could not store an outcome. Another
   /// attempt of the same program would only repeat the effect.
@@ -100,12 +106,21 @@ public record Pending(
         Optional.empty(),
         Map.of(),
         Optional.of(now),
+        Optional.empty(),
         Optional.empty());
   }
 
   public Pending failed(Failure why, int failedAttempts, Optional<Instant> next) {
     return new Pending(
-        call, key, next, failedAttempts, Optional.of(why), refusals, since, Optional.empty());
+        call,
+        key,
+        next,
+        failedAttempts,
+        Optional.of(why),
+        refusals,
+        since,
+        Optional.empty(),
+        exhaustion);
   }
 
   /// {@return the call after an attempt that does not count, and must not be repeated}
@@ -120,7 +135,8 @@ public record Pending(
         Optional.of(why),
         refusals,
         since,
-        Optional.of(cause));
+        Optional.of(cause),
+        exhaustion);
   }
 
   /// {@return present while only an operator or a new start can cause the next attempt}
@@ -129,11 +145,29 @@ public record Pending(
   }
 
   public Pending with(Optional<Instant> time) {
-    return new Pending(call, key, time, attempts, failure, refusals, since, halt);
+    return new Pending(call, key, time, attempts, failure, refusals, since, halt, exhaustion);
   }
 
   public Pending begunAt(Instant time) {
-    return new Pending(call, key, until, attempts, failure, refusals, Optional.of(time), halt);
+    return new Pending(
+        call, key, until, attempts, failure, refusals, Optional.of(time), halt, exhaustion);
+  }
+
+  public Optional<Instant> exhaustedSince() {
+    return exhaustion.filter(it -> it.key.equals(key)).map(Exhaustion::time);
+  }
+
+  public Pending exhaustedAt(Instant time) {
+    return new Pending(
+        call,
+        key,
+        until,
+        attempts,
+        failure,
+        refusals,
+        since,
+        halt,
+        Optional.of(new Exhaustion(key, time)));
   }
 
   /// Whether only an operator can cause the next attempt.
@@ -144,7 +178,8 @@ public record Pending(
   public Pending refused(String ask) {
     Map<String, Integer> more = new HashMap<>(refusals);
     more.merge(ask, 1, Integer::sum);
-    return new Pending(call, key, until, attempts, failure, Map.copyOf(more), since, halt);
+    return new Pending(
+        call, key, until, attempts, failure, Map.copyOf(more), since, halt, exhaustion);
   }
 
   public boolean isDue(Instant now) {

@@ -16,7 +16,19 @@ public sealed interface Report {
   ///
   /// @param needsHelp whether the call has no attempts left, and must not fail
 
-  record Waiting(Pending pending, boolean needsHelp) implements Report {}
+  /// @param advice the end of the status of a call that needs help; often empty
+  record Waiting(Pending pending, boolean needsHelp, String advice) implements Report {
+    public Waiting(Pending pending, boolean needsHelp) {
+      this(pending, needsHelp, "");
+    }
+
+    public Activity activity() {
+      Activity plain = Activity.of(pending, needsHelp);
+      return plain instanceof Activity.Stuck stuck
+          ? new Activity.Stuck(stuck.why() + advice, stuck.nextTry())
+          : plain;
+    }
+  }
 
   /// The function has received all messages that it knows of, and wants no further ones.
   record Closing() implements Report {}
@@ -49,5 +61,7 @@ public sealed interface Report {
   /// The function and its undos have ended.
   ///
   /// @param undone see [Lineage#undone()]
-  record Finished(End end, Map<String, Lineage.Undone> undone) implements Report {}
+  /// @param uncompensated names the failed steps whose `undoneBy` has not run; usually empty
+  record Finished(End end, Map<String, Lineage.Undone> undone, String uncompensated)
+      implements Report {}
 }

@@ -1,14 +1,16 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Pending;
+import dev.talma.workflow.internal.model.StepRules;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Logs the failed attempts of one call.
-record AttemptLog(Calls calls, Call call, RetryRule rule) {
+record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
   void failed(Pending before, Pending after, Throwable thrown) {
@@ -24,9 +26,10 @@ record AttemptLog(Calls calls, Call call, RetryRule rule) {
           thrown);
     } else if (after.waitsForHelp()) {
       LOG.error(
-          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow",
+          "The workflow {} waits for help at the {}. Nothing is undone. Repair the cause, and retry the workflow{}",
           calls.self,
           call,
+          advice(after),
           thrown);
     } else if (calls.context.runs.showsStuck(!rule.isExhausted(before))) {
       LOG.error(
@@ -35,8 +38,22 @@ record AttemptLog(Calls calls, Call call, RetryRule rule) {
           call,
           call.kind() == Kind.UNDO
               ? "Later undos wait. Repair the cause, or skip this undo"
-              : "It is past its point of no return, so nothing is undone. Repair the cause",
+              : calls.isPastPivot
+                  ? "It is past its point of no return, so nothing is undone. Repair the cause"
+                  : "Nothing is undone. After the time of withKeepTrying, it waits for help",
           thrown);
     }
+  }
+
+  /// {@return the end of the message for a step that waits only because its type does not keep trying}
+  String advice(Pending step) {
+    boolean lacksOption =
+        step.waitsForHelp()
+            && rule.keepTrying().isEmpty()
+            && options.waitsForHelp().isEmpty()
+            && !KeyLife.hasStopped(step);
+    return lacksOption
+        ? "; with WorkflowType.withKeepTrying, Talma retries such a step by itself"
+        : "";
   }
 }

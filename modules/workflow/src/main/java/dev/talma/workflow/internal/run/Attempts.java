@@ -8,6 +8,7 @@ import dev.talma.admission.WorkGate;
 import dev.talma.spi.Tracing.Span;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepInterceptor;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.internal.decide.KeyLife;
 import dev.talma.workflow.internal.decide.RetryRule;
@@ -63,6 +64,12 @@ final class Attempts<T> {
 
   private Pending pending;
 
+  /// For a tied undo, the key of its step.
+  private Optional<String> stepKey = Optional.empty();
+
+  /// Whether no attempt with this key can have begun before the current one.
+  private boolean isFirstAttempt;
+
   Attempts(
       Flow flow,
       Call call,
@@ -78,8 +85,14 @@ final class Attempts<T> {
     this.encode = encode;
     this.hasUndo = options.undo().isPresent();
     this.options = options;
-    this.rule = RetryRule.of(call.kind(), options, calls.isPastPivot, calls.waitsForHelp());
-    this.log = new AttemptLog(calls, call, rule);
+    this.rule =
+        RetryRule.of(
+            call.kind(),
+            options,
+            calls.isPastPivot,
+            calls.waitsForHelp(),
+            calls.self.type().keepTrying());
+    this.log = new AttemptLog(calls, call, rule, options);
     this.halts = new Halts(calls, call);
     this.pending = calls.pending(call, Optional.empty());
     if (pending.failure().isEmpty() && context.run.next() == Frontier.Next.BEGUN) {
@@ -88,6 +101,12 @@ final class Attempts<T> {
       calls.since = pending.since();
     }
     calls.attempts = pending.attempts() == RetryRule.FINAL ? 1 : pending.attempts();
+  }
+
+  /// {@return these attempts, as those of the undo of the step with a key}
+  Attempts<T> reversing(Optional<String> key) {
+    stepKey = key;
+    return this;
   }
 
   /// {@return the result, or the mark of a failure or a cancellation}
@@ -102,6 +121,7 @@ final class Attempts<T> {
           calls.replay.wasBegunEarlier(call)
               || pending.failure().isPresent()
               || context.run.next() != Frontier.Next.NOT_BEGUN;
+      isFirstAttempt = !mayHaveBegun && !context.lineage.hasSucceeded(pending.key());
       // A repeated ask has no second effect, and tells its undo what has happened.
       boolean mustFinish = mayHaveBegun && hasUndo && call.kind() == Kind.ASK;
       if (calls.isCancelDue() && !mustFinish) {
@@ -140,14 +160,18 @@ final class Attempts<T> {
       }
     }
     Failure why = pending.failure().orElseThrow();
-    // After a crash, the actor has stored nothing of the request, or it would not have taken it.
-    boolean hasNoEffect =
-        pending.attempts() == RetryRule.FINAL
-            || why.exception().equals(TargetStoppedException.class.getName());
     Encoded failure = calls.failed(why);
-    return hasUndo && call.kind() == Kind.ASK && hasNoEffect
-        ? new Encoded(Encoded.REFUSED, failure.json())
-        : failure;
+    return needsNoUndo(why) ? new Encoded(Encoded.REFUSED, failure.json()) : failure;
+  }
+
+  private boolean needsNoUndo(Failure why) {
+    if (call.kind() != Kind.ASK) {
+      return call.kind() == Kind.STEP && why.isRejection() && why.isFinal();
+    }
+    // After a crash, the actor has stored nothing of the request, or it would not have taken it.
+    return (hasUndo || options.namesUndos())
+        && (pending.attempts() == RetryRule.FINAL
+            || why.exception().equals(TargetStoppedException.class.getName()));
   }
 
   /// {@return the call that waits for help, if the other side may have forgotten its key}
@@ -204,7 +228,7 @@ final class Attempts<T> {
   }
 
   private Report waiting(Pending after) {
-    return new Report.Waiting(after, rule.isStuck(after));
+    return new Report.Waiting(after, rule.isStuck(after), log.advice(after));
   }
 
   /// Makes one attempt. {@return its result; empty if it has failed}
@@ -257,7 +281,8 @@ final class Attempts<T> {
     try {
       result =
           ScopedValue.where(
-                  RunningAttempt.CURRENT, new RunningAttempt(calls.self, before, context, attempt))
+                  RunningAttempt.CURRENT,
+                  new RunningAttempt(calls.self, before, context, attempt, stepKey))
               .call(
                   () ->
                       isOwn ? OuterTransaction.inOwn(() -> runUnlessCutOff(before)) : run(before));
@@ -356,6 +381,10 @@ final class Attempts<T> {
     }
     Pending before = pending;
     pending = failed(before, thrown, hasQueued);
+    if (thrown instanceof StepRejectedException && !isFirstAttempt) {
+      // The first attempt may have charged the card that is now over its limit.
+      pending = pending.failed(failureOf(thrown), pending.attempts(), pending.until());
+    }
     if (!isOver() && thrown instanceof Exception failure) {
       Instant asked =
           context.converted(

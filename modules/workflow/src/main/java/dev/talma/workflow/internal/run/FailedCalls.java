@@ -3,6 +3,7 @@ package dev.talma.workflow.internal.run;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
+import dev.talma.workflow.internal.model.Misuse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// The calls with a tied undo that have failed, or whose promises were cancelled, in one execution of
 /// the function. A strict workflow compensates them. Any other workflow only names them.
@@ -20,12 +20,6 @@ import java.util.stream.Collectors;
 ///
 /// *Threading*: the runner.
 final class FailedCalls {
-  /// Stores which calls are compensated at one place. A replay may know of more failures, because
-  /// parallel steps and children end at any time.
-  private static final Call CHOICE = new Call(Kind.JOIN, "failed calls");
-
-  private static final int MAX_NAMED = 10;
-
   private final Calls calls;
   private final Parallel parallel;
   private final Undos undos;
@@ -92,8 +86,19 @@ final class FailedCalls {
     return tied;
   }
 
-  /// Called before a pivot and at the return. If there is anything to compensate, this is a wait: a
-  /// cancellation that comes meanwhile must not be lost at the pivot.
+  /// See `Workflow.compensate()`.
+  void compensateNow() {
+    Call _ = calls.call(Call.FAILED_CALLS.kind(), Call.FAILED_CALLS.name());
+    if (!calls.isStrict && !calls.self.type().isStrict()) {
+      throw calls.context.fault(
+          new Misuse("flow.compensate() needs a type with WorkflowType.strict()"));
+    }
+    calls.requireNotCancelled();
+    compensate();
+  }
+
+  /// Called before a pivot and at the return. If there is anything to compensate before a pivot, this
+  /// is a wait: a cancellation that comes meanwhile must not be lost at the pivot.
   void compensate() {
     if (calls.isStrict && !all.isEmpty()) {
       parallel.awaitCancelled();
@@ -118,27 +123,31 @@ final class FailedCalls {
   /// in reverse order.
   private boolean compensate(Predicate<Tied> isDue, boolean hasWaited) {
     if (!calls.replay.takes(
-        CHOICE, () -> (hasWaited && isCancelDue()) || all.stream().anyMatch(isDue))) {
+        Call.FAILED_CALLS, () -> (hasWaited && isCancelDue()) || all.stream().anyMatch(isDue))) {
       return false;
     }
     Encoded choice =
         calls.resultOf(
-            calls.call(CHOICE.kind(), CHOICE.name()),
+            calls.call(Call.FAILED_CALLS.kind(), Call.FAILED_CALLS.name()),
             () ->
                 isCancelDue()
                     ? Encoded.CANCELLED
                     : Encoded.plain(
                         all.stream().filter(isDue).map(it -> it.undo.place()).toList()));
-    Set<String> places = Set.copyOf(List.of(choice.json().split("\\D+", -1)));
+    Set<Integer> places = choice.places();
     all.reversed().stream()
-        .filter(it -> places.contains(Integer.toString(it.undo.place())))
+        .filter(it -> places.contains(it.undo.place()))
         .sorted(Comparator.comparing(it -> !it.needsHelp()))
         .toList()
         .forEach(this::settle);
     return true;
   }
 
+  /// After the return, a cancellation is too late: the last step may have delivered the goods.
   private boolean isCancelDue() {
+    if (calls.hasReturned && !calls.isEnding) {
+      return false;
+    }
     if (!calls.context.isDry()) {
       calls.context.flush(); // brings the cancellation that came during the last step or undo
     }
@@ -164,19 +173,15 @@ final class FailedCalls {
 
   /// {@return the detail for the status of a workflow that is done; usually the empty text}
   String unusedUndos() {
-    List<String> unused =
+    List<Call> unused =
         all.stream()
             .filter(it -> it.isCancelled || it.end.get().filter(Encoded::isMark).isPresent())
             .filter(it -> it.undo.isNeeded().getAsBoolean())
-            .map(it -> "the " + it.call)
-            .distinct()
+            .map(it -> it.call)
             .toList();
     return unused.isEmpty()
         ? ""
         : "these calls have failed or were cancelled, and their undos have not run: "
-            + unused.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
-            + (unused.size() > MAX_NAMED
-                ? ", and %d more".formatted(unused.size() - MAX_NAMED)
-                : "");
+            + Call.inWords(unused);
   }
 }

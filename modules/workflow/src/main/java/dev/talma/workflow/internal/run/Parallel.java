@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -106,6 +107,9 @@ final class Parallel {
     private final Function<Encoded, T> decode;
     private boolean isInterruptible;
 
+    /// Whether the function has cancelled it before a wait has shown its end.
+    private boolean isCancelled;
+
     /// Present if it has a tied undo.
     private Optional<FailedCalls.Tied> tied = Optional.empty();
 
@@ -180,6 +184,7 @@ final class Parallel {
       isHeeded = true;
       if (!isResolved) {
         Encoded _ = calls.stored(calls.call(Kind.CANCEL, target), () -> Encoded.plain(interrupts));
+        isCancelled |= !calls.isEnding;
         tied.filter(_ -> !calls.isEnding).ifPresent(it -> it.isCancelled = true);
       }
     }
@@ -188,7 +193,10 @@ final class Parallel {
   /// A parallel step that the function has started.
   ///
   /// @param end empty while the step is open
-  record Started<T>(Promise<T> promise, Supplier<Optional<Encoded>> end) {}
+  /// @param isDiscarded whether the step may have had an effect, although it has failed, or the
+  ///   function has cancelled it without using its result
+  record Started<T>(
+      Promise<T> promise, Supplier<Optional<Encoded>> end, BooleanSupplier isDiscarded) {}
 
   /// Says that the call behind a promise has a tied undo.
   void tie(Promise<?> promise, FailedCalls.Tied call) {
@@ -211,7 +219,13 @@ final class Parallel {
     if (task.place().isEmpty()) {
       context.offer(steps.size(), code);
     }
-    return new Started<>(task, () -> context.inbox().end(label));
+    Supplier<Optional<Encoded>> end = () -> context.inbox().end(label);
+    return new Started<>(
+        task,
+        end,
+        () ->
+            end.get().filter(Encoded::mayHaveHadEffect).isPresent()
+                && (task.hasFailed() || (task.isCancelled && task.decoded.isEmpty())));
   }
 
   /// @param call the wait for a workflow that the function has just started
@@ -350,9 +364,17 @@ final class Parallel {
   /// {@return the stored outcome of a wait}
   private int join(
       List<? extends Base<?>> promises, String word, Supplier<Optional<Integer>> outcome) {
+    return join(promises, word, outcome, () -> true);
+  }
+
+  private int join(
+      List<? extends Base<?>> promises,
+      String word,
+      Supplier<Optional<Integer>> outcome,
+      BooleanSupplier isCancellable) {
     Call call = calls.call(Kind.JOIN, joinCall(promises, word).name());
     markAwaited(promises);
-    Encoded stored = calls.resultOf(call, () -> await(call, promises, outcome));
+    Encoded stored = calls.resultOf(call, () -> await(call, promises, outcome, isCancellable));
     markAwaited(List.of());
     return Integer.parseInt(stored.json());
   }
@@ -375,7 +397,10 @@ final class Parallel {
   }
 
   private Encoded await(
-      Call call, List<? extends Base<?>> promises, Supplier<Optional<Integer>> outcome) {
+      Call call,
+      List<? extends Base<?>> promises,
+      Supplier<Optional<Integer>> outcome,
+      BooleanSupplier isCancellable) {
     Pending pending = calls.pending(call, Optional.empty());
     context.flush();
     while (true) {
@@ -384,7 +409,7 @@ final class Parallel {
       }
       Optional<Instant> until =
           promises.stream().flatMap(it -> it.deadline().stream()).min(Comparator.naturalOrder());
-      if (calls.isCancelDue()) {
+      if (calls.isCancelDue() && isCancellable.getAsBoolean()) {
         return outcome
             .get()
             .filter(it -> hasResultOfChild(promises, it))
@@ -471,7 +496,7 @@ final class Parallel {
     Supplier<Optional<Integer>> outcome = () -> allEnded(cancelled);
     // An earlier run had no wait here if its code lacked this pivot.
     if (!cancelled.isEmpty() && calls.replay.takes(joinCall(cancelled, " and "), () -> true)) {
-      int _ = join(cancelled, " and ", outcome);
+      int _ = join(cancelled, " and ", outcome, () -> !calls.hasReturned);
     }
   }
 
@@ -516,6 +541,15 @@ final class Parallel {
   private int awaitEnds(List<Task<?>> open, boolean untilDeadline) {
     Supplier<Optional<Integer>> overdue =
         () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && context.cancel().isOverdue());
-    return open.isEmpty() ? ALL_ENDED : join(open, " and ", () -> allEnded(open).or(overdue));
+    return open.isEmpty()
+        ? ALL_ENDED
+        : join(open, " and ", () -> allEnded(open).or(overdue), () -> !onlyCleansUp(open));
+  }
+
+  /// Whether a wait at the end of a strict function has only failed and cancelled calls. For example,
+  /// an order cancels a slow card, pays from the wallet, and delivers. The wait for the end of that
+  /// card must not let a cancellation refund the delivery.
+  private boolean onlyCleansUp(List<Task<?>> open) {
+    return calls.isStrict && open.stream().allMatch(it -> it.isCancelled || it.hasFailed());
   }
 }

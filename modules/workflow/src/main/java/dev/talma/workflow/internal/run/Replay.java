@@ -39,6 +39,21 @@ final class Replay {
       super(message);
     }
 
+    /// Only code with a `flow.changed` stores a change, so the advice to add that call would be wrong.
+    static MismatchException of(Call stored, String code) {
+      return stored.kind() == Call.Kind.CHANGED
+          ? new MismatchException(
+              "the journal has the %s where the code has %s. This workflow needs the code with that change, and continues by itself when that code is deployed"
+                  .formatted(stored, code))
+          : new MismatchException("the " + stored, code);
+    }
+
+    static MismatchException ofMessage(String type) {
+      return new MismatchException(
+          "the journal has a message of the class %s where the code has no such class in withMessages. This workflow needs the code with that class, and continues by itself when that code is deployed"
+              .formatted(type));
+    }
+
     static MismatchException ofUnknown(Call change) {
       return new MismatchException(
           "an older version of Talma has not stored whether the step after the %s has begun. Check that, and give the answer as the second argument of flow.changed"
@@ -82,7 +97,7 @@ final class Replay {
   Optional<Encoded> next(Call call) {
     Optional<Call> expected = expected();
     if (expected.isPresent() && !expected.get().equals(call)) {
-      throw new MismatchException("the " + expected.get(), "the " + call);
+      throw MismatchException.of(expected.get(), "the " + call);
     }
     if (next == stored.size()) {
       requireBegun(Optional.of(call));
@@ -206,7 +221,7 @@ final class Replay {
   void requireEnd() {
     Optional<Call> expected = expected();
     if (expected.isPresent()) {
-      throw new MismatchException("the " + expected.get(), "its end");
+      throw MismatchException.of(expected.get(), "its end");
     }
     requireBegun(Optional.empty());
   }

@@ -37,7 +37,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
           End end =
               isAdmitted(context) ? executeUntilEnd(context, instruments) : End.CANCELLED_IN_QUEUE;
           context.requireLive();
-          run.leave(new Report.Finished(end, context.undone));
+          run.leave(new Report.Finished(end, context.undone, context.uncompensated));
         });
   }
 
@@ -103,6 +103,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
       flow.failed.compensate();
       flow.undos.requireNoneMissed();
       calls.replay.requireEnd();
+      context.uncompensated = flow.undos.named.uncompensated();
       return new End(
               new WorkflowStatus(Phase.DONE, flow.failed.unusedUndos(), Optional.empty()),
               Optional.of(context.converted(() -> codecs.write(type.result(), present(result)))))
@@ -132,6 +133,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
               context,
               () -> flow.undos.run(phase, isOwn ? why : Failure.of("Cancelled after " + why)));
       calls.replay.requireEnd();
+      context.uncompensated = flow.undos.named.uncompensated();
       return end;
     }
   }
@@ -163,8 +165,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
   private void requireKnown(Inbox inbox) {
     for (String name : inbox.classes()) {
       if (self.type().messageClass(name).isEmpty()) {
-        throw new Replay.MismatchException(
-            "a message of the class " + name, "no such class in withMessages");
+        throw Replay.MismatchException.ofMessage(name);
       }
     }
   }

@@ -21,8 +21,15 @@ public final class RunningAttempt {
   private final Pending step;
   private final RunContext context;
   private final Object identity;
+  private final Optional<String> stepKey;
 
-  RunningAttempt(WorkflowRef<?, ?> workflow, Pending step, RunContext context, Object identity) {
+  RunningAttempt(
+      WorkflowRef<?, ?> workflow,
+      Pending step,
+      RunContext context,
+      Object identity,
+      Optional<String> stepKey) {
+    this.stepKey = stepKey;
     this.workflow = workflow;
     this.step = step;
     this.context = context;
@@ -35,6 +42,14 @@ public final class RunningAttempt {
 
   public Pending step() {
     return step;
+  }
+
+  public String stepKey() {
+    return stepKey.orElseThrow(
+        () ->
+            new IllegalStateException(
+                "stepKey() works only in an undo that is tied to a step, and not in the %s. A step gets its key as its argument, and the undo of a child gets the child's result"
+                    .formatted(call())));
   }
 
   public <C> Optional<C> checkpoint(ValueType<C> type) {

@@ -34,6 +34,7 @@ public record Definition<I, R>(
     Optional<Integer> maxRunning,
     int maxEntries,
     boolean waitsForHelp,
+    Optional<Duration> keepTrying,
     boolean isStrict,
     Optional<Duration> deadline,
     Duration retention,

@@ -98,7 +98,7 @@ final class ModelRun implements RunNews.StepCode {
       beginAttempt(pending.orElseThrow().toCall());
     } else if (cancels.isCancelled() || place == world.script.size()) {
       End end = End.without(cancels.isCancelled() ? Phase.CANCELLED : Phase.DONE, "");
-      endWith(new Report.Finished(end, Map.of()));
+      endWith(new Report.Finished(end, Map.of(), ""));
     } else if (world.script.get(place).kind() == Kind.ASYNC) {
       add(world.script.get(place));
       openSteps().forEach(it -> codes.put(it, this));
