@@ -72,6 +72,13 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-example-manual</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-tests-support</artifactId>
       <scope>test</scope>
     </dependency>

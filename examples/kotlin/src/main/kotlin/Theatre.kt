@@ -55,7 +55,7 @@ val BOOKING: WorkflowType<Order, Answer> =
         val answer = flow.ask("reserve", SHOW, order.show, Show.Reserve(order.guest))
         if (order.mail != null) flow.run("mail") { _ -> println("to ${order.mail}: $answer") }
         answer
-    }.strict()
+    }.strict().withKeepTrying(Duration.ofHours(12))
 
 fun sales(reports: DataSource) =
     Projection.sql("sales", SHOW, Sold::class.java, reports) { event, connection ->

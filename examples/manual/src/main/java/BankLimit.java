@@ -24,7 +24,10 @@ Integer pay(Integer cents, Workflow flow) {
 }
 
 void main() {
-  var payments = WorkflowType.of("payment", Integer.class, Integer.class, this::pay).strict();
+  var payments =
+      WorkflowType.of("payment", Integer.class, Integer.class, this::pay)
+          .strict()
+          .withKeepTrying(Duration.ofHours(12));
   try (var system =
       ActorSystem.create(
           "shop",

@@ -35,6 +35,7 @@ void main() throws InterruptedException {
   var imports =
       WorkflowType.of("import", Job.class, String.class, this::importFiles)
           .strict()
+          .withKeepTrying(Duration.ofHours(12))
           .withLimit(job -> IMPORTS.key(job.tenant()));
   try (var system =
       ActorSystem.create(

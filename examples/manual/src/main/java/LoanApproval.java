@@ -25,7 +25,8 @@ void main() {
   var loans =
       WorkflowType.of("loan", String.class, String.class, this::decide)
           .withMessages(Approved.class)
-          .strict();
+          .strict()
+          .withKeepTrying(Duration.ofHours(12));
   try (var system =
       ActorSystem.create("bank", s -> s.withStore(new MemoryStore()).withTypes(loans.actors()))) {
     var loan = loans.on(system, "4711").start("Ada");

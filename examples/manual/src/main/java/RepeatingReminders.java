@@ -1,8 +1,11 @@
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Backoff;
 import dev.talma.cron.Cron;
+import dev.talma.durable.Retries;
 import dev.talma.store.Stores;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,15 +34,23 @@ Actor<CleanUp> monthly() {
       (runs, message, ctx) -> runs + 1);
 }
 
+interface Reports { // your code
+  void write(Instant due) throws IOException;
+}
+
+static ActorType<?> report(Reports reports) {
+  return Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")) // each night at 02:30
+      .job("report", (due, ctx) -> reports.write(due))
+      .withRetries(new Retries(720, Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(1))));
+}
+
 void main() {
   var archives =
       ActorType.of("archive", CleanUp.class, () -> archive()).withState(Integer.class).durable();
   var monthlies =
       ActorType.of("monthly", CleanUp.class, () -> monthly()).withState(Integer.class).durable();
 
-  ActorType<?> report =
-      Cron.of("30 2 * * *", ZoneId.of("Europe/Berlin")) // each night at 02:30
-          .job("report", (due, ctx) -> writeReport(due)); // your code; due is an Instant
+  ActorType<?> report = report(this::writeReport);
 
   var store = Stores.sqlite(Path.of("jobs.db"));
   try (var system =

@@ -4,6 +4,7 @@ import dev.talma.store.MemoryStore;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
@@ -64,7 +65,7 @@ String tour(Integer pages, Workflow flow) {
       "charge",
       key -> {
         if (!charge(key)) {
-          throw new WorkflowFailedException("the card was declined");
+          throw new StepRejectedException("the card was declined");
         }
       });
   return "done";
@@ -76,10 +77,14 @@ String pay(Integer cents, Workflow flow) {
 }
 
 void main() throws InterruptedException {
-  var tours = WorkflowType.of("tour", Integer.class, String.class, this::tour).strict();
+  var tours =
+      WorkflowType.of("tour", Integer.class, String.class, this::tour)
+          .strict()
+          .withKeepTrying(Duration.ofHours(12));
   var payments =
       WorkflowType.of("payment", Integer.class, String.class, this::pay)
           .strict()
+          .withKeepTrying(Duration.ofHours(12))
           .withDeadline(Duration.ofDays(3));
   try (var system =
       ActorSystem.create(

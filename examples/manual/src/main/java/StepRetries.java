@@ -28,7 +28,10 @@ String pay(Integer cents, Workflow flow) {
 }
 
 void main() {
-  var payments = WorkflowType.of("payment", Integer.class, String.class, this::pay).strict();
+  var payments =
+      WorkflowType.of("payment", Integer.class, String.class, this::pay)
+          .strict()
+          .withKeepTrying(Duration.ofHours(12));
   try (var system =
       ActorSystem.create(
           "shop", s -> s.withStore(new MemoryStore()).withTypes(payments.actors()))) {

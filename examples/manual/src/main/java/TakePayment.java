@@ -50,7 +50,8 @@ static WorkflowType<Long, String> payments(Provider provider) {
   return WorkflowType.of(
           "payment", Long.class, String.class, (cents, flow) -> pay(provider, cents, flow))
       .withMessages(Changed.class)
-      .strict();
+      .strict()
+      .withKeepTrying(Duration.ofHours(12));
 }
 
 static String pay(Provider provider, long cents, Workflow flow) {

@@ -1,10 +1,13 @@
 import dev.talma.Actor;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Backoff;
 import dev.talma.Done;
 import dev.talma.Request;
 import dev.talma.Restart;
+import dev.talma.durable.Retries;
 import dev.talma.store.Stores;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -15,9 +18,11 @@ sealed interface Trial {
   record End() implements Trial {}
 }
 
-final CountDownLatch ended = new CountDownLatch(1); // only lets main wait
+interface Mailer { // your client of the mail service, which sends one mail for each key
+  void mail(String key, String text) throws IOException;
+}
 
-Actor<Trial> trial() {
+static Actor<Trial> trial(Mailer mailer) {
   return Actor.stateful(
       () -> "new",
       (status, message, ctx) ->
@@ -28,17 +33,30 @@ Actor<Trial> trial() {
               yield "running";
             }
             case Trial.End() -> {
-              IO.println("The trial of " + ctx.self().name() + " was " + status + ", and ends now");
-              ended.countDown();
+              String user = ctx.self().name();
+              mailer.mail(
+                  "trial-end-" + user,
+                  "The trial of " + user + " was " + status + ", and ends now");
               yield "ended";
             }
           });
 }
 
+static ActorType<Trial> trials(Mailer mailer) {
+  return ActorType.of("trial", Trial.class, () -> trial(mailer).supervised(Restart.always()))
+      .withState(String.class)
+      .durable()
+      .withRetries(new Retries(720, Backoff.between(Duration.ofSeconds(1), Duration.ofMinutes(1))));
+}
+
+final CountDownLatch ended = new CountDownLatch(1); // only lets main wait
+
 final ActorType<Trial> trials =
-    ActorType.of("trial", Trial.class, () -> trial().supervised(Restart.always()))
-        .withState(String.class)
-        .durable();
+    trials(
+        (_, text) -> {
+          IO.println(text);
+          ended.countDown();
+        });
 
 ActorSystem open() {
   var store = Stores.sqlite(Path.of("trials.db"));

@@ -1,6 +1,7 @@
 import dev.talma.ActorSystem;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowType;
@@ -18,13 +19,16 @@ String book(String city, Workflow flow) {
   flow.run(
       "pay",
       _ -> {
-        throw new WorkflowFailedException("the card was declined");
+        throw new StepRejectedException("the card was declined");
       });
   return "booked";
 }
 
 void main() {
-  var trips = WorkflowType.of("trip", String.class, String.class, this::book).strict();
+  var trips =
+      WorkflowType.of("trip", String.class, String.class, this::book)
+          .strict()
+          .withKeepTrying(Duration.ofHours(12));
   try (var system =
       ActorSystem.create("travel", s -> s.withStore(new MemoryStore()).withTypes(trips.actors()))) {
     var trip = trips.on(system, "4711").start("Rome");

@@ -47,6 +47,7 @@ void main() {
   var orders =
       WorkflowType.of("order", Order.class, String.class, this::process)
           .strict()
+          .withKeepTrying(Duration.ofHours(12))
           .withProgress(Stage.class)
           .withWrapper((order, code) -> ScopedValue.where(TENANT, order.tenant()).run(code));
   try (var system =

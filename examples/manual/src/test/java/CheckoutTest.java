@@ -7,6 +7,7 @@ import dev.talma.testkit.Trial;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,8 @@ class CheckoutTest {
               flow.run("charge", key -> bank.charge(key, cents));
               return "paid";
             })
-        .strict();
+        .strict()
+        .withKeepTrying(Duration.ofHours(12));
   }
 
   // Like the real bank, the fake charges once for each idempotency key.

@@ -22,7 +22,10 @@ class TripTest {
 
   // The code under test: book a room, and cancel it unless somebody approves within three days.
   String trip(String city, Workflow flow) {
-    flow.run("book", key -> book(key, city), StepOptions.undo((_, _) -> cancel(city)));
+    flow.run(
+        "book",
+        key -> book(key, city),
+        StepOptions.undo((_, _) -> cancel(flow.attempt().stepKey())));
     Approved approval =
         flow.receive(Approved.class, Duration.ofDays(3))
             .orElseThrow(() -> new WorkflowFailedException("not approved"));
@@ -33,7 +36,8 @@ class TripTest {
   final WorkflowType<String, String> trips =
       WorkflowType.of("trip", String.class, String.class, this::trip)
           .withMessages(Approved.class)
-          .strict();
+          .strict()
+          .withKeepTrying(Duration.ofHours(12));
 
   // A fake hotel. Like the real one, it makes one booking for each idempotency key.
   final Map<String, String> bookings = new ConcurrentHashMap<>();
@@ -46,8 +50,8 @@ class TripTest {
     bookings.putIfAbsent(key, city);
   }
 
-  void cancel(String city) {
-    bookings.values().remove(city);
+  void cancel(String bookingKey) {
+    bookings.remove(bookingKey); // an unknown booking is no error
   }
 
   @RegisterExtension
@@ -78,7 +82,7 @@ class TripTest {
     system.advanceThrough(Duration.ofSeconds(30)); // time for all five attempts
     assertEquals(Phase.STUCK, trip.status().phase());
     hotelIsDown = false;
-    trip.retry(); // as an operator would
+    system.advanceThrough(Duration.ofMinutes(2)); // Talma tries the step again by itself
     assertEquals("Oslo, approved by Grace", TestWorkflows.finish(system, trip));
   }
 

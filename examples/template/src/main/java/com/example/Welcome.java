@@ -9,7 +9,8 @@ import java.time.Duration;
 final class Welcome {
   static final WorkflowType<String, Done> TYPE =
       WorkflowType.of("welcome", String.class, Done.class, Welcome::welcome)
-          .strict(); // a step without attempts left waits for retry()
+          .strict()
+          .withKeepTrying(Duration.ofHours(12)); // outlasts an outage of the mail service
 
   private Welcome() {}
 

@@ -12,7 +12,9 @@ import java.time.Duration;
 /// The workflow of the tutorial. A folder stands for the service of a warehouse.
 record Orders(Path warehouse) {
   WorkflowType<String, Done> type() {
-    return WorkflowType.of("order", String.class, Done.class, this::order).strict();
+    return WorkflowType.of("order", String.class, Done.class, this::order)
+        .strict()
+        .withKeepTrying(Duration.ofHours(12));
   }
 
   private Done order(String item, Workflow flow) {

@@ -13,8 +13,9 @@ import java.util.function.Function;
 /// The options of a step or an ask: its attempts, the undo that is tied to it, and its limit.
 ///
 /// {@snippet :
-/// String payment = flow.step("charge", String.class, key -> shop.charge(key, order),
-///     StepOptions.undo((key, _) -> shop.refund(key, flow.attempt().stepKey())));
+/// String payment = flow.step("charge", String.class,
+///     key -> shop.charge(key, order).orElseThrow(() -> new StepRejectedException("card declined")),
+///     StepOptions.undo((key, _) -> refund(key, flow.attempt().stepKey())));
 /// }
 ///
 /// The options are immutable.

@@ -95,7 +95,7 @@ class OrdersTest {
         .withFaults(8, 3 * AT_ONCE)
         .check(
             trial -> {
-              var market = new StrictMarket(trial, strictOrders(seed, AT_ONCE));
+              var market = new StrictMarket(trial, strictOrders(seed, AT_ONCE), seed % 2 == 0);
               trial.start(new MemoryStore(), market.types());
               market.run();
             });
@@ -111,7 +111,7 @@ class OrdersTest {
         .check(
             trial -> {
               DataSource source = TestPostgres.newSchema();
-              var market = new StrictMarket(trial, strictOrders(seed + 500_000, 30));
+              var market = new StrictMarket(trial, strictOrders(seed + 500_000, 30), seed % 2 == 0);
               startNodes(trial, source, market.types());
               market.run();
             });

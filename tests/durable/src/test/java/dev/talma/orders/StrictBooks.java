@@ -2,9 +2,11 @@ package dev.talma.orders;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
 /// What the bank and the depot know of one strict order. They honour keys, reject a charge that comes
@@ -38,6 +40,42 @@ final class StrictBooks {
 
   /// The payments whose last attempt has not returned.
   final Set<String> unanswered = ConcurrentHashMap.newKeySet();
+
+  /// The orders that have finished their rest without a cancellation.
+  final Set<String> rested = ConcurrentHashMap.newKeySet();
+
+  /// The payment for which the program has used each key.
+  final Map<String, String> byKey = new ConcurrentHashMap<>();
+
+  /// The rules that the order has broken on its way.
+  final List<String> faults = new CopyOnWriteArrayList<>();
+
+  /// Each order holds a crate, and then a lid on it. The depot takes them back only in reverse order.
+  private final Set<String> held = new HashSet<>();
+
+  synchronized void hold(String key, String thing) {
+    if (keys.add(key) && !refunded.contains(thing)) {
+      held.add(thing);
+    }
+  }
+
+  synchronized void release(String thing) {
+    if (held.contains(thing + " lid")) {
+      faults.add("The " + thing + " was released before its lid");
+    }
+    refunded.add(thing);
+    held.remove(thing);
+  }
+
+  /// {@return the payment of a key that is being refunded} A later charge with that key does nothing.
+  synchronized String refundedBy(String key) {
+    keys.add(key);
+    return byKey.getOrDefault(key, "unknown");
+  }
+
+  synchronized boolean stands(String payment) {
+    return payments.containsKey(payment);
+  }
 
   synchronized String charge(String key, int item, String id) {
     if (keys.add(key) && !refunded.contains(id)) {

@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 /// The customer, the operator and the judge of one strict order. The operator gives only two kinds of
 /// help, and any other `STUCK` is a fault:
 ///
-/// - a retry, if a step or an undo has used up its attempts at an external service;
+/// - a retry, if a step or an undo has used up its attempts at an external service, and its type does not
+///   keep trying;
 /// - a refund by hand, if a compensated child has failed past its own pivot.
 final class StrictClerk {
   private static final Pattern OUTAGE =
@@ -32,6 +33,10 @@ final class StrictClerk {
   final List<String> faults = new CopyOnWriteArrayList<>();
 
   private final StrictMarket market;
+
+  /// Whether a cancellation was confirmed while the order still had a wait before its pivot.
+  private boolean isCancelledInTime;
+
   private final List<String> seen = new CopyOnWriteArrayList<>();
 
   StrictClerk(StrictMarket market, StrictOrder order) {
@@ -55,7 +60,11 @@ final class StrictClerk {
   private void act(Order.Action action) {
     String name = order.name();
     switch (action.verb()) {
-      case CANCEL -> ask(name, "cancel", WorkflowHandle::cancel);
+      case CANCEL ->
+          isCancelledInTime |=
+              ask(name, "cancel", WorkflowHandle::cancel)
+                  && !books.rested.contains(name)
+                  && order.pivotAt() > order.items().size();
       case RETRY -> ask(name, "retry", WorkflowHandle::retry);
       case START_AGAIN -> ask(name, "start", it -> it.start(0));
       case RESTART ->
@@ -111,7 +120,9 @@ final class StrictClerk {
     Matcher child = CHILD.matcher(status.detail());
     if (OUTAGE.matcher(status.detail()).lookingAt()) {
       books.isRepaired |= status.detail().contains("\"stock\"");
-      ask(workflow, "retry", WorkflowHandle::retry);
+      if (!market.keepsTrying) {
+        ask(workflow, "retry", WorkflowHandle::retry);
+      }
     } else if (child.lookingAt() && books.failedPastPivot.contains(child.group(1))) {
       books.refundByHand(child.group(1));
       ask(workflow, "skip " + child.group(1), it -> it.skipUndo("part:" + child.group(1)));
@@ -134,6 +145,10 @@ final class StrictClerk {
     require(
         balance.equals(new Books.Balance(paid, isShipped ? 1 : 0)),
         "%s is %s with %s".formatted(name, status, balance));
+    require(books.faults.isEmpty(), books.faults.toString());
+    require(
+        phase == Phase.CANCELLED || !isCancelledInTime || !name.equals(order.name()),
+        name + " has ignored its cancellation: " + status);
     Phase uncancelled = isSoldOut || order.hasBadAddress() ? Phase.FAILED : Phase.DONE;
     boolean isCancelled =
         name.equals(order.name())

@@ -16,25 +16,28 @@ import java.util.function.Supplier;
 /// Runs strict orders side by side in one trial.
 final class StrictMarket {
   final Trial trial;
+  final boolean keepsTrying;
   final Market.Network network;
   final WorkflowType<Integer, String> orders;
   final WorkflowType<Integer, String> parts;
 
   private final Map<String, StrictClerk> clerks = new LinkedHashMap<>();
 
-  StrictMarket(Trial trial, List<StrictOrder> all) {
+  StrictMarket(Trial trial, List<StrictOrder> all, boolean keepsTrying) {
+    this.keepsTrying = keepsTrying;
     this.trial = trial;
     this.network = trial.service(Market.Network.class, Supplier::get);
-    this.orders =
-        WorkflowType.of("order", Integer.class, String.class, (_, flow) -> program(flow).whole())
-            .strict();
+    this.orders = type("order", (_, flow) -> program(flow).whole());
     this.parts =
-        WorkflowType.of(
-                "part", Integer.class, String.class, (part, flow) -> program(flow).part(part))
-            .strict()
+        type("part", (part, flow) -> program(flow).part(part))
             .withRetention(
                 trial.random().nextBoolean() ? Duration.ofSeconds(1) : Duration.ofDays(30));
     all.forEach(it -> clerks.put(it.name(), new StrictClerk(this, it)));
+  }
+
+  private WorkflowType<Integer, String> type(String name, Workflow.Body<Integer, String> body) {
+    var type = WorkflowType.of(name, Integer.class, String.class, body).strict();
+    return keepsTrying ? type.withKeepTrying(Duration.ofDays(30)) : type;
   }
 
   private StrictProgram program(Workflow flow) {

@@ -11,8 +11,11 @@ import java.util.stream.Stream;
 ///
 /// @param pivotAt the order passes a pivot before the item with this number, if there is one
 /// @param hasMail whether the order starts an independent child, which has a pivot and may fail
-/// @param swallows whether a library catches the cancellation of the wait
+/// @param swallows whether a library catches the cancellation
 /// @param startsOver whether the operator lets the order start over if it fails or is cancelled
+/// @param rejects whether a declined card throws a `StepRejectedException`
+/// @param refundsByKey whether an undo finds its payment by the key of its step
+/// @param compensates whether `flow.compensate()` follows each fallback
 record StrictOrder(
     String name,
     List<Payment> items,
@@ -23,7 +26,10 @@ record StrictOrder(
     boolean hasMail,
     boolean swallows,
     boolean startsOver,
-    List<Order.Action> actions) {
+    List<Order.Action> actions,
+    boolean rejects,
+    boolean refundsByKey,
+    boolean compensates) {
 
   /// How an item is paid.
   ///
@@ -87,7 +93,10 @@ record StrictOrder(
         random.nextInt(3) == 0,
         random.nextInt(3) == 0,
         random.nextBoolean(),
-        actions);
+        actions,
+        random.nextBoolean(),
+        random.nextBoolean(),
+        random.nextBoolean());
   }
 
   private static Payment payment(RandomGenerator random, int depth) {

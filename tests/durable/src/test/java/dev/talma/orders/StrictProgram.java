@@ -8,6 +8,7 @@ import dev.talma.workflow.Promise;
 import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowCancelledException;
 import dev.talma.workflow.WorkflowFailedException;
@@ -25,6 +26,29 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
   private static final int SHIPPING = 9;
 
   String whole() {
+    try {
+      return payAndShip();
+    } catch (WorkflowCancelledException cancelled) {
+      swallow(cancelled);
+      return "swallowed";
+    }
+  }
+
+  /// Acts as a library that catches every exception, and calls its next tool.
+  private void swallow(WorkflowCancelledException cancelled) {
+    if (!order.swallows()) {
+      throw cancelled;
+    }
+    books.swallowed.add(flow.name());
+    try {
+      flow.run(
+          "after the catch", _ -> books.faults.add("A step has run after a caught cancellation"));
+    } catch (WorkflowCancelledException _) {
+      // the library ignores this one, too
+    }
+  }
+
+  private String payAndShip() {
     List<Supplier<String>> late = new ArrayList<>();
     var isPastPivot = new AtomicBoolean();
     for (int i = 0; i <= order.items().size(); i++) {
@@ -51,10 +75,16 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
     if (order.hasMail()) {
       Promise<String> _ = child(MAIL, StepOptions.independent());
     }
+    for (String thing : List.of("crate", "crate lid")) {
+      String id = flow.name() + " " + thing;
+      flow.run(thing, key -> books.hold(key, id), StepOptions.undo((_, _) -> books.release(id)));
+    }
     rest();
     for (Supplier<String> each : late) {
       String _ = each.get();
     }
+    // A cancellation that was confirmed before the end of the rest reaches this wait at the latest.
+    flow.sleep("last chance", Duration.ZERO);
     flow.run("stock", Retry.upTo(1), _ -> checkStock());
     if (order.shipsInChild()) {
       return child(SHIPPING, StepOptions.pointOfNoReturn()).get();
@@ -66,11 +96,9 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
   private void rest() {
     try {
       flow.sleep("rest", Duration.ofSeconds(15));
+      books.rested.add(flow.name());
     } catch (WorkflowCancelledException cancelled) {
-      if (!order.swallows()) {
-        throw cancelled;
-      }
-      books.swallowed.add(flow.name());
+      swallow(cancelled);
     }
   }
 
@@ -131,11 +159,19 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
         () -> {
           note.run();
           String name = "wallet " + item;
-          return flow.step(
-              name,
-              String.class,
-              charge(item, name, Card.ACCEPTED),
-              undo(name, StepOptions.retry(Retry.standard())));
+          String id =
+              flow.step(
+                  name,
+                  String.class,
+                  charge(item, name, Card.ACCEPTED),
+                  undo(name, StepOptions.retry(Retry.standard())));
+          if (order.compensates()) {
+            flow.compensate();
+            if (books.stands(flow.name() + " " + step)) {
+              books.faults.add("The " + step + " stands after flow.compensate()");
+            }
+          }
+          return id;
         };
     // Without a fallback, the call must not fail. So it waits for help.
     StepOptions<String> options =
@@ -187,10 +223,13 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
 
   private Workflow.Step<String> charge(int item, String step, Card card) {
     return key -> {
-      if (card == Card.DECLINED) {
-        throw new WorkflowFailedException("declined");
-      }
       String payment = flow.name() + " " + step;
+      books.byKey.put(key, payment);
+      if (card == Card.DECLINED) {
+        throw order.rejects()
+            ? new StepRejectedException("declined")
+            : new WorkflowFailedException("declined");
+      }
       books.unanswered.add(payment);
       String id = market.network.send(() -> books.charge(key, item, payment));
       market.trial.sleep(Duration.ofSeconds(2));
@@ -203,7 +242,13 @@ record StrictProgram(StrictMarket market, StrictOrder order, StrictBooks books, 
   }
 
   private StepOptions<String> undo(String step, StepOptions<String> options) {
-    return options.withUndo((key, _) -> refund(key, flow.name() + " " + step));
+    return options.withUndo(
+        (key, _) ->
+            refund(
+                key,
+                order.refundsByKey()
+                    ? books.refundedBy(flow.attempt().stepKey())
+                    : flow.name() + " " + step));
   }
 
   private void refund(String key, String id) throws IOException {

@@ -72,7 +72,7 @@ final class OldOrderNode {
   }
 
   /// A message wakes the workflow in its own commit, so a waiting workflow has handled it.
-  private static WorkflowStatus awaitRest(WorkflowHandle<?, ?> order) {
+  static WorkflowStatus awaitRest(WorkflowHandle<?, ?> order) {
     WorkflowStatus status = order.status();
     while (status.phase() == Phase.RUNNING) {
       Thread.yield();

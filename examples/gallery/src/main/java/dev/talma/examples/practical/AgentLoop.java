@@ -81,7 +81,8 @@ final class AgentLoop {
                   "agent", String.class, String.class, (task, flow) -> agent(model, task, flow))
               .withMessages(Approved.class)
               .withProgress(Stage.class)
-              .strict();
+              .strict()
+              .withKeepTrying(Duration.ofHours(12));
       try (var system =
           ActorSystem.create(
               "travel",

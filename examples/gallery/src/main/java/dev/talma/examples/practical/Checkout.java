@@ -3,21 +3,40 @@ package dev.talma.examples.practical;
 import dev.talma.ActorSystem;
 import dev.talma.store.Stores;
 import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 
 /// A checkout that calls a flaky HTTP service. The first run is killed halfway, and the next run
 /// finishes the order: the card is charged once.
 final class Checkout {
   record Order(String customer, long cents) {}
 
-  private final FlakyShop shop;
+  /// The client of the external services. They keep the key of a charge as its reference.
+  interface Shop {
+    /// {@return the id of the payment; empty if the card was declined}
+    Optional<String> charge(String key, Order order) throws IOException, InterruptedException;
 
-  private Checkout(FlakyShop shop) {
+    void refund(String key, String chargeKey)
+        throws IOException, InterruptedException, NoSuchPaymentException;
+
+    String ship(String key, String payment) throws IOException, InterruptedException;
+
+    void mail(String key, String parcel) throws IOException, InterruptedException;
+  }
+
+  static final class NoSuchPaymentException extends Exception {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private final Shop shop;
+
+  private Checkout(Shop shop) {
     this.shop = shop;
   }
 
@@ -26,13 +45,29 @@ final class Checkout {
         flow.step(
             "charge",
             String.class,
-            key -> shop.post("/charge", key, order),
-            StepOptions.undo((key, _) -> shop.post("/refund", key, flow.name())));
+            key ->
+                shop.charge(key, order)
+                    .orElseThrow(() -> new StepRejectedException("card declined")),
+            StepOptions.undo((key, _) -> refund(key, flow.attempt().stepKey())));
     flow.sleep("time to cancel", Duration.ofSeconds(1)); // or days: it holds no thread
     flow.pivot("shipping"); // from here on, no refund: a failing step is reported and retried
-    String parcel = flow.step("ship", String.class, key -> shop.post("/ship", key, payment));
-    flow.run("mail", key -> shop.post("/mail", key, parcel));
+    String parcel = flow.step("ship", String.class, key -> shop.ship(key, payment));
+    flow.run("mail", key -> shop.mail(key, parcel));
     return parcel;
+  }
+
+  void refund(String key, String chargeKey) throws Exception {
+    try {
+      shop.refund(key, chargeKey);
+    } catch (NoSuchPaymentException _) {
+      // the charge has not arrived, so there is nothing to refund
+    }
+  }
+
+  static WorkflowType<Order, String> type(Shop shop) {
+    return WorkflowType.of("checkout", Order.class, String.class, new Checkout(shop)::checkout)
+        .strict()
+        .withKeepTrying(Duration.ofHours(12));
   }
 
   /// Finishes the order that the last run has left, or begins a new one.
@@ -50,9 +85,7 @@ final class Checkout {
   }
 
   private static void run(FlakyShop shop, Path file) {
-    var type =
-        WorkflowType.of("checkout", Order.class, String.class, new Checkout(shop)::checkout)
-            .strict();
+    var type = type(shop);
     try (var system =
         ActorSystem.create(
             "shop", s -> s.withStore(Stores.sqlite(file)).withTypes(type.actors()))) {

@@ -17,11 +17,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The other service of [Checkout], on loopback, and its client. As a real payment service does, it
 /// remembers the idempotency keys that it has served. The first charge of each key fails.
-final class FlakyShop implements AutoCloseable {
+final class FlakyShop implements Checkout.Shop, AutoCloseable {
   private final HttpClient client = HttpClient.newHttpClient();
   private final HttpServer server;
   private final Path file;
@@ -44,16 +45,46 @@ final class FlakyShop implements AutoCloseable {
     server.start();
   }
 
-  /// {@return the answer of the service}
-  String post(String path, String key, Object body) throws IOException, InterruptedException {
+  @Override
+  public Optional<String> charge(String key, Checkout.Order order)
+      throws IOException, InterruptedException {
+    var response = post("/charge", key, order);
+    return response.statusCode() == 402 ? Optional.empty() : Optional.of(bodyOf(response));
+  }
+
+  @Override
+  public void refund(String key, String chargeKey)
+      throws IOException, InterruptedException, Checkout.NoSuchPaymentException {
+    var response = post("/refund", key, chargeKey);
+    if (response.statusCode() == 404) {
+      throw new Checkout.NoSuchPaymentException();
+    }
+    String _ = bodyOf(response);
+  }
+
+  @Override
+  public String ship(String key, String payment) throws IOException, InterruptedException {
+    return bodyOf(post("/ship", key, payment));
+  }
+
+  @Override
+  public void mail(String key, String parcel) throws IOException, InterruptedException {
+    String _ = bodyOf(post("/mail", key, parcel));
+  }
+
+  private HttpResponse<String> post(String path, String key, Object body)
+      throws IOException, InterruptedException {
     var request =
         HttpRequest.newBuilder(
                 URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path))
             .header("Idempotency-Key", key)
             .POST(HttpRequest.BodyPublishers.ofString(body.toString()));
-    var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+  }
+
+  private static String bodyOf(HttpResponse<String> response) throws IOException {
     if (response.statusCode() != 200) {
-      throw new IOException(path + " has answered " + response.statusCode());
+      throw new IOException(response.uri().getPath() + " has answered " + response.statusCode());
     }
     return response.body();
   }

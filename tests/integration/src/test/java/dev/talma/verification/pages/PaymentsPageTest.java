@@ -71,7 +71,8 @@ class PaymentsPageTest {
     return WorkflowType.of(
             "payment", Long.class, String.class, (cents, flow) -> pay(provider, cents, flow))
         .withMessages(Changed.class)
-        .strict();
+        .strict()
+        .withKeepTrying(Duration.ofHours(12));
   }
 
   static String pay(Provider provider, long cents, Workflow flow) {

@@ -1,0 +1,153 @@
+import dev.talma.ActorSystem;
+import dev.talma.store.MemoryStore;
+import dev.talma.workflow.Retry;
+import dev.talma.workflow.StepFailedException;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.StepRejectedException;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowFailedException;
+import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
+import java.time.Duration;
+
+// The bank keeps the key of a charge or an authorization as its reference.
+interface Bank {
+  boolean charge(String key, String customer, String means) throws IOException;
+
+  boolean authorize(String key, String customer) throws IOException;
+
+  void capture(String key, String authorization) throws IOException;
+
+  // Also voids an authorization with its capture. A second refund of a payment does nothing.
+  void refund(String key, String chargeKey) throws IOException, NoSuchPaymentException;
+}
+
+static final class NoSuchPaymentException extends Exception {}
+
+record Card(String token) {}
+
+record Payments(Bank bank) {
+  void charge(String key, String customer, String means) throws IOException {
+    if (!bank.charge(key, customer, means)) {
+      throw new StepRejectedException("the " + means + " was declined");
+    }
+  }
+
+  void refund(String key, String chargeKey) throws IOException {
+    try {
+      bank.refund(key, chargeKey);
+    } catch (NoSuchPaymentException _) {
+      // the charge has not arrived, so there is nothing to refund
+    }
+  }
+
+  String cardOrWallet(String customer, Workflow flow) {
+    Workflow.Undo<Object> refundIt = (key, _) -> refund(key, flow.attempt().stepKey());
+    try {
+      flow.run(
+          "card",
+          key -> charge(key, customer, "card"),
+          Retry.upTo(2).thenFail().withUndo(refundIt));
+    } catch (StepFailedException _) {
+      flow.run("wallet", key -> charge(key, customer, "wallet"), StepOptions.undo(refundIt));
+      flow.compensate(); // refunds the card now, if it may have been charged
+    }
+    flow.sleep("until the check-in", Duration.ofDays(14));
+    flow.pivot("checked in");
+    return "stayed";
+  }
+
+  String anyCard(String customer, Workflow flow) {
+    Workflow.Undo<Object> refundIt = (key, _) -> refund(key, flow.attempt().stepKey());
+    while (true) {
+      Card card =
+          flow.receive(Card.class, Duration.ofDays(1))
+              .orElseThrow(() -> new WorkflowFailedException("no valid card"));
+      try {
+        flow.run("charge", key -> charge(key, customer, card.token()), StepOptions.undo(refundIt));
+        break;
+      } catch (StepFailedException _) {
+        flow.compensate(); // an attempt before the decline may have charged this card
+      }
+    }
+    return "paid";
+  }
+
+  String captureOrWallet(String customer, Workflow flow) {
+    Workflow.Undo<Object> refundIt = (key, _) -> refund(key, flow.attempt().stepKey());
+    try {
+      String authorization =
+          flow.step(
+              "authorize",
+              String.class,
+              key -> {
+                if (!bank.authorize(key, customer)) {
+                  throw new StepRejectedException("the card was declined");
+                }
+                return key;
+              },
+              Retry.upTo(2).thenFail().withUndo(refundIt));
+      flow.run(
+          "capture",
+          key -> bank.capture(key, authorization),
+          Retry.upTo(2).thenFail().withUndo((key, _) -> refund(key, authorization)));
+    } catch (StepFailedException _) {
+      flow.run("wallet", key -> charge(key, customer, "wallet"), StepOptions.undo(refundIt));
+      flow.compensate(); // refunds the card now, if it may have been charged
+    }
+    return "paid";
+  }
+}
+
+static WorkflowType<String, String> bookings(Bank bank) {
+  return WorkflowType.of("booking", String.class, String.class, new Payments(bank)::cardOrWallet)
+      .strict()
+      .withKeepTrying(Duration.ofHours(12));
+}
+
+static WorkflowType<String, String> cardPayments(Bank bank) {
+  return WorkflowType.of("card-payment", String.class, String.class, new Payments(bank)::anyCard)
+      .withMessages(Card.class)
+      .strict()
+      .withKeepTrying(Duration.ofHours(12));
+}
+
+static WorkflowType<String, String> captures(Bank bank) {
+  return WorkflowType.of("capture", String.class, String.class, new Payments(bank)::captureOrWallet)
+      .strict()
+      .withKeepTrying(Duration.ofHours(12));
+}
+
+static final class LossyBank implements Bank {
+  @Override
+  public boolean charge(String key, String customer, String means) {
+    IO.println("Charging the " + means);
+    return true;
+  }
+
+  @Override
+  public boolean authorize(String key, String customer) {
+    IO.println("Authorizing the card");
+    return true;
+  }
+
+  @Override
+  public void capture(String key, String authorization) throws IOException {
+    IO.println("Capturing, and losing the answer");
+    throw new IOException("connection reset");
+  }
+
+  @Override
+  public void refund(String key, String chargeKey) {
+    IO.println("Refunding");
+  }
+}
+
+void main() {
+  var captures = captures(new LossyBank());
+  try (var system =
+      ActorSystem.create(
+          "shop", s -> s.withStore(new MemoryStore()).withTypes(captures.actors()))) {
+    IO.println(captures.on(system, "4711").start("Ada").result(Duration.ofMinutes(1)));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.talma.workflows;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.talma.ActorType;
+import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Gate;
+import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.StepOptions;
+import dev.talma.workflow.Workflow;
+import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.WorkflowStatus;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+
+/// The base of tests that let a strict order pay, in memory and on virtual time.
+abstract class Till {
+  final VirtualTime time = new VirtualTime();
+  final List<String> effects = new CopyOnWriteArrayList<>();
+  final List<ActorType<?>> otherTypes = new ArrayList<>();
+  volatile Consumer<Workflow> code = _ -> {};
+  final WorkflowType<String, String> lenient =
+      WorkflowType.of(
+          "order",
+          String.class,
+          String.class,
+          (input, flow) -> {
+            code.accept(flow);
+            return input;
+          });
+  WorkflowType<String, String> type = lenient.strict();
+  private final MemoryStore store = new MemoryStore();
+  private volatile Optional<TestSystem> system = Optional.empty();
+
+  TestSystem system() {
+    if (system.isEmpty()) {
+      ActorType<?>[] types =
+          Stream.concat(Stream.of(type.actors()), otherTypes.stream()).toArray(ActorType<?>[]::new);
+      system =
+          Optional.of(
+              TestSystem.create(
+                  "shop",
+                  test ->
+                      test.withTime(time)
+                          .withPatience(Office.PATIENCE)
+                          .toleratingCrashes()
+                          .withSystem(s -> s.withStore(store).withTypes(types))));
+    }
+    return system.orElseThrow();
+  }
+
+  @AfterEach
+  void crash() {
+    Thread.currentThread().interrupt();
+    try {
+      system.ifPresent(TestSystem::close);
+    } finally {
+      boolean _ = Thread.interrupted();
+      system = Optional.empty();
+    }
+  }
+
+  WorkflowHandle<String, String> order() {
+    return type.on(system(), "1");
+  }
+
+  void start(Consumer<Workflow> function) {
+    code = function;
+    order().start("tea");
+    system().settle();
+  }
+
+  void passMinutes(int minutes) {
+    system().advanceThrough(Duration.ofMinutes(minutes));
+  }
+
+  /// Takes virtual time inside a step.
+  void workMinutes(int minutes) throws InterruptedException {
+    Gate gate = system().gate("work");
+    var _ = time.schedule(Duration.ofMinutes(minutes), gate::open);
+    gate.pass();
+  }
+
+  /// Runs a step in the function, or beside it.
+  static void call(
+      Workflow flow, boolean isParallel, Workflow.Step<String> step, StepOptions<Object> options) {
+    String _ =
+        isParallel
+            ? flow.async("card", String.class, step, options).get()
+            : flow.step("card", String.class, step, options);
+  }
+
+  String loseAnswer(String effect) throws IOException {
+    effects.add(effect);
+    throw new IOException("no answer");
+  }
+
+  /// {@return the detail of the status, which must have a phase}
+  String detailIn(Phase phase) {
+    WorkflowStatus _ = order().status(); // loads the order after a crash
+    system().settle();
+    WorkflowStatus status = order().status();
+    assertEquals(phase, status.phase(), status::toString);
+    return status.detail();
+  }
+}

@@ -1,0 +1,147 @@
+package dev.talma.verification.badday;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// A bank, a warehouse, a carrier, a mail service and an archive. They honour keys, reject the refund
+/// of an unknown payment, and share no code with Talma. [Source] calls them by their methods' names.
+///
+/// *Threading*: any thread.
+final class Services {
+  private static final Pattern CUSTOMER = Pattern.compile("customer-\\d+");
+
+  static final class UnknownPaymentException extends Exception {
+    private static final long serialVersionUID = 1L;
+  }
+
+  private record Effect(String customer, String state) {}
+
+  private final Map<String, Effect> byKey = new HashMap<>();
+  private final Set<String> declined = new HashSet<>();
+  private final boolean declinesFirstCard;
+  private int unknownRefunds;
+
+  Services(boolean declinesFirstCard) {
+    this.declinesFirstCard = declinesFirstCard;
+  }
+
+  /// @param subject names a customer, or is the key of an earlier call
+  private String customerOf(Object subject) {
+    var name = CUSTOMER.matcher(subject.toString());
+    return name.find()
+        ? name.group()
+        : Objects.requireNonNull(byKey.get(subject.toString())).customer;
+  }
+
+  private String add(String key, Object subject, String state) {
+    byKey.putIfAbsent(key, new Effect(customerOf(subject), state));
+    return key;
+  }
+
+  private void change(String key, String from, String to) {
+    byKey.computeIfPresent(
+        key, (_, it) -> it.state.equals(from) ? new Effect(it.customer, to) : it);
+  }
+
+  private boolean decide(String payment, String accepted) {
+    boolean isDeclined = declinesFirstCard && declined.add(customerOf(payment));
+    change(payment, "NEW", isDeclined ? "DECLINED" : accepted);
+    return !state(payment).equals("DECLINED");
+  }
+
+  synchronized Optional<String> charge(String key, Object order) {
+    return decide(add(key, order, "NEW"), "PAID") ? Optional.of(key) : Optional.empty();
+  }
+
+  synchronized boolean authorize(String key, String customer) {
+    return decide(add(key, customer, "NEW"), "AUTHORIZED");
+  }
+
+  synchronized void capture(String key, String payment) {
+    change(payment, "AUTHORIZED", "PAID");
+  }
+
+  synchronized String create(String key, String order) {
+    return add(key, order, "NEW");
+  }
+
+  synchronized void confirm(String key, String payment) {
+    boolean _ = decide(payment, "PAID");
+  }
+
+  synchronized String state(String payment) {
+    return Objects.requireNonNull(byKey.get(payment)).state;
+  }
+
+  synchronized void cancel(String payment) {
+    change(payment, "NEW", "CANCELLED");
+  }
+
+  synchronized void refund(String key, String payment) throws UnknownPaymentException {
+    if (!byKey.containsKey(payment) || state(payment).equals("DECLINED")) {
+      unknownRefunds++;
+      throw new UnknownPaymentException();
+    }
+    change(payment, "PAID", "REFUNDED");
+    change(payment, "AUTHORIZED", "CANCELLED");
+  }
+
+  /// Refunds all payments of the order with a name.
+  synchronized void refundOrder(String key, String order) throws UnknownPaymentException {
+    if (byKey.values().stream()
+        .noneMatch(it -> it.customer.equals(customerOf(order)) && !it.state.equals("DECLINED"))) {
+      throw new UnknownPaymentException();
+    }
+    byKey.replaceAll(
+        (_, it) ->
+            it.equals(new Effect(customerOf(order), "PAID"))
+                ? new Effect(it.customer, "REFUNDED")
+                : it);
+  }
+
+  static boolean isSoldOut(String customer) {
+    return customer.endsWith("7");
+  }
+
+  synchronized Optional<String> reserve(String key, String customer) {
+    return isSoldOut(customer) ? Optional.empty() : Optional.of(add(key, customer, "RESERVED"));
+  }
+
+  synchronized void release(String key, String reservation) {
+    change(reservation, "RESERVED", "CANCELLED");
+  }
+
+  synchronized String ship(String key, String subject) {
+    return add(key, subject, "SHIPPED");
+  }
+
+  synchronized void mail(String key, String text) {
+    String _ = add(key, text, "MAILED");
+  }
+
+  /// The report of the nth night counts as that of the nth customer.
+  synchronized void write(Instant due) {
+    String _ = add(due.toString(), Day.customer(byKey.size()), "WRITTEN");
+  }
+
+  /// {@return the side effects for a customer that were not reversed, sorted}
+  synchronized List<String> standing(String customer) {
+    return byKey.values().stream()
+        .filter(it -> it.customer.equals(customer))
+        .map(Effect::state)
+        .filter(it -> !Set.of("NEW", "DECLINED", "CANCELLED", "REFUNDED").contains(it))
+        .sorted()
+        .toList();
+  }
+
+  synchronized int unknownRefunds() {
+    return unknownRefunds;
+  }
+}
