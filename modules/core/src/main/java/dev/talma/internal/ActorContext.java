@@ -31,6 +31,7 @@ import dev.talma.spi.Metrics;
 import dev.talma.spi.Schedule;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
+import dev.talma.streams.Subscribe;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -113,7 +115,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public <R> ReplyTo<R> deferReply(Request<M, R> request) {
     begin("Context.deferReply");
-    MoveChecks.uses(cell, Loss.DEFERRED_REPLY);
+    if (!(request instanceof Subscribe)) {
+      MoveChecks.uses(cell, Loss.DEFERRED_REPLY);
+    }
     return Replies.defer(cell, request);
   }
 
@@ -442,23 +446,32 @@ final class ActorContext<M> implements BehaviourContext<M> {
   private <C> ActorRef<C> start(
       String what, @Nullable String name, Actor<C> actor, Consumer<ActorCell<?>> beforeStart) {
     cell.requireSelf(what);
-    MoveChecks.uses(cell, Loss.CHILD);
-    return cell.system.start(cell, name, actor, beforeStart);
+    ActorRef<C> child = cell.system.start(cell, name, actor, beforeStart);
+    MoveChecks.spawned(cell, (ActorCell<?>) child);
+    return child;
   }
 
   @Override
   public <R> ActorRef<?> async(
       Callable<? extends R> work, Function<? super TaskResult<R>, ? extends M> onEnd) {
     Objects.requireNonNull(onEnd, "onEnd");
+    var started = new AtomicReference<ActorRef<?>>();
     ActorRef<?> worker =
         BehaviourContext.super.<R>async(
             work,
             result -> {
               cell.resources().asyncWork--;
+              if (started.get() != null) {
+                cell.resources().workers().remove(started.get());
+              }
               return onEnd.apply(result);
             });
     cell.resources().asyncWork++;
-    MoveChecks.uses(cell, Loss.ASYNC);
+    if (cell.moveStage == MoveChecks.RUNNING) { // the start code runs again after a move
+      started.set(worker);
+      cell.resources().workers().add(worker);
+      AskWait.opens(cell);
+    }
     return worker;
   }
 

@@ -1,11 +1,13 @@
 package dev.talma.internal;
 
+import dev.talma.ActorRef;
 import dev.talma.Cancellable;
 import dev.talma.Exit;
 import dev.talma.Signal;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.Tracing.Trace;
+import dev.talma.streams.Subscribe;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -86,6 +88,12 @@ public final class ActorResources {
   /// How many calls of `ctx.async` have not given their result to the actor yet.
   int asyncWork;
 
+  /// The workers of those calls that messages have made; null until the first one.
+  private @Nullable Set<ActorRef<?>> workers;
+
+  /// Whether a move has stopped children of the actor.
+  boolean hadChildren;
+
   /// The [Loss]es that the current message may have caused, one bit for each.
   int unchecked;
 
@@ -101,8 +109,8 @@ public final class ActorResources {
   /// When the last trial move has stopped the timers, in nanoseconds of the system's time source.
   long trialMovedAt;
 
-  /// The [texts][TimerKeys] of the keys that were in use when the first moved timer came; null before.
-  @Nullable Set<String> keysOfStartCode;
+  /// The timers that ran when the first moved timer came, by their [keys][TimerKeys]; null before.
+  @Nullable Map<String, Timer> keysOfStartCode;
 
   @Nullable Consumer<? super Signal> signalHandler;
   @Nullable Predicate<? super SystemMessage> systemHandler;
@@ -186,6 +194,26 @@ public final class ActorResources {
     return asks != null && asks.stream().anyMatch(ask -> ask.isOfMessage);
   }
 
+  List<ContextAsk<?>> asksOfMessages() {
+    return openAsks().stream().filter(ask -> ask.isOfMessage).toList();
+  }
+
+  Set<ActorRef<?>> workers() {
+    if (workers == null) {
+      workers = new HashSet<>(4);
+    }
+    return workers;
+  }
+
+  List<ActorMonitor> monitorsOfWorkers() {
+    return watches.stream().filter(it -> workers().contains(it.watched)).toList();
+  }
+
+  /// Whether a message has opened work for which a move waits.
+  boolean awaitsOutcome() {
+    return hasAskOfMessage() || (workers != null && !workers.isEmpty());
+  }
+
   /// Whether the actor has begun something that will certainly send it one message. A timer counts only
   /// in a message that has set one.
   boolean awaitsOwnWork() {
@@ -207,8 +235,10 @@ public final class ActorResources {
     return asks != null && asks.contains(ask);
   }
 
-  boolean hasDeferred() {
-    return deferred.isOpen();
+  /// Whether a move would fail a caller. The reader of a stream subscribes again by itself.
+  boolean hasDeferredCall() {
+    return deferredAsks().stream()
+        .anyMatch(it -> it.isOpen() && !(it.request instanceof Subscribe));
   }
 
   Map<Class<?>, Adapter<?>> adapters() {
@@ -317,6 +347,7 @@ public final class ActorResources {
       asks = null;
     }
     asyncWork = 0;
+    workers = null;
     unchecked = 0;
     hasRestoreHook = false;
     hasHadMessage = false;

@@ -94,6 +94,10 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   /// over}
   final @Nullable Envelope advance() {
     while (!isRunOver()) {
+      if (gate != null) {
+        LeaseGate.awaitResume(this);
+        AskWait.putOutcomesFirst(this);
+      }
       Envelope envelope = front;
       if (envelope == null) {
         envelope = inbox.take();
@@ -519,6 +523,9 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     closeChildren();
     for (ActorCell<?> child : childList()) {
       relations().unlink(child);
+      if (move() != null) {
+        resources().hadChildren = true;
+      }
     }
   }
 

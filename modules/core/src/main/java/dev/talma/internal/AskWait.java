@@ -1,93 +1,225 @@
 package dev.talma.internal;
 
+import dev.talma.ExitReason;
 import dev.talma.internal.support.Nanos;
+import dev.talma.remote.Extension;
+import dev.talma.remote.Stay;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Lets an actor that has to move stay for what only its old node can give it: the outcomes of its
-/// `ctx.ask`s, whose functions cannot move, and the message for a receive without a timeout.
+/// `ctx.ask`s and `ctx.async`s, whose functions cannot move, and the message for a receive without a
+/// timeout. C-64 has the rule. Real time counts, as for all parts of a move.
 ///
-/// The wait has a limit, because the new node holds back all newer messages. Real time counts, as for
-/// all parts of a move.
-///
-/// *Threading*: only the receiver.
-final class AskWait {
-  /// How often an overdue wait looks whether its node has begun to leave.
+/// *Threading*: only the receiver, except for the methods of [Stay].
+final class AskWait implements Stay {
+  /// How often a waiting actor looks at the time, and whether its node has begun to leave.
   private static final Duration RECHECK = Duration.ofMillis(100);
 
-  private final long deadline;
+  private final ActorRuntime<?> cell;
+  private final long limit;
+  private final long begin = System.nanoTime();
+  private final AtomicReference<@Nullable Demand> demand = new AtomicReference<>();
 
-  /// The asks that were open at the limit; null before.
-  private @Nullable List<ContextAsk<?>> failed;
-
+  private volatile boolean hasFetched;
+  private volatile boolean isLimited;
+  private volatile boolean isOver;
   private volatile boolean hasAlarm;
 
-  AskWait(Duration limit) {
-    this.deadline = System.nanoTime() + Nanos.of(limit);
+  /// Whether a new message has opened further work. Only then does it help to hold messages back.
+  private boolean isFed;
+
+  /// The work that was open at the limit; null before.
+  private @Nullable Cut cut;
+
+  /// The outcomes of that work, until they are at the front of the mailbox.
+  private final List<SystemSignal> urgent = new ArrayList<>(0);
+
+  private record Cut(List<ContextAsk<?>> asks, List<ActorMonitor> workers) {
+    boolean isHandled(ActorResources has) {
+      return asks.stream().noneMatch(has::isOpen) && workers.stream().allMatch(it -> it.over);
+    }
   }
 
-  /// Called between two messages. While the actor stays, it handles the messages in its mailbox, which
-  /// may ask again, but none of its periodic or keyed timers. At the limit, the open asks fail with a timeout, and the actor moves when it has
-  /// handled these failures.
-  ///
-  /// @return whether the actor has to stay for now
-  boolean holds(ActorRuntime<?> cell) {
+  AskWait(ActorRuntime<?> cell, Duration limit) {
+    this.cell = cell;
+    this.limit = Nanos.of(limit);
+  }
+
+  /// {@return null unless the actor has to move, and may stay for its open work}
+  static @Nullable AskWait of(ActorRuntime<?> cell) {
+    Handoff move = cell.move();
+    return move == null || cell.moveStage == MoveChecks.UNWATCHED ? null : move.askWait;
+  }
+
+  /// Called when an actor begins a `ctx.ask` or a `ctx.async`.
+  static void opens(ActorRuntime<?> cell) {
+    AskWait wait = of(cell);
+    if (wait != null && wait.hasFetched && !(cell.latest() instanceof Notice)) {
+      wait.isFed = true;
+    }
+  }
+
+  /// Whether an actor leaves its timers and polls to its successor. It does so only if it is certain
+  /// to move soon.
+  static boolean windsDown(ActorRuntime<?> cell) {
+    AskWait wait = of(cell);
+    return wait == null ? cell.move() != null : wait.hasLimit();
+  }
+
+  /// Lets the outcomes of work that was cut off overtake a backlog. Must not be called during a
+  /// selective receive, which walks through the mailbox.
+  static void putOutcomesFirst(ActorRuntime<?> cell) {
+    AskWait wait = of(cell);
+    while (wait != null && !wait.urgent.isEmpty()) {
+      cell.putBack(wait.urgent.removeLast());
+    }
+  }
+
+  private Extension node() {
+    return cell.system.extension().orElseThrow();
+  }
+
+  private boolean hasLimit() {
+    return isLimited || node().isLeaving();
+  }
+
+  /// The time starts again when the node begins to close.
+  private long age() {
+    return System.nanoTime() - node().leavingSince().orElse(begin);
+  }
+
+  /// Called between two messages. {@return whether the actor has to stay for now}
+  boolean holds() {
     ActorResources has = cell.resourcesIfAny();
-    if (has == null || !has.hasAskOfMessage() || !LeaseGate.isOpenFor(cell)) {
+    if (has == null || !has.awaitsOutcome() || !awaitLease(has) || isOver) {
       return false;
     }
-    if (failed != null) {
-      return failed.stream().anyMatch(has::isOpen);
+    if (cut == null && hasLimit() && age() >= limit) {
+      demand.set(null);
+      cut = cutOff(has);
     }
-    if (isOverdue()) {
-      failed = has.openAsks().stream().filter(ask -> ask.isOfMessage).toList();
-      failed.forEach(ContextAsk::cutOff);
-    } else {
-      setAlarm(cell);
+    if (cut != null) {
+      return !cut.isHandled(has);
     }
+    if (demand.get() == null) {
+      boolean holdsBack = isFed && age() >= limit / 8 && age() < limit;
+      demand.set(new Demand(holdsBack ? Optional.of(askedActors(has)) : Optional.empty()));
+    }
+    setAlarm();
     return true;
+  }
+
+  private static Set<String> askedActors(ActorResources has) {
+    return has.asksOfMessages().stream()
+        .map(ask -> ((AbstractActorRef<?>) ask.asked).path())
+        .collect(Collectors.toSet());
+  }
+
+  private Cut cutOff(ActorResources has) {
+    List<ContextAsk<?>> asks = has.asksOfMessages();
+    for (ContextAsk<?> ask : asks) {
+      ask.cutOff();
+      urgent.add(new SystemSignal.AskEnded(ask));
+    }
+    var reason = ExitReason.shutdown("its actor has to move to another node");
+    List<ActorMonitor> workers = interrupt(has, reason);
+    workers.forEach(it -> urgent.add(new SystemSignal.WatchDown(it, reason)));
+    return new Cut(asks, workers);
+  }
+
+  /// Each result is a failure, unless the work has succeeded by the time that the actor takes it.
+  private static List<ActorMonitor> interrupt(ActorResources has, ExitReason reason) {
+    List<ActorMonitor> workers = has.monitorsOfWorkers();
+    for (ActorMonitor each : workers) {
+      each.tell(reason);
+      each.watched.kill();
+    }
+    return workers;
+  }
+
+  /// Pauses the actor and its children while the node has no lease. Work in the background cannot
+  /// pause, so it fails. {@return false if the actor has to end instead}
+  private boolean awaitLease(ActorResources has) {
+    LeaseGate lease = cell.gate == null ? null : cell.gate.lease();
+    if (lease == null || node().hasLease()) {
+      return true;
+    }
+    demand.set(null);
+    var _ = interrupt(has, ExitReason.shutdown("the lease of its node has ended"));
+    return lease.pause(
+        cell, () -> isOver || cell.system.isClosing() || (node().isLeaving() && age() >= limit));
   }
 
   /// Called in a receive without a timeout, in the middle of a message. Own work ends by itself, so its
   /// message may take as long as any other one. Timers, children and ties may never send anything.
   ///
   /// @return whether the receive may go on for now
-  boolean holdsReceive(ActorRuntime<?> cell) {
+  boolean holdsReceive() {
     ActorResources has = cell.resources();
     boolean holds =
         has.awaitsOwnWork()
-            ? !isOverdue() || !cell.system.extension().orElseThrow().isLeaving()
+            ? !isOverdue() || !node().isLeaving()
             : !isOverdue()
+                && node().hasLease()
                 && (has.timers.stream().anyMatch(Timer::canAnswer)
                     || has.hasTies()
                     || !cell.childList().isEmpty());
     if (holds) {
-      setAlarm(cell);
+      setAlarm();
     }
     return holds;
   }
 
-  private boolean isOverdue() {
-    return deadline - System.nanoTime() <= 0;
+  @Override
+  public Optional<Demand> takeDemand() {
+    Demand taken = demand.getAndSet(null);
+    if (taken != null) {
+      hasFetched = true;
+      nudge();
+    }
+    return Optional.ofNullable(taken);
   }
 
-  private void setAlarm(ActorRuntime<?> cell) {
-    if (hasAlarm) {
-      return;
+  @Override
+  public boolean isOverdue() {
+    return System.nanoTime() - begin >= limit;
+  }
+
+  @Override
+  public void limit() {
+    isLimited = true;
+  }
+
+  @Override
+  public void end() {
+    isOver = true;
+  }
+
+  private void setAlarm() {
+    if (!hasAlarm) {
+      hasAlarm = true;
+      var _ =
+          TimeSource.system()
+              .schedule(
+                  RECHECK,
+                  () -> {
+                    hasAlarm = false;
+                    nudge();
+                  });
     }
-    hasAlarm = true;
-    long left = deadline - System.nanoTime();
-    var _ =
-        TimeSource.system()
-            .schedule(
-                left > 0 ? Duration.ofNanos(left) : RECHECK,
-                () -> {
-                  hasAlarm = false;
-                  if (!cell.isEnding()) {
-                    cell.deliver(new SystemSignal.Nudge());
-                  }
-                });
+  }
+
+  private void nudge() {
+    if (!cell.isEnding()) {
+      cell.deliver(new SystemSignal.Nudge());
+    }
   }
 }

@@ -236,7 +236,8 @@ final class Asks {
       boolean _ = ask.complete(new AskFailure.TimedOut());
       return;
     }
-    ask.isLastPoll = ask.isRepetition() && asker.move() != null;
+    ask.isLastPoll = ask.isRepetition() && AskWait.windsDown(asker);
+    AskWait.opens(asker);
     try {
       target.requestFrom(asker, envelope(request, asker, ask));
     } catch (TalmaException notSent) {

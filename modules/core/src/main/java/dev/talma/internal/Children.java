@@ -54,7 +54,8 @@ final class Children {
   }
 
   synchronized void add(ActorCell<?> child) {
-    if (closed) {
+    // Without a child, the owner may have ended, and nobody would stop the new one.
+    if (closed && (first == null || !child.system.allowsLateStart(child))) {
       throw closed(child);
     }
     if (child.givenName != null) {

@@ -10,13 +10,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses which actors without a parent a closing system stops next. They stop in the reverse order
-/// of their start, with two exceptions: the [Conveyors] come last, and the actors of a named type stop
-/// together if the [ClosePace] says so.
+/// of their start, with three exceptions: the [jobs][LateStarts] come first, the [Conveyors] come last,
+/// and the actors of a named type stop together if the [ClosePace] says so.
 ///
 /// *Threading*: one thread at a time.
 final class CloseOrder {
   final Conveyors conveyors;
   final LastRestarts restarts;
+  final LateStarts lateStarts;
   private final ActorCell<?> top;
   private final ClosePace pace;
   private final long begin = System.nanoTime();
@@ -26,10 +27,12 @@ final class CloseOrder {
   private @Nullable String measured;
 
   private long toldAt;
+  private boolean hasBegun;
 
   /// @param timeout the nanoseconds until the system is killed
   CloseOrder(ActorCell<?> top, long timeout) {
     this.top = top;
+    this.lateStarts = new LateStarts(top);
     this.restarts = new LastRestarts(top.system);
     this.pace = new ClosePace(timeout);
     this.conveyors =
@@ -47,6 +50,10 @@ final class CloseOrder {
 
   /// {@return the actors to stop now; none if all have ended} Called when the former ones have ended.
   List<ActorCell<?>> next() {
+    if (!hasBegun && lateStarts.isOpen && !lateStarts.jobs.isEmpty()) {
+      hasBegun = true;
+      return lateStarts.jobs;
+    }
     if (left.isEmpty()) {
       plan();
     }
@@ -66,6 +73,7 @@ final class CloseOrder {
     List<ActorCell<?>> next = take(type, pace.batch(type, now));
     pace.add(type, -next.size());
     measured = type;
+    next.forEach(lateStarts::stops);
     return next;
   }
 

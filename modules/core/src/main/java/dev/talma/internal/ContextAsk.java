@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
+import dev.talma.AskTimeoutException;
 import dev.talma.Cancellable;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.Tracing.Trace;
@@ -104,7 +105,12 @@ final class ContextAsk<R> extends PendingAsk {
   @Nullable Object message() {
     Object result = Objects.requireNonNull(outcome());
     if (result instanceof AskFailure failure) {
-      AskException exception = failed(failure);
+      AskException exception =
+          isCutOff
+              ? new AskTimeoutException(
+                  "%s had not replied to %s when %s had to move to another node. The request may still be handled. A longer withLeaveTimeout lets a move wait longer"
+                      .formatted(asked, request.getClass().getName(), asker))
+              : failed(failure);
       exception.setStackTrace(place.getStackTrace());
       return onFailure.apply(exception);
     }

@@ -53,6 +53,11 @@ public final class Conveyors {
     return STAGES.indexOf(cell.blueprint.code());
   }
 
+  /// Whether an actor is the child through which its parent has subscribed to a topic.
+  static boolean isTopicSubscriber(ActorCell<?> cell) {
+    return cell.blueprint.code().equals("dev.talma.streams.Topic");
+  }
+
   /// Called after a message was sent to the actor of a topic.
   public static void fed(ActorRef<?> topic) {
     LocalSystem system = AbstractActorRef.of(topic).system;

@@ -26,11 +26,14 @@ final class Handoff {
   private final AbstractActorRef<?> successor;
   private final AbstractActorRef<?> monitorTarget;
   private final boolean continues;
-  private final @Nullable AskWait askWait;
+  final @Nullable AskWait askWait;
   private final Consumer<? super Optional<Object>> onState;
 
   /// The messages of the runtime that go in front of the waiting ones. Only the receiver uses this field.
   private List<? extends SystemMessage> baggage = List.of();
+
+  /// A stop that the actor has taken while it had to move. Only the receiver uses this field.
+  @Nullable ExitReason stop;
 
   @GuardedBy("this")
   private final Queue<Envelope> late = new ArrayDeque<>();
@@ -59,24 +62,29 @@ final class Handoff {
     this.onState = onState;
   }
 
-  /// Called by the receiver. {@return whether the actor has to stay for the outcomes of its asks}
+  /// Called by the receiver. {@return whether the actor has to stay for its open work}
   boolean waitsFor(ActorRuntime<?> cell) {
-    return askWait != null && cell.moveStage != MoveChecks.UNWATCHED && askWait.holds(cell);
+    return askWait != null && cell.moveStage != MoveChecks.UNWATCHED && askWait.holds();
   }
 
   /// Called by the receiver. {@return whether a receive without a timeout may go on}
   boolean letsReceive(ActorRuntime<?> cell) {
-    return askWait == null ? cell.resources().awaitsOwnWork() : askWait.holdsReceive(cell);
+    return askWait == null ? cell.resources().awaitsOwnWork() : askWait.holdsReceive();
   }
 
   /// Called by the receiver before the timers and monitors of the run end.
   ///
   /// Without a state or a message, the next actor would not start before its next message. If this one
-  /// has timers or ties, the start code of the next one has to create them at once.
+  /// has anything else, such as a timer or a child, the next start code has to create it at once.
   void pack(ActorRuntime<?> cell, ActorResources has) {
     if (continues && cell.moveStage != MoveChecks.UNWATCHED && baggage.isEmpty()) {
       List<SystemMessage> all = new ArrayList<>(KeyedTimers.moving(has));
-      if (!has.timers.isEmpty() || has.hasTies() || has.hasRestoreHook) {
+      if (!has.timers.isEmpty()
+          || has.hasTies()
+          || has.hasRestoreHook
+          || has.hadChildren
+          || has.isAsking()
+          || cell.relations().hasLink(_ -> true)) {
         all.add(new WakeUp(false));
       }
       baggage = all;
@@ -103,6 +111,9 @@ final class Handoff {
       Log.stateLost(successor, e);
     }
     baggage.forEach(each -> passOn(new Envelope.OfSystem(each, null)));
+    if (stop != null) {
+      passOn(new SystemSignal.StopCall(stop));
+    }
     Entry.drain(first, this::passOn);
     Entry.drain(second, this::passOn);
     for (Envelope next = nextLate(); next != null; next = nextLate()) {

@@ -5,10 +5,10 @@ import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 /// Starts and cancels the timers that have a key, for one actor. A new timer replaces the timer
 /// with the same key.
@@ -62,15 +62,18 @@ final class KeyedTimers<M> implements Context.Timers<M> {
   }
 
   /// Starts a timer that has moved with an actor, unless the start code has set one with the same key.
-  static void resume(ActorCell<?> cell, MovedTimer<?> moved) {
+  static void resume(ActorRuntime<?> cell, MovedTimer<?> moved) {
     ActorResources has = cell.resources();
     if (has.keysOfStartCode == null) {
-      has.keysOfStartCode =
-          has.keyedTimers().keySet().stream()
-              .flatMap(key -> TimerKeys.text(key).stream())
-              .collect(Collectors.toSet());
+      Map<String, Timer> set = new HashMap<>();
+      has.keyedTimers()
+          .forEach((key, timer) -> TimerKeys.text(key).ifPresent(it -> set.put(it, timer)));
+      has.keysOfStartCode = set;
     }
-    if (!has.keysOfStartCode.contains(moved.key())) {
+    Timer replacement = has.keysOfStartCode.get(moved.key());
+    if (replacement != null && !replacement.matches(moved)) {
+      MoveChecks.discards(cell, moved);
+    } else if (replacement == null) {
       var key = new TimerKeys.Moved(moved.key());
       // A test may advance its clock during a trial move, which must not delay the timer.
       long passed =

@@ -8,6 +8,7 @@ import dev.talma.internal.work.Steps;
 import dev.talma.remote.AskFailure;
 import dev.talma.remote.Extension;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Lets named actors send messages, requests and replies only while their node has a lease: the
@@ -22,6 +23,7 @@ final class LeaseGate implements EffectGate {
   private static final long PAUSE_NANOS = 5_000_000;
 
   private final Extension node;
+  private volatile boolean isPaused;
 
   /// The reference to the name of the named actor.
   final ActorRef<?> name;
@@ -106,10 +108,34 @@ final class LeaseGate implements EffectGate {
     return this;
   }
 
-  /// Whether an actor may send messages and requests now.
-  static boolean isOpenFor(ActorCell<?> actor) {
-    LeaseGate lease = actor.gate == null ? null : actor.gate.lease();
-    return lease == null || lease.node.hasLease();
+  /// Pauses the named actor, and each of its descendants before its next message.
+  ///
+  /// @return true when the lease is back; false when the pause is over without it
+  boolean pause(ActorCell<?> self, BooleanSupplier isOver) {
+    isPaused = true;
+    try {
+      while (!isOpen(self)) {
+        if (isOver.getAsBoolean()) {
+          return false;
+        }
+        rest(self);
+      }
+      return true;
+    } finally {
+      isPaused = false;
+    }
+  }
+
+  /// Called before an actor takes a message. Waits while its named ancestor is in [#pause].
+  static void awaitResume(ActorCell<?> actor) {
+    while (actor.gate instanceof LeaseGate lease && lease.isPaused && !lease.isOpen(actor)) {
+      rest(actor);
+    }
+  }
+
+  private static void rest(ActorCell<?> actor) {
+    Dispatcher.aboutToBlock();
+    LockSupport.parkNanos(actor, 20 * PAUSE_NANOS);
   }
 
   private void await(ActorCell<?> self) {

@@ -237,6 +237,17 @@ public final class LocalSystem implements ActorSystem {
     return closeOrder;
   }
 
+  /// Whether an actor may start although its owner stops its children.
+  boolean allowsLateStart(ActorCell<?> actor) {
+    CloseOrder order = closeOrder;
+    return order != null && order.lateStarts.allows(actor);
+  }
+
+  /// See [LateStarts#awaitJobs()].
+  void awaitJobs() {
+    new LateStarts(top).awaitJobs();
+  }
+
   private ActorCell<?> scopeCell(@Nullable ActorCell<?> owner) {
     ActorCell<?> scope = cell(owner, null, Blueprint.SCOPE);
     if (owner != null) {
@@ -565,7 +576,12 @@ public final class LocalSystem implements ActorSystem {
     long left = Nanos.of(drain(() -> {}));
     var order = new CloseOrder(top, left);
     order.conveyors.flush(); // while named receivers can still start
-    closeOrder = order;
+    synchronized (this) {
+      if (closeOrder == null) { // the first order knows which actors it has stopped
+        order.lateStarts.isOpen = !isClosing();
+        closeOrder = order;
+      }
+    }
     terminate();
     SystemShutdown.await(root, Math.max(0, left - order.elapsed()));
     endReports(); // the JVM may end before `ended()` runs

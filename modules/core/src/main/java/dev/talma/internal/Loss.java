@@ -21,14 +21,10 @@ enum Loss {
       cell ->
           cell.resources().keyedTimers().keySet().stream()
               .anyMatch(key -> TimerKeys.text(key).isEmpty())),
-  ASYNC(
-      "work of ctx.async",
-      "Use ctx.ask, for which a move waits, or a workflow",
-      cell -> cell.resources().asyncWork > 0),
   DEFERRED_REPLY(
       "a deferred reply",
       "Its ask fails at a move, so let the caller repeat it, or put the request on hold with a Stash",
-      cell -> cell.resources().hasDeferred() && !cell.resources().hasAskOfMessage()),
+      cell -> cell.resources().hasDeferredCall() && !cell.resources().awaitsOutcome()),
   RECEIVE(
       "a receive without a timeout in the middle of a message",
       "A move ends that receive, as a stop does. Give it a timeout, or save in the state what the actor waits for",
@@ -39,9 +35,17 @@ enum Loss {
       cell -> cell.resources().hasLocks()),
   MONITOR("a monitor", cell -> cell.resources().watches.size() > cell.resources().asyncWork),
   LINK("a link", cell -> cell.relations().hasLink(_ -> true)),
-  CHILD("a child", cell -> cell.childList().size() > cell.resources().asyncWork),
+  CHILD(
+      "a child",
+      cell ->
+          cell.childList().stream().filter(it -> Conveyors.stage(it) < 0).count()
+              > cell.resources().asyncWork),
   ADAPTER("an adapter", _ -> true),
-  SUBSCRIPTION("a subscription", cell -> cell.resources().hasEventSubscriptions());
+  SUBSCRIPTION(
+      "a subscription",
+      cell ->
+          cell.resources().hasEventSubscriptions()
+              || cell.childList().stream().anyMatch(Conveyors::isTopicSubscriber));
 
   final String what;
   final String remedy;

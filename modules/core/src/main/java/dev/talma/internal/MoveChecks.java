@@ -27,6 +27,10 @@ final class MoveChecks {
 
   private static final Loss[] LOSSES = Loss.values();
 
+  /// The [code][Blueprint#code()] of the children that the start code creates again as they were.
+  private static final Set<String> HELPERS =
+      Set.of("dev.talma.Context", "dev.talma.routing.Router", "dev.talma.otp.Agent");
+
   private final TypedActors actors;
   private final Map<String, OfType> types = new ConcurrentHashMap<>();
 
@@ -66,6 +70,33 @@ final class MoveChecks {
     }
   }
 
+  /// Called when an actor has started a child. Talma's own children are no loss, but the subscription
+  /// to a topic that a message has made is one.
+  static void spawned(ActorRuntime<?> cell, ActorCell<?> child) {
+    if (cell.moveStage == UNWATCHED) {
+      return;
+    }
+    if (Conveyors.isTopicSubscriber(child)) {
+      uses(cell, Loss.SUBSCRIPTION);
+    } else if (Conveyors.stage(child) < 0
+        && !(cell.moveStage == STARTING && HELPERS.contains(child.blueprint.code()))) {
+      uses(cell, Loss.CHILD);
+    }
+  }
+
+  /// Called when a timer of the start code replaces a moved timer that differs from it. That may be
+  /// what the program wants, so no trial fails for it.
+  static void discards(ActorRuntime<?> cell, MovedTimer<?> timer) {
+    OfType known = of(cell);
+    if (known.reported.add(MovedTimer.class)) {
+      Log.moveWouldLose(
+          cell,
+          known.type,
+          "its timer for %s, because its start code sets the same key with another delay or message. Let the start code choose the timer by the saved state, or use two keys"
+              .formatted(timer.message().getClass().getSimpleName()));
+    }
+  }
+
   /// Called before the start code. After a failed trial, no actor of the type starts, so that the test
   /// fails even if the message that has caused the loss got its reply.
   static void beforeRun(ActorRuntime<?> cell) {
@@ -86,8 +117,8 @@ final class MoveChecks {
       return;
     }
     int unchecked = has.unchecked;
-    // A move waits for an ask, whose outcome may give the deferred reply. So look again later.
-    has.unchecked = has.hasAskOfMessage() ? unchecked & Loss.DEFERRED_REPLY.bit() : 0;
+    // A move waits for open work, whose outcome may give the deferred reply. So look again later.
+    has.unchecked = has.awaitsOutcome() ? unchecked & Loss.DEFERRED_REPLY.bit() : 0;
     for (int i = 0; unchecked != 0 && i < LOSSES.length; i++) {
       if ((unchecked & LOSSES[i].bit()) != 0) {
         check(cell, LOSSES[i]);

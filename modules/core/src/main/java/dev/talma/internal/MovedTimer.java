@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.spi.SystemMessage;
+import java.util.Optional;
 
 /// A timer with a key, on its way to the next actor of a name. It travels in front of the waiting
 /// messages. The codec sends it only to a node that has this class.
@@ -10,9 +11,15 @@ import dev.talma.spi.SystemMessage;
 /// @param delayNanos the time that was left at the move
 /// @param periodNanos 0 if the timer fires once
 /// @param isFixedRate false if the period begins when the actor has handled the message
+/// @param setForNanos the delay that the program has set; empty from a node of release 6
 /// @param <M> the type of the actor's messages
 public record MovedTimer<M>(
-    String key, M message, long delayNanos, long periodNanos, boolean isFixedRate)
+    String key,
+    M message,
+    long delayNanos,
+    long periodNanos,
+    boolean isFixedRate,
+    Optional<Long> setForNanos)
     implements SystemMessage {
 
   @Override

@@ -21,6 +21,9 @@ final class Signals {
         // the first reason counts; another thread may have set it while this signal was on its way
         Life.Order order = cell.life.order();
         cell.runEndReason = order == null ? stop.reason : order.reason();
+        if (order instanceof Life.Order.Leave(Handoff move) && !cell.system.isClosing()) {
+          move.stop = stop.reason;
+        }
         yield null;
       }
       case SystemSignal.LinkExit exit ->

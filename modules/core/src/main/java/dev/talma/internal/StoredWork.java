@@ -253,7 +253,10 @@ final class StoredWork {
 
   /// {@return how many calls of `ctx.ask` are lost with the run, although the state stays}
   static int unstoredAsks(ActorCell<?> cell) {
-    return DurableGate.of(cell) == null ? 0 : cell.resources().openAsks().size();
+    if (DurableGate.of(cell) != null) {
+      return cell.resources().openAsks().size();
+    }
+    return cell.move() == null ? 0 : cell.resources().asksOfMessages().size();
   }
 
   /// Called when an actor defers the reply to a request with an id.

@@ -14,6 +14,7 @@ import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
 import dev.talma.remote.Route;
+import dev.talma.remote.Stay;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -249,8 +250,25 @@ public final class SystemGateway implements Gateway {
                 AbstractActorRef.of(successor),
                 AbstractActorRef.of(monitorTarget),
                 continues,
-                askWait.isZero() ? null : new AskWait(askWait),
+                askWait.isZero()
+                    ? null
+                    : new AskWait((ActorRuntime<?>) AbstractActorRef.local(target), askWait),
                 onState));
+  }
+
+  /// {@return the node that has made a reference; empty without a cluster}
+  public static Optional<Extension> nodeOf(ActorRef<?> reference) {
+    return AbstractActorRef.of(reference).system.extension();
+  }
+
+  @Override
+  public Optional<Stay> stay(ActorRef<?> target) {
+    return Optional.ofNullable(AbstractActorRef.local(target).move()).map(move -> move.askWait);
+  }
+
+  @Override
+  public void awaitJobs() {
+    system.awaitJobs();
   }
 
   @Override

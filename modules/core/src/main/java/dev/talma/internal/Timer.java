@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// A timer of an actor: sends it a message, once or repeatedly. At most one message of each timer
 /// waits in the mailbox.
 final class Timer implements Cancellable {
+  /// How long a moved timer may have been on its way.
+  private static final long TRANSIT_NANOS = 2_000_000_000L;
 
   /// When the timer sends its next message.
   enum Repeat {
@@ -44,7 +46,9 @@ final class Timer implements Cancellable {
   private @Nullable Object key;
 
   private Origin origin;
-  private boolean hasDelay;
+
+  /// The delay with which the program has set this timer.
+  private long setForNanos;
 
   /// Whether a selective receive has seen the waiting message, and has not taken it.
   private boolean isSkipped;
@@ -125,7 +129,25 @@ final class Timer implements Cancellable {
     Repeat repeat = moved.periodNanos() > 0 ? periodic : Repeat.NONE;
     Timer timer = keyed(cell, key, moved.message(), repeat, moved.periodNanos());
     timer.origin = Origin.MOVE;
-    return timer.start(Math.max(0, delayNanos));
+    Timer _ = timer.start(Math.max(0, delayNanos));
+    timer.setForNanos = moved.setForNanos().orElse(timer.setForNanos);
+    return timer;
+  }
+
+  /// Whether this timer of the start code does the job of a moved one. Its delay has to be the one
+  /// that the program had set, or about the time that was left.
+  boolean matches(MovedTimer<?> moved) {
+    boolean isSameMessage =
+        message instanceof Record || message instanceof Comparable
+            ? message.equals(moved.message())
+            : message.getClass() == moved.message().getClass();
+    return isSameMessage
+        && (repeat == Repeat.NONE ? 0 : periodNanos) == moved.periodNanos()
+        && (Math.abs(setForNanos - moved.delayNanos()) <= TRANSIT_NANOS
+            || moved
+                .setForNanos()
+                .map(it -> it == setForNanos)
+                .orElse(moved.delayNanos() <= setForNanos));
   }
 
   /// {@return this timer for the next actor; empty if it cannot move}
@@ -139,7 +161,15 @@ final class Timer implements Cancellable {
     return Optional.ofNullable(key)
         .filter(_ -> origin != Origin.START)
         .flatMap(TimerKeys::text)
-        .map(text -> new MovedTimer<>(text, message, left, period, repeat == Repeat.FIXED_RATE));
+        .map(
+            text ->
+                new MovedTimer<>(
+                    text,
+                    message,
+                    left,
+                    period,
+                    repeat == Repeat.FIXED_RATE,
+                    Optional.of(setForNanos)));
   }
 
   /// Gives a moved timer the key that the actor's code uses for it. {@return this timer}
@@ -163,7 +193,7 @@ final class Timer implements Cancellable {
   }
 
   boolean hasDelay() {
-    return hasDelay;
+    return setForNanos > 0;
   }
 
   Object message() {
@@ -172,7 +202,7 @@ final class Timer implements Cancellable {
 
   Timer start(long delayNanos) {
     StackReserve.require(2);
-    hasDelay = delayNanos > 0;
+    setForNanos = delayNanos;
     if (key == null) {
       MoveChecks.uses(cell, Loss.TIMER);
       MoveChecks.uses(cell, Loss.TIMEOUT);
@@ -298,14 +328,14 @@ final class Timer implements Cancellable {
       return !cancelled && isOfPresentRun() && !isForNextActor();
     }
 
-    /// While a move waits for asks, timers must not cause further ones. The message stays due, so a
+    /// While a closing node waits for open work, timers must not add any. The message stays due, so a
     /// timer that moves sends it on the new node.
     private boolean isForNextActor() {
       return !taken
           && (key != null || repeat != Repeat.NONE)
           && cell instanceof ActorRuntime<?> actor
           && actor.current == null
-          && actor.move() != null;
+          && AskWait.windsDown(actor);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.remote.AskFailure;
+import dev.talma.streams.Subscribe;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ final class TrialMoves {
     return reason == REASON;
   }
 
-  /// Ends the run, unless the actor waits for an ask, as it would before a real move.
+  /// Ends the run, unless the actor has open work, as it would before a real move.
   ///
   /// The start code runs again after a move. If the messages that it causes led to a move, the moves
   /// would never end. So a run first needs a message from outside, or from a timer that has moved.
@@ -36,7 +37,8 @@ final class TrialMoves {
     ActorResources has = cell.resources();
     has.hasHadMessage |= handled != null && isFromOutside(cell, handled);
     if (has.hasHadMessage
-        && !has.hasAskOfMessage()
+        && !has.awaitsOutcome()
+        && (cell.waiting() == 0 || cell.childList().isEmpty()) // or a pool would work one by one
         && cell.life == Life.RUNNING
         && cell.runEndReason == null) {
       cell.runEndReason = REASON;
@@ -49,6 +51,7 @@ final class TrialMoves {
     }
     return handled.isCounted()
         && !(handled.message instanceof MovedTimer)
+        && !(handled.message instanceof Subscribe) // each move causes the next subscription
         && handled.sender != cell
         && !(handled.sender instanceof ActorCell<?> sender && cell.owns(sender));
   }

@@ -4,8 +4,10 @@ import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// The methods of a cluster node that the core calls.
@@ -87,9 +89,30 @@ public interface Extension {
     return false;
   }
 
+  /// {@return whether a spawned actor is on a member that has begun to close}
+  ///
+  /// @param actor the actor
+  /// @param type a type that the member has hosted. A closing member hosts it no longer
+  default boolean isOnClosingNode(ActorRef<?> actor, String type) {
+    return false;
+  }
+
+  /// {@return whether a spawned actor is on a node that the cluster has removed}
+  ///
+  /// @param actor the actor
+  /// @param afterOutage the result is false for so long after a gap in the lease of this node
+  default boolean isOnDeadNode(ActorRef<?> actor, Duration afterOutage) {
+    return false;
+  }
+
   /// {@return whether this node is about to leave its cluster}
   default boolean isLeaving() {
-    return false;
+    return leavingSince().isPresent();
+  }
+
+  /// {@return the `System.nanoTime()` at which this node has begun to leave; empty if it has not}
+  default OptionalLong leavingSince() {
+    return OptionalLong.empty();
   }
 
   /// {@return whether the lease of this node is valid} Without a lease, other nodes may run the

@@ -248,7 +248,7 @@ public interface Gateway {
   /// @param detail the detail of the actor's exit reason; this reason is a `Shutdown`
   /// @param continues false if the actor ends because it was idle. Otherwise, the successor also gets the
   ///   timers with a key
-  /// @param askWait how long the actor may stay for the outcomes of its asks; zero if it may not
+  /// @param askWait how long a closing node lets the actor [stay][Stay]; zero if it may not stay
   /// @param onState gets the saved state of the actor, before the first message is sent; not called
   ///   if the actor had ended already
   void depart(
@@ -259,6 +259,15 @@ public interface Gateway {
       boolean continues,
       Duration askWait,
       Consumer<? super Optional<Object>> onState);
+
+  /// {@return the stay of an actor after [#depart]; empty if it may not stay}
+  ///
+  /// @param target the actor that leaves
+  Optional<Stay> stay(ActorRef<?> target);
+
+  /// Waits until the durable actors have finished the reminders and stored messages that they are
+  /// handling, at most for their stop timeouts.
+  void awaitJobs();
 
   /// Warns, once for each type, that a named actor leaves without a state although it has handled
   /// messages. Only the `onState` of [#depart] may call this method.

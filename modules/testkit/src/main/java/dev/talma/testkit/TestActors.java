@@ -9,7 +9,7 @@ public final class TestActors {
   /// {@return a copy of a type whose actors move after each message} A move runs the clean-up, stops
   /// the children, and runs the start code again. The actor keeps what it would keep on another node:
   /// its waiting messages, its timers with a key, and a copy of its state. A durable actor gets its
-  /// state as a load would return it. As in a cluster, a move waits for the open `ctx.ask`s.
+  /// state as a load would return it. As in a cluster, a move waits for each open `ctx.ask` and `ctx.async`.
   ///
   /// {@snippet :
   /// var cart = system.actor(TestActors.moving(CART), "ada");

@@ -458,7 +458,7 @@ class MovedPartsTest {
   /// The asks would last an hour. One of a message has no function for its failure.
   @Test
   @Tag("C-17")
-  void longAsksDelayAJoinOnlyUpToTheLimitAndCostNoState() {
+  void longAsksKeepTheirActorsOnTheOldNodeAfterAJoin() {
     var bank = bank();
     var poller =
         type(
@@ -477,7 +477,7 @@ class MovedPartsTest {
     all.forEach(it -> it.ask(new Begin()));
     Cluster _ = cluster.join();
     assertEquals(List.of(1), counts(all));
-    assertTrue(log.next("does not get the results").contains("poller"));
+    assertTrue(log.next("stays on its old node").contains("poller"));
   }
 
   /// With 10,000 sessions, some share the shard of the job.

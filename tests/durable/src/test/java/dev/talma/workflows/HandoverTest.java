@@ -19,6 +19,7 @@ import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowCancelledException;
+import dev.talma.workflow.WorkflowFailedException;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import java.io.IOException;
 import java.time.Duration;
@@ -282,6 +283,64 @@ class HandoverTest extends Office {
       assertEquals("declined", job(name).result(LONG));
       assertEquals(attempts, Collections.frequency(effects, name), name);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("WF-19")
+  void finalFailureOnAClosingNodeMovesWithItsWorkflow(boolean isParallel) {
+    type = type.withStopTimeout(HOUR);
+    code =
+        (_, flow) ->
+            run(
+                flow,
+                isParallel,
+                StepOptions.retry(PATIENT),
+                _ -> {
+                  throw new WorkflowFailedException(waitAtGate(flow.name()));
+                });
+    startAll();
+    List<String> _ = join();
+    Cluster second = cluster.node(1);
+    var closed = beginClose(cluster.node(0));
+    gate.open();
+    var _ = closed.join();
+    NAMES.forEach(name -> await(type.on(second, name), Phase.FAILED, name));
+    assertEachRanOnce();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("WF-19")
+  void stepsOfAKilledClosingNodeRunAgainAtItsRemoval(boolean isParallel)
+      throws InterruptedException {
+    type = type.withStopTimeout(HOUR);
+    code =
+        (_, flow) ->
+            run(flow, isParallel, StepOptions.retry(PATIENT), _ -> waitAtGate(flow.name()));
+    var _ = system();
+    Cluster first = cluster.node(0);
+    Cluster second = cluster.add();
+    startAll();
+    List<String> moving = NAMES.stream().filter(name -> owns(second, name)).toList();
+    assertFalse(moving.isEmpty());
+    var _ = second.lock("ends with the membership", PATIENCE).orElseThrow();
+    var _ = beginClose(second);
+    Await.until("the handover", PATIENCE, () -> moving.stream().allMatch(it -> owns(first, it)));
+    moving.forEach(name -> await(job(name), Phase.RUNNING, "work"));
+    Await.until(
+        "the first heartbeats are answered",
+        PATIENCE,
+        () ->
+            second.snapshot().children().stream()
+                .allMatch(it -> it.path().contains("job") || it.path().contains(":")));
+    cluster.crash(second);
+    Await.until("the removal", PATIENCE, () -> first.view().orElseThrow().leases().isEmpty());
+    time.advance(Duration.ofSeconds(1));
+    Await.until(
+        "the steps run again",
+        PATIENCE,
+        () -> moving.stream().allMatch(name -> Collections.frequency(effects, name) == 2));
   }
 
   /// Each long step asks an actor after its wait.

@@ -92,8 +92,8 @@ public final class Peer {
   ///
   /// @param type a registered type of this node
   /// @throws UnwritableException if this node has not registered the type
-  public Optional<String> misfitThere(Class<?> type) {
-    return outgoing.misfit(schema.shape((Type) type).number);
+  public Optional<String> misfitThere(Type type) {
+    return outgoing.misfit(schema.shape(type).number);
   }
 
   /// {@return a sentence that says why this node cannot read some of the values that the peer
@@ -102,9 +102,8 @@ public final class Peer {
   ///
   /// @param type a registered type of this node
   /// @throws UnwritableException if this node has not registered the type
-  public Optional<String> misfitHere(Class<?> type) {
-    return Optional.ofNullable(theirs.number(schema.shape((Type) type).name))
-        .flatMap(incoming::misfit);
+  public Optional<String> misfitHere(Type type) {
+    return Optional.ofNullable(theirs.number(schema.shape(type).name)).flatMap(incoming::misfit);
   }
 
   /// Writes the number of the value's type, then the value. The schema of this node must contain

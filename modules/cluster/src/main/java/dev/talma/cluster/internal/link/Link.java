@@ -79,6 +79,11 @@ public final class Link {
     return codec;
   }
 
+  /// Returns whether the other node can read a [Detour].
+  public boolean knowsDetours() {
+    return codec.problem(Detour.Fetch.class).isEmpty();
+  }
+
   public References references() {
     return references;
   }

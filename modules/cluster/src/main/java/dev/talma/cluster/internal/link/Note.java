@@ -40,4 +40,7 @@ public sealed interface Note {
 
   /// A message of [dev.talma.cluster.internal.placement.Placement].
   record Placement(PlacementMessage message) implements Note {}
+
+  /// Only for a node that [knows it][Link#knowsDetours()].
+  record OfDetour(Detour detour) implements Note {}
 }

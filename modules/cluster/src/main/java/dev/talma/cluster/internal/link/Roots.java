@@ -17,12 +17,6 @@ public final class Roots {
     for (ActorType<?> type : settings.types()) {
       String of = " of the actor type \"" + type.name() + "\"";
       roots.add(new Schema.Root(type.protocol(), "the protocol" + of));
-      if (!type.isDurable() && !type.stateType().equals(type.state())) {
-        throw new IllegalArgumentException(
-            "The generic state"
-                + of
-                + " cannot move to another node. Call durable() on the type, or use a class without type parameters");
-      }
       type.stateType().ifPresent(state -> roots.add(new Schema.Root(state, "the state" + of)));
     }
     for (Type each : systemMessages.types()) {
@@ -32,6 +26,7 @@ public final class Roots {
       roots.add(new Schema.Root(each, "the class " + each.getName() + " of messages(…)"));
     }
     roots.add(new Schema.Root(SenderReplies.Packed.class, "the messages through ctx.sender"));
+    roots.add(new Schema.Root(Detour.class, "the notes for actors that have not moved yet"));
     return roots;
   }
 }

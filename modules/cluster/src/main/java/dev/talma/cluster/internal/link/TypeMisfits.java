@@ -3,6 +3,7 @@ package dev.talma.cluster.internal.link;
 import dev.talma.ActorType;
 import dev.talma.cluster.NodeId;
 import dev.talma.codec.format.Peer;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -22,7 +23,7 @@ public final class TypeMisfits {
   private static final int REMEMBERED = 1000;
 
   private final NodeId self;
-  private final Map<String, Class<?>> states = new HashMap<>();
+  private final Map<String, Type> states = new HashMap<>();
   private final Map<String, Greeting.Kind> kinds;
   private final Consumer<Misfit> log;
   private final Set<Said> said = new LinkedHashSet<>();
@@ -47,7 +48,7 @@ public final class TypeMisfits {
       NodeId self, Map<String, ActorType<?>> types, Greeting own, Consumer<Misfit> log) {
     this.log = log;
     this.self = self;
-    types.forEach((name, type) -> type.state().ifPresent(state -> states.put(name, state)));
+    types.forEach((name, type) -> type.stateType().ifPresent(state -> states.put(name, state)));
     this.kinds = own.kinds().stream().collect(Collectors.toMap(Greeting.Kind::type, kind -> kind));
   }
 
@@ -111,7 +112,7 @@ public final class TypeMisfits {
               + " on all nodes, or give the changed type another name";
       all.add(new Misfit(why, theirs.state().isPresent(), ours.state().isPresent()));
     } else if (ours.state().isPresent()) {
-      Class<?> state = Objects.requireNonNull(states.get(ours.type()));
+      Type state = Objects.requireNonNull(states.get(ours.type()));
       String here = "this node, " + self.name();
       codec
           .misfitThere(state)

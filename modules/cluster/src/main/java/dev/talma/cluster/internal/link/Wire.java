@@ -12,6 +12,7 @@ import dev.talma.codec.format.Output;
 import dev.talma.codec.format.UnwritableException;
 import dev.talma.remote.Parcel;
 import dev.talma.spi.SystemMessage;
+import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +56,8 @@ public final class Wire {
   private static final int RECEIVED = 11;
   private static final int RELEASED = 12;
   private static final int BUSY = 13;
+  private static final int DETOUR = 14;
+  private static final int GENERIC_STATE = 15;
 
   private static final int HAS_SENDER = 1;
   private static final int HAS_TICKET = 2;
@@ -254,10 +257,29 @@ public final class Wire {
         });
   }
 
-  private static Arrival state(Link link, Input in) {
+  /// {@return the frame with a state whose class does not tell its type arguments}
+  ///
+  /// @throws NotSendableException if the state cannot be sent
+  public static byte[] state(
+      Link link, Target.Named target, Object state, Type type, boolean moved) {
+    return frame(
+        MAX_FRAME,
+        out -> {
+          out.u8(GENERIC_STATE);
+          target(out, target);
+          out.u8(moved ? 1 : 0);
+          link.codec().write(state, type, out, link.references());
+        });
+  }
+
+  private static Arrival state(Link link, Input in, boolean isGeneric) {
     if (target(link, in) instanceof Target.Named named) {
       boolean moved = in.u8() != 0;
-      return new Arrival.OfState(named, link.codec().read(in, link.references()), moved);
+      Object state =
+          isGeneric
+              ? link.codec().readAny(in, link.references())
+              : link.codec().read(in, link.references());
+      return new Arrival.OfState(named, state, moved);
     }
     throw new MalformedException("Only named actors are handed over");
   }
@@ -292,6 +314,10 @@ public final class Wire {
         out.u8(BUSY);
         target(out, target);
         out.u8(busy ? 1 : 0);
+      }
+      case Note.OfDetour(Detour detour) -> {
+        out.u8(DETOUR);
+        link.codec().write(detour, Detour.class, out, link.references());
       }
       case Note.Answer(long correlation, Class<?> request, Object value) -> {
         out.u8(ANSWER);
@@ -359,7 +385,10 @@ public final class Wire {
     int type = in.u8();
     return switch (type) {
       case LETTER -> letter(link, in);
-      case STATE -> state(link, in);
+      case STATE -> state(link, in, false);
+      case GENERIC_STATE -> state(link, in, true);
+      case DETOUR ->
+          note(new Note.OfDetour((Detour) link.codec().read(in, Detour.class, link.references())));
       case WATCH -> note(new Note.Watch(target(link, in), in.u8() != 0));
       case UNWATCH -> note(new Note.Unwatch(target(link, in), in.u8() != 0));
       case ENDED ->

@@ -26,6 +26,7 @@ import dev.talma.cluster.internal.link.SystemMessages;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.placement.Key;
 import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.cluster.internal.remoting.Processes;
 import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.ParkedWork;
@@ -43,6 +44,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
@@ -365,8 +367,31 @@ public final class ClusterNode implements Cluster, Extension {
   }
 
   @Override
-  public boolean isLeaving() {
-    return parts.mover.leaving().isPresent();
+  public boolean isOnClosingNode(ActorRef<?> actor, String type) {
+    var allocation = parts.views.view().map(view -> view.types().get(type));
+    return nodeOf(actor)
+        .flatMap(node -> allocation.filter(it -> !it.hosts().contains(node)))
+        .isPresent();
+  }
+
+  @Override
+  public boolean isOnDeadNode(ActorRef<?> actor, Duration afterOutage) {
+    return nodeOf(actor)
+            .flatMap(node -> parts.views.view().filter(view -> !view.contains(node)))
+            .isPresent()
+        && hasLease()
+        && !parts.viewChanges.hasLeaseChangedWithin(afterOutage);
+  }
+
+  private Optional<NodeId> nodeOf(ActorRef<?> actor) {
+    return gateway.route(actor).orElse(null) instanceof Processes.ProcessRoute route
+        ? Optional.of(route.node())
+        : Optional.empty();
+  }
+
+  @Override
+  public OptionalLong leavingSince() {
+    return parts.mover.leavingSince();
   }
 
   @Override

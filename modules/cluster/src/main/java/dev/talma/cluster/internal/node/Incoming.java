@@ -170,6 +170,7 @@ final class Incoming {
       case Note.AskMoved(long correlation, var responder) ->
           correlations.moved(correlation, link.peer(), responder);
       case Note.Placement(var message) -> mover.received(link, message);
+      case Note.OfDetour(var detour) -> actors.received(link, detour);
       case Note.Answer answer -> throw new AssertionError(answer);
     }
   }

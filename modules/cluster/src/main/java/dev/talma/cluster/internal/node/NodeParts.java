@@ -79,6 +79,9 @@ final class NodeParts {
   /// knowledge, the cluster removes the node only when its lease has ended.
   private static final Duration GOODBYE = Duration.ofSeconds(2);
 
+  /// How often a closing node looks whether it only waits for actors that are busy on other nodes.
+  private static final Duration STRANDED = Duration.ofMillis(300);
+
   /// How long a closing node waits at most for a new connection with another node, if messages for
   /// that node still wait.
   private static final Duration RECONNECTION = Duration.ofSeconds(1);
@@ -479,6 +482,11 @@ final class NodeParts {
     if (mover.closed().isPresent()) {
       return; // this node was refused, or has left before
     }
+    if (views.view().stream()
+        .flatMap(view -> view.members().stream())
+        .noneMatch(member -> member.serves() && !member.id().equals(id))) {
+      gateway.awaitJobs(); // no other node could take their calls
+    }
     long begin = System.nanoTime();
     leases.resign();
     mover.leave(closedNow());
@@ -486,10 +494,8 @@ final class NodeParts {
     try {
       // The other nodes may have made this node a member, although it does not know it yet. Then
       // they already send messages for named actors to this node.
-      if (await(this::isMember, views.isKnownToOthers() ? GOODBYE : Duration.ZERO)
-          && !mover.awaitLeft(settings.leaveTimeout())) {
-        logLeaveTimeout(actors.busy());
-        actors.returnStranded();
+      if (await(this::isMember, views.isKnownToOthers() ? GOODBYE : Duration.ZERO)) {
+        handOver();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -504,6 +510,23 @@ final class NodeParts {
     await(
         () -> !views.hasVoteToHandOver(),
         settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
+  }
+
+  /// Waits until all named actors have moved, at most for the leave timeout.
+  private void handOver() throws InterruptedException {
+    long begin = System.nanoTime();
+    Duration left = settings.leaveTimeout();
+    while (!mover.awaitLeft(left.compareTo(STRANDED) < 0 ? left : STRANDED)) {
+      left = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
+      if (!left.isPositive()) {
+        logLeaveTimeout(actors.busy());
+      } else if (!actors.isStranded()) {
+        continue;
+      }
+      if (actors.returnStranded(left) || !left.isPositive()) {
+        return;
+      }
+    }
   }
 
   /// @param busy the paths of the actors that still handle a message

@@ -7,8 +7,10 @@ import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.coordination.AgreedViews;
 import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.spi.PlainText;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,10 @@ final class ViewChanges implements AgreedViews.Listener {
   // Only the thread of the agreement uses the fields below.
   private boolean valid;
   private boolean wasValid;
+
+  /// When this node has last lost its lease, or got it back.
+  private volatile OptionalLong leaseChanged = OptionalLong.empty();
+
   private boolean lossIsLogged;
 
   ViewChanges(NodeId id, NodeParts parts) {
@@ -114,6 +120,9 @@ final class ViewChanges implements AgreedViews.Listener {
       return;
     }
     valid = now;
+    if (wasValid) {
+      leaseChanged = OptionalLong.of(System.nanoTime());
+    }
     parts.mover.lease(now);
     Optional<View> view = parts.views.view().filter(known -> known.contains(id));
     parts.leases.follow(view.filter(_ -> now).map(View::leases).orElse(Map.of()));
@@ -122,6 +131,11 @@ final class ViewChanges implements AgreedViews.Listener {
       lossIsLogged = !now;
     }
     wasValid = true;
+  }
+
+  /// Any thread may call this.
+  boolean hasLeaseChangedWithin(Duration time) {
+    return leaseChanged.stream().anyMatch(then -> System.nanoTime() - then < time.toNanos());
   }
 
   private void logLease(boolean now, View view) {

@@ -336,6 +336,28 @@ public final class Placement {
     return arrivals.values().stream().allMatch(arrival -> arrival.missing != null);
   }
 
+  /// {@return whether this node is about to leave, and only waits for actors that are busy on nodes
+  /// which stay} Such an actor may never come.
+  public boolean awaitsOnlyBusyActors() {
+    Owners known = owners;
+    if (known == null || !departures.isEmpty() || arrivals.isEmpty()) {
+      return false;
+    }
+    View view = known.view();
+    Set<Integer> busyShards =
+        arrivals.values().stream()
+            .flatMap(it -> Objects.requireNonNullElse(it.missing, Set.<Long>of()).stream())
+            .map(known::shard)
+            .collect(Collectors.toSet());
+    return view.find(self).filter(AgreedMember::leaving).isPresent()
+        && view.types().values().stream()
+            .flatMap(it -> it.moves().entrySet().stream())
+            .filter(it -> it.getValue().owner().equals(self))
+            .allMatch(it -> it.getValue().from().isPresent() && busyShards.contains(it.getKey()))
+        && arrivals.keySet().stream()
+            .allMatch(step -> view.find(step.peer()).filter(AgreedMember::serves).isPresent());
+  }
+
   /// {@return whether this node is about to leave, and takes part in no move any more}
   public boolean hasLeft() {
     Owners known = owners;

@@ -94,6 +94,16 @@ public final class Routing {
         .flatMap(Move::from);
   }
 
+  /// {@return whether the shard of an actor is on its way from one node to another}
+  ///
+  /// @param key the actor
+  public boolean isMoving(Key key) {
+    return Optional.ofNullable(owners)
+        .map(known -> known.move(key.type(), known.shard(key.mark())))
+        .flatMap(Move::from)
+        .isPresent();
+  }
+
   /// {@return where an actor lives}
   ///
   /// @param key the actor

@@ -22,6 +22,7 @@ import dev.talma.remote.Gateway;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
 import dev.talma.spi.TimeSource;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -254,9 +255,12 @@ public final class Outgoing {
   }
 
   /// Encodes the state of an actor that moves. {@return a task that sends the state}
-  public Runnable state(Link link, Target.Named target, Object state, boolean moved) {
+  public Runnable state(Link link, Target.Named target, Object state, Type type, boolean moved) {
     try {
-      byte[] bytes = Wire.state(link, target, state, moved);
+      byte[] bytes =
+          type instanceof Class
+              ? Wire.state(link, target, state, moved)
+              : Wire.state(link, target, state, type, moved);
       return () -> sendSurely(link, new NoteFrame(bytes, traffic));
     } catch (TalmaException notSendable) {
       return () -> stateLost(target.path(), String.valueOf(notSendable.getMessage()));
@@ -335,7 +339,12 @@ public final class Outgoing {
     byte[] bytes = Wire.note(link, note);
     return switch (note) {
       case Note.Answer _, Note.Failure _, Note.Ended _ -> new NoteFrame(bytes, traffic);
-      case Note.Placement _, Note.Watch _, Note.Unwatch _, Note.Busy _, Note.AskMoved _ ->
+      case Note.Placement _,
+          Note.OfDetour _,
+          Note.Watch _,
+          Note.Unwatch _,
+          Note.Busy _,
+          Note.AskMoved _ ->
           new UpkeepFrame(bytes);
     };
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The name of a named actor that runs on this node, or for which messages wait on this node.
@@ -357,6 +358,13 @@ final class Activation {
     moved.clear();
     waiting.clear();
     return all;
+  }
+
+  /// Removes some of the messages that have come directly from their senders. {@return these messages}
+  synchronized List<Item> remove(Predicate<Item> which) {
+    List<Item> some = waiting.stream().filter(which).toList();
+    waiting.removeIf(which);
+    return some;
   }
 
   /// Ends this activation if no actor runs, and nothing needs one. {@return whether it is over}

@@ -11,6 +11,7 @@ import dev.talma.cluster.internal.placement.PlacementMessage;
 import dev.talma.cluster.internal.placement.Step;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.Route;
+import dev.talma.remote.Stay;
 import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /// Moves the actors of this node to other nodes, and starts the actors that have arrived.
 ///
@@ -30,6 +32,10 @@ final class Handoffs implements Mover.Actors {
 
   private static final Duration SOON = Duration.ofMillis(20);
 
+  /// How often the actors that stay get the messages that wait on their new node.
+  private static final Duration FETCH = Duration.ofMillis(50);
+
+  final Detours detours;
   private final NamedActors actors;
   private final Activations activations;
   private final Desk desk;
@@ -42,7 +48,10 @@ final class Handoffs implements Mover.Actors {
   /// The steps whose first part does not wait for busy actors any more.
   private final Set<Step> late = new HashSet<>();
 
-  /// How long an actor may stay for the outcomes of its asks. A node that leaves needs the rest of its
+  /// The last fetch of each step that has sent its first part. Only the thread of the [Mover] uses it.
+  private final Map<Step, CompletableFuture<Boolean>> fetches = new HashMap<>();
+
+  /// How long a closing node lets an actor stay for its open work. The node needs the rest of its leave
   /// timeout to hand the actor over.
   private final Duration askWait;
 
@@ -59,6 +68,7 @@ final class Handoffs implements Mover.Actors {
     this.desk = desk;
     this.links = links;
     this.mover = mover;
+    this.detours = new Detours(actors, desk, mover);
   }
 
   private Place place(Activation activation) {
@@ -100,7 +110,33 @@ final class Handoffs implements Mover.Actors {
         }
       }
     }
+    move(activation);
+  }
+
+  /// Tells an actor to end as soon as it has no open work.
+  void move(Activation activation) {
     leave(activation, "moved to another node", true, askWait);
+  }
+
+  /// Fetches the messages of the busy actors of a step, again and again until the step is over.
+  private void fetch(Step step) {
+    List<Activation> staying;
+    synchronized (busy) {
+      if (!busy.containsKey(step)) {
+        return;
+      }
+      staying = List.copyOf(busy.get(step));
+    }
+    CompletableFuture<Boolean> fetched =
+        links
+            .find(step.peer())
+            .map(link -> detours.fetch(link, staying))
+            .orElseGet(() -> CompletableFuture.completedFuture(true));
+    fetches.put(step, fetched);
+    Runnable again = () -> mover.later(() -> fetch(step));
+    if (mover.closed().isEmpty()) {
+      var _ = fetched.thenApply(_ -> TimeSource.system().schedule(FETCH, again));
+    }
   }
 
   /// Called when an actor has started. Meanwhile, this node may have to hand it over.
@@ -113,6 +149,7 @@ final class Handoffs implements Mover.Actors {
   /// Tells an actor to end after its current message. After that, the state of the actor and its
   /// waiting messages are kept on this node.
   void leave(Activation activation, String why, boolean keepsState) {
+    detours.stayOf(activation).ifPresent(Stay::end);
     leave(activation, why, keepsState, Duration.ZERO);
   }
 
@@ -241,6 +278,14 @@ final class Handoffs implements Mover.Actors {
       var _ = TimeSource.system().schedule(SOON, () -> mover.later(() -> send(step, part)));
       return;
     }
+    if (link.get().isRetired()) {
+      return; // the next view names another owner
+    }
+    CompletableFuture<Boolean> fetched = fetches.get(step);
+    if (fetched != null && !fetched.isDone()) { // its messages have to move with their actors
+      var _ = fetched.thenRun(() -> send(step, part));
+      return;
+    }
     Set<Long> missing = new HashSet<>();
     for (Activation each : activations.all()) {
       if (place(each) instanceof Place.There(_, Step of) && step.equals(of)) {
@@ -261,6 +306,9 @@ final class Handoffs implements Mover.Actors {
             .tell(
                 step.peer(),
                 new Note.Placement(new PlacementMessage.Sent(step.since(), part, missing)));
+    if (fetched == null && !missing.isEmpty()) { // no node sends by an older view any more
+      fetch(step);
+    }
   }
 
   void send(Link link, Activation activation, Activation.Content content) {
@@ -292,6 +340,7 @@ final class Handoffs implements Mover.Actors {
       busy.remove(step);
       late.remove(step);
     }
+    Optional.ofNullable(fetches.remove(step)).ifPresent(it -> it.cancel(false));
     for (Activation each : activations.all()) {
       if (step.equals(each.step())) {
         each.join(null);
@@ -324,7 +373,7 @@ final class Handoffs implements Mover.Actors {
           actors.watches().departed(activation.to().target());
         }
       }
-      case Place.Later() -> leave(activation, "the lease of this node has ended", true);
+      case Place.Later() -> leave(activation, "the lease of this node has ended", true, askWait);
       case Place.There(NodeId owner, Step step) -> {
         if (step != null) {
           join(activation, step);

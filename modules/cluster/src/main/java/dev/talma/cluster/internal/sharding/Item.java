@@ -115,7 +115,8 @@ public sealed interface Item {
 
     @Override
     public Runnable prepare(Desk desk, Link link, boolean moved) {
-      return desk.outgoing().state(link, to.target(), value, moved);
+      return desk.outgoing()
+          .state(link, to.target(), value, to.type().stateType().orElse(Object.class), moved);
     }
 
     @Override

@@ -18,6 +18,7 @@ import dev.talma.cluster.internal.remoting.Outgoing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -73,6 +74,7 @@ public final class Mover {
   private @Nullable Actors actors;
   private volatile @Nullable String closed;
   private volatile @Nullable String leaving;
+  private volatile OptionalLong leavingSince = OptionalLong.empty();
 
   /// @param report tells the planner from which nodes this node has got all actors
   public Mover(Placement placement, Links links, Outgoing outgoing, Consumer<Set<Arrived>> report) {
@@ -258,7 +260,23 @@ public final class Mover {
   ///
   /// @param why the reason that senders on this node get if no other node can run the actor
   public void leave(String why) {
+    leavingSince = OptionalLong.of(System.nanoTime());
     leaving = why;
+  }
+
+  /// {@return the `System.nanoTime()` of [#leave(String)]}
+  public OptionalLong leavingSince() {
+    return leavingSince;
+  }
+
+  /// See [Placement#awaitsOnlyBusyActors()].
+  public boolean awaitsOnlyBusyActors() {
+    long stamp = lock.readLock();
+    try {
+      return placement.awaitsOnlyBusyActors();
+    } finally {
+      lock.unlockRead(stamp);
+    }
   }
 
   /// {@return the reason from [#leave(String)]; empty if this node is not about to leave}

@@ -10,6 +10,7 @@ import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.View;
+import dev.talma.cluster.internal.link.Detour;
 import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.Links;
 import dev.talma.cluster.internal.link.StartFailure;
@@ -544,9 +545,24 @@ public final class NamedActors implements Activations.Relatives {
     return handoffs.busy();
   }
 
-  /// See [Stranded].
-  public void returnStranded() {
-    new Stranded(activations, handoffs, desk, links, mover.routing()).returnAll();
+  /// See [Stranded#returnAll].
+  public boolean returnStranded(Duration timeLeft) {
+    return new Stranded(activations, handoffs, desk, links, mover).returnAll(timeLeft);
+  }
+
+  /// Whether this closing node need not wait any longer before it calls [#returnStranded].
+  public boolean isStranded() {
+    return mover.awaitsOnlyBusyActors() && links.all().stream().allMatch(Link::knowsDetours);
+  }
+
+  /// Called on the [Reader] of another node.
+  public void received(Link link, Detour detour) {
+    mover.later(() -> handoffs.detours.received(link, detour));
+  }
+
+  /// Whether the shard of an actor is on its way from one node to another.
+  boolean isMoving(NamedRoute to) {
+    return mover.routing().isMoving(to.key());
   }
 
   /// Called when the other nodes have removed this node. Ends all named actors of this node. Unsent

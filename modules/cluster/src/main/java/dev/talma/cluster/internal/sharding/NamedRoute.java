@@ -103,7 +103,7 @@ public final class NamedRoute implements Route {
   public Optional<String> delay() {
     return actors.isWithoutCluster()
         ? Optional.of("this node has not joined a cluster yet")
-        : Optional.empty();
+        : Optional.of("its shard has to move to another node").filter(_ -> actors.isMoving(this));
   }
 
   /// Returns whether the watchers want the actor to be started.

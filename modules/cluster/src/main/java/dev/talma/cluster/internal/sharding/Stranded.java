@@ -3,24 +3,26 @@ package dev.talma.cluster.internal.sharding;
 import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.Links;
 import dev.talma.cluster.internal.placement.Place;
-import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.placement.Step;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /// Saves the actors that a leaving node cannot hand over, because they share their shard with an actor
 /// that is still busy on the former owner of that shard.
 ///
 /// For example, a long job runs on node A, and its shard moves to node B. A session of the same shard
-/// arrives on B, and then B leaves. The shard cannot move again while the job runs. So at the end of its
-/// leave timeout, B sends the session back to A. When B has left, A keeps the session or hands it to the
-/// next owner, as it does with all actors whose new owner is lost.
+/// arrives on B, and then B leaves. The shard cannot move again while the job runs. So when nothing else
+/// is left to do, B sends the session back to A. When B has left, A keeps the session or hands it to the
+/// next owner, as it does with all actors whose new owner is lost. Before that, B asks all nodes
+/// to keep their further messages, which would otherwise end with B.
 ///
 /// *Threading*: the thread that closes the node.
 final class Stranded {
-  /// How long the actors may take to finish their current message.
+  /// How long the actors may take to finish their current message, and the nodes to answer.
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
   private static final long PAUSE_NANOS = 1_000_000;
@@ -29,40 +31,64 @@ final class Stranded {
   private final Handoffs handoffs;
   private final Desk desk;
   private final Links links;
-  private final Routing routing;
+  private final Mover mover;
 
-  Stranded(Activations activations, Handoffs handoffs, Desk desk, Links links, Routing routing) {
+  Stranded(Activations activations, Handoffs handoffs, Desk desk, Links links, Mover mover) {
     this.activations = activations;
     this.handoffs = handoffs;
     this.desk = desk;
     this.links = links;
-    this.routing = routing;
+    this.mover = mover;
   }
 
-  void returnAll() {
+  /// @param timeLeft the rest of the leave timeout
+  /// @return false if a busy actor has just arrived, so that its shard can move on as usual
+  boolean returnAll(Duration timeLeft) {
+    long end = System.nanoTime() + Math.max(timeLeft.toNanos(), PATIENCE.toNanos());
+    if (mover.routing().owners().stream()
+        .flatMap(it -> it.view().moves())
+        .noneMatch(it -> it.owner().equals(desk.outgoing().self()) && it.from().isPresent())) {
+      return false;
+    }
     Map<Activation, Link> stranded = new HashMap<>();
+    holdSenders();
+    holdSenders(); // a part that was on its way is released now
+    if (timeLeft.isPositive() && !mover.awaitsOnlyBusyActors()) {
+      return false;
+    }
     for (Activation each : activations.all()) {
-      routing
+      mover
+          .routing()
           .formerOwner(each.to().key())
           .flatMap(links::find)
           .ifPresent(it -> stranded.put(each, it));
     }
     stranded.forEach(
         (activation, link) -> {
-          activation.join(
-              new Step(link.peer(), 0)); // no view has this step, so the actor stays stopped
-          handoffs.leave(activation, "moved to another node", true);
+          // No view has this step, so the actor stays stopped.
+          activation.join(new Step(link.peer(), 0));
+          handoffs.move(activation);
         });
-    long end = System.nanoTime() + PATIENCE.toNanos();
-    while (stranded.keySet().stream().anyMatch(Activation::isActive)
-        && end - System.nanoTime() > 0) {
+    await(() -> stranded.keySet().stream().noneMatch(Activation::isActive), end);
+    stranded.forEach(this::send);
+    holdSenders(); // the former owners have everything before they get newer messages
+    return true;
+  }
+
+  private void holdSenders() {
+    var answers =
+        links.all().stream().filter(Link::knowsDetours).map(handoffs.detours::hold).toList();
+    await(() -> answers.stream().allMatch(Future::isDone), System.nanoTime() + PATIENCE.toNanos());
+  }
+
+  private static void await(BooleanSupplier condition, long end) {
+    while (!condition.getAsBoolean() && end - System.nanoTime() > 0) {
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    stranded.forEach(this::send);
   }
 
   private void send(Activation activation, Link link) {
-    if (activation.to().place(routing) == Place.HERE) {
+    if (activation.to().place(mover.routing()) == Place.HERE) {
       activation
           .send(1)
           .ifPresent(

@@ -62,6 +62,7 @@ public final class WorkflowActor {
   private final WorkflowCompanion companion;
   private final StoredWorkflow stored;
   private final Runners runners;
+  private final ClosingNodes closingNodes = new ClosingNodes();
   private final SqlValues<?> sqlValues;
   private final WorkflowMachine machine;
   private final List<ReplyTo<End>> askers = new ArrayList<>(1);
@@ -133,6 +134,9 @@ public final class WorkflowActor {
       case Command _ when SqlValues.isFromSql(message) -> fromSql(message);
       default -> decide(eventOf(message));
     }
+    for (Command lost : closingNodes.lostSteps(self.type().name(), message, ctx)) {
+      decideWithoutAsker(lost);
+    }
   }
 
   /// Gives one more attempt to each halted step that this start of the application has not tried.
@@ -196,14 +200,18 @@ public final class WorkflowActor {
       ctx.reply(request, Done.DONE);
       return;
     }
+    decideWithoutAsker(checked);
+    ctx.reply(request, Done.DONE);
+  }
+
+  private void decideWithoutAsker(Command message) {
     decide(
-        new Event.Received(checked),
+        new Event.Received(message),
         action -> {
           if (!(action instanceof Action.Reply<?> || action instanceof Action.Forward)) {
             run(action);
           }
         });
-    ctx.reply(request, Done.DONE);
   }
 
   private static Optional<String> refusalIn(Action action) {

@@ -17,7 +17,7 @@ public final class Handoffs {
   private static final Duration LATE = Duration.ofSeconds(2);
 
   /// After an outage, a connection pool or a name server can keep a living node away for so long.
-  private static final Duration AFTER_OUTAGE = Duration.ofSeconds(40);
+  public static final Duration AFTER_OUTAGE = Duration.ofSeconds(40);
 
   private Handoffs() {}
 

@@ -372,7 +372,11 @@ final class Attempts<T> {
   ///   single attempt must not run twice, so that attempt always counts
   private void fail(Throwable thrown, boolean hasQueued) {
     boolean hasMoved = context.hasOnlyMoved();
-    if (!hasMoved) {
+    boolean isResult =
+        call.kind() == Kind.STEP
+            && Verdict.of(call.kind(), thrown) == Verdict.LAST
+            && context.canStillStore();
+    if (!hasMoved && !isResult) {
       context.requireRunning(); // a shutdown may have caused the exception
     }
     if (Verdict.of(call.kind(), thrown) == Verdict.STUCK) {
@@ -397,7 +401,7 @@ final class Attempts<T> {
       halts.leavesOutcome(before);
     }
     log.failed(before, pending, thrown);
-    if (hasMoved) {
+    if (hasMoved || (isResult && context.run.hasNoOwner())) {
       context.run.leave(waiting(pending));
     }
   }

@@ -1,6 +1,7 @@
 package dev.talma.workflow.internal.run;
 
 import dev.talma.Actor;
+import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
@@ -163,11 +164,17 @@ public final class LocalRuns {
 
   /// Runs code that waits. A test on virtual time waits for an actor, but not for a thread.
   public void inActor(Runnable code) {
+    var _ = spawn(code);
+  }
+
+  /// {@return empty if the system is closing}
+  Optional<ActorRef<?>> spawn(Runnable code) {
     Actor<Object> actor = (_, _) -> code.run();
     try {
-      var _ = Instruments.untraced(system, () -> system.spawn(actor.stopTimeout(Duration.ZERO)));
+      return Optional.of(
+          Instruments.untraced(system, () -> system.spawn(actor.stopTimeout(Duration.ZERO))));
     } catch (SystemClosedException _) {
-      // the store has all that the next system needs
+      return Optional.empty(); // the store has all that the next system needs
     }
   }
 
@@ -193,7 +200,7 @@ public final class LocalRuns {
   ///
   /// @param id see `Frontier.Finishing.id()`
   public void handOff(Run run, String id) {
-    var step = new MovedStep(run, id, this::inActor);
+    var step = new MovedStep(run, id, this);
     await(step.delivered);
     step.start();
   }

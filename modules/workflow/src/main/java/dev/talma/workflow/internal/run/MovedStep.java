@@ -1,5 +1,6 @@
 package dev.talma.workflow.internal.run;
 
+import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.AskTimeoutException;
 import dev.talma.Cancellable;
@@ -14,8 +15,9 @@ import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,7 @@ final class MovedStep {
   private final String id;
   private final Storage storage;
   private final TimeSource time;
-  private final Executor actors;
+  private final LocalRuns runs;
 
   /// When an older release, which takes no heartbeats, runs the step again.
   private volatile long awaitedUntil;
@@ -53,21 +55,37 @@ final class MovedStep {
   private volatile @Nullable Cancellable timer;
 
   /// @param id see `Frontier.Finishing.id()`
-  /// @param actors runs code that waits
-  MovedStep(Run run, String id, Executor actors) {
+  MovedStep(Run run, String id, LocalRuns runs) {
     this.workflow = run.workflow;
     this.run = run;
     this.id = id;
     this.storage = workflow.codecs().storage();
     this.time = workflow.system().settings().timeSource();
-    this.actors = actors;
+    this.runs = runs;
     this.awaitedUntil =
         time.nanoTime() + TimeUnit.NANOSECONDS.convert(workflow.type().stopTimeout());
   }
 
   void start() {
-    actors.execute(this::heartbeat);
-    var _ = run.ended.thenRun(() -> actors.execute(this::deliver));
+    runs.inActor(this::heartbeat);
+    var _ = run.ended.thenRun(this::startDelivery);
+  }
+
+  /// The actor may be rejected, or killed before its code begins. So its end completes [#delivered].
+  private void startDelivery() {
+    Optional<ActorRef<?>> courier = runs.spawn(this::deliver);
+    Thread.startVirtualThread(
+        () -> {
+          try {
+            if (courier.isPresent()) {
+              boolean _ = courier.get().awaitTermination(ChronoUnit.FOREVER.getDuration());
+            }
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          } finally {
+            delivered.complete(true);
+          }
+        });
   }
 
   private void heartbeat() {
@@ -84,7 +102,7 @@ final class MovedStep {
     if (rejectedHeartbeats >= REJECTIONS && time.nanoTime() - awaitedUntil >= 0) {
       run.giveUp();
     } else {
-      timer = time.schedule(HEARTBEAT, () -> actors.execute(this::heartbeat));
+      timer = time.schedule(HEARTBEAT, () -> runs.inActor(this::heartbeat));
       if (run.ended.isDone()) {
         cancelHeartbeat();
       }
@@ -109,30 +127,26 @@ final class MovedStep {
 
   /// Waits through an outage. An older release runs the step again.
   private void deliver() {
-    try {
-      cancelHeartbeat();
-      RunNews last = run.take();
-      var outcome =
-          new Command.StepEnded(
-              id,
-              last.entries(),
-              last.published(),
-              last.report()
-                  .filter(Report.Waiting.class::isInstance)
-                  .map(it -> ((Report.Waiting) it).pending()));
-      for (int rejections = 0; rejections < REJECTIONS && !storage.isClosing(); ) {
-        try {
-          var _ = workflow.actor().ask(outcome);
-          return;
-        } catch (ActorStoppingException _) {
-          return; // this node is killed
-        } catch (TalmaException failure) {
-          LockSupport.parkNanos(PAUSE.toNanos());
-          rejections += isRejection(failure) ? 1 : 0;
-        }
+    cancelHeartbeat();
+    RunNews last = run.take();
+    var outcome =
+        new Command.StepEnded(
+            id,
+            last.entries(),
+            last.published(),
+            last.report()
+                .filter(Report.Waiting.class::isInstance)
+                .map(it -> ((Report.Waiting) it).pending()));
+    for (int rejections = 0; rejections < REJECTIONS && !storage.isClosing(); ) {
+      try {
+        var _ = workflow.actor().ask(outcome);
+        return;
+      } catch (ActorStoppingException _) {
+        return; // this node is killed
+      } catch (TalmaException failure) {
+        LockSupport.parkNanos(PAUSE.toNanos());
+        rejections += isRejection(failure) ? 1 : 0;
       }
-    } finally {
-      delivered.complete(true);
     }
   }
 

@@ -1,0 +1,28 @@
+package dev.talma.remote;
+
+import java.util.Optional;
+import java.util.Set;
+
+/// The time in which an actor that has to move stays on its old node, because it has open work.
+///
+/// *Threading*: any thread.
+public interface Stay {
+
+  /// Which of the messages that wait on the new node the actor takes now.
+  ///
+  /// @param senders the paths of the senders; empty for all messages
+  record Demand(Optional<Set<String>> senders) {}
+
+  /// {@return the demand; empty if the actor has not been between two messages since the last call}
+  /// An actor in the middle of a message may hang, and further messages would end with it.
+  Optional<Demand> takeDemand();
+
+  /// {@return whether the actor has stayed for longer than a closing node would allow}
+  boolean isOverdue();
+
+  /// Gives the stay the limit of a closing node. Called if the new node cannot pass messages back.
+  void limit();
+
+  /// Ends the stay after the current message, because this node may not run the actor any more.
+  void end();
+}

@@ -1,0 +1,127 @@
+package dev.talma.moves;
+
+import static dev.talma.moves.BusyPatterns.BEGIN;
+import static dev.talma.moves.Deploys.PATIENCE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.SystemClosedException;
+import dev.talma.SystemSettings;
+import dev.talma.TalmaException;
+import dev.talma.cluster.DevelopmentCluster;
+import dev.talma.moves.BusyPatterns.Event;
+import dev.talma.moves.BusyPatterns.Message;
+import dev.talma.moves.BusyPatterns.Read;
+import dev.talma.store.MemoryStore;
+import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
+import dev.talma.workflow.WorkflowType;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Work that a system has accepted can still use named actors and workflows while the system closes.
+@Tag("CL-2")
+class CallsDuringCloseTest {
+  private final BusyPatterns patterns = new BusyPatterns();
+  private final Gate gate = Gate.closed("the work", PATIENCE);
+  private final List<String> results = new CopyOnWriteArrayList<>();
+  private final ActorType<Message> counters = patterns.type("counter", _ -> {}, (_, _) -> {});
+  private final ActorType<Message> ledgers =
+      patterns.type("ledger", _ -> {}, (_, _) -> {}).durable();
+  private final WorkflowType<Integer, Integer> bills =
+      WorkflowType.of("bill", Integer.class, Integer.class, (cents, _) -> cents).strict();
+
+  private void call(ActorSystem system) {
+    for (var type : List.of(counters, ledgers)) {
+      for (String name : List.of("old", "fresh")) {
+        try {
+          results.add(system.actor(type, name).ask(new Read(), PATIENCE));
+        } catch (TalmaException _) {
+          results.add("closed");
+        }
+      }
+    }
+    var _ = bills.on(system, "1").start(7);
+    results.add("billed");
+  }
+
+  /// The actors `old` start after the worker, so the usual order stops them before it.
+  private Thread beginClose(ActorSystem system, ActorType<Message> worker) {
+    system.actor(worker, "1").send(BEGIN);
+    gate.awaitArrival();
+    for (var type : List.of(counters, ledgers)) {
+      system.actor(type, "old").send(new Event("kept"));
+      assertEquals("kept", system.actor(type, "old").ask(new Read(), PATIENCE));
+    }
+    return Thread.ofPlatform().start(system::close);
+  }
+
+  private ActorSystem start(ActorType<Message> worker, boolean isNode) {
+    ActorType<?>[] types = {worker, counters, ledgers, bills.actors()};
+    UnaryOperator<SystemSettings> settings =
+        s ->
+            s.withStore(new MemoryStore())
+                .withStopTimeout(PATIENCE)
+                .withShutdownTimeout(PATIENCE)
+                .withAskTimeout(PATIENCE);
+    return isNode
+        ? DevelopmentCluster.start(
+                1, c -> c.withRoles("worker").withTypes(types).withSystem(settings))
+            .node(0)
+        : ActorSystem.create("shop", s -> settings.apply(s).withTypes(types));
+  }
+
+  @Test
+  void messageStartsActorsExceptThoseInMemoryThatHaveStopped() throws InterruptedException {
+    var worker =
+        patterns.type(
+            "worker",
+            _ -> {},
+            (_, ctx) -> {
+              gate.pass();
+              call(ctx.system());
+            });
+    ActorSystem system = start(worker, false);
+    Thread closing = beginClose(system, worker);
+    Await.until("the later actors have stopped", () -> system.find("/counter:old").isEmpty());
+    assertThrows(SystemClosedException.class, () -> system.actor(ledgers, "from outside"));
+    gate.open();
+    assertTrue(closing.join(PATIENCE));
+    assertEquals(List.of("closed", "new", "kept", "new", "billed"), results);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Tag("long")
+  void jobFinishesBeforeAnyActorStopsAndMayUseThreads(boolean isNode) throws InterruptedException {
+    var job =
+        patterns
+            .type(
+                "job",
+                _ -> {},
+                (event, ctx) -> {
+                  if (event.equals("begin")) {
+                    ctx.remind("run", Duration.ofMillis(1), new Event("due"));
+                  } else {
+                    gate.pass();
+                    ActorSystem system = ctx.system();
+                    Thread.startVirtualThread(() -> call(system)).join();
+                  }
+                })
+            .durable();
+    Thread closing = beginClose(start(job, isNode), job);
+    Await.until("the close waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
+    gate.open();
+    assertTrue(closing.join(PATIENCE));
+    assertEquals(List.of("kept", "new", "kept", "new", "billed"), results);
+  }
+}
