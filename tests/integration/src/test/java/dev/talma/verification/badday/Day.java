@@ -125,6 +125,9 @@ final class Day implements AutoCloseable {
     // A customer cancels up to so many ticks after the start. A payment is then in any of its
     // calls.
     int span = program == Program.PAYMENT_GUIDE ? 1 : 11;
+    // Messages between workflows take a moment of real time to settle, so the clock stops less
+    // often.
+    int batch = program == Program.PARENT_WITH_CHILDREN ? 3 : 1;
     Instant end = time.now();
     for (int tick = 0; tick < TICKS + span; tick++) {
       if (tick == TICKS / 2) {
@@ -139,7 +142,9 @@ final class Day implements AutoCloseable {
           cancel(i);
         }
       }
-      pass(TICK);
+      if (tick % batch == batch - 1) {
+        pass(TICK.multipliedBy(batch));
+      }
     }
     if (event == Event.DECLINE) {
       pass(Duration.ofMinutes(2));
@@ -160,7 +165,12 @@ final class Day implements AutoCloseable {
     system.settle();
     while (time.now().isBefore(end)) {
       Duration left = Duration.between(time.now(), end);
-      int seconds = 4;
+      int seconds =
+          program == Program.PARENT_WITH_CHILDREN
+                  && event != Event.BURST_AT_POOL
+                  && event != Event.NONE
+              ? 12
+              : 4;
       if (network.isAnswering(time.now())
           && (event == Event.BURST_AT_POOL || program == Program.PAYMENT_GUIDE)) {
         seconds = 1; // a late answer would hold its connection or its permit

@@ -15,7 +15,6 @@ public sealed interface Report {
   /// limit leaves this report, too.
   ///
   /// @param needsHelp whether the call has no attempts left, and must not fail
-
   /// @param advice the end of the status of a call that needs help; often empty
   record Waiting(Pending pending, boolean needsHelp, String advice) implements Report {
     public Waiting(Pending pending, boolean needsHelp) {
