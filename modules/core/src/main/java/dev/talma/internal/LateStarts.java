@@ -74,9 +74,10 @@ final class LateStarts {
       return false;
     }
     Envelope message = caller.latest();
-    return caller.isNamed && caller.id > lastId
-        ? message != null && message.isCounted() && message.sender != null
-        : message != null || (caller.owner != top && caller.runEndReason == null);
+    if (caller.isNamed && caller.id > lastId) {
+      return message != null && message.isCounted() && message.sender != null;
+    }
+    return message != null || (caller.owner != top && caller.runEndReason == null);
   }
 
   /// Waits until each job has finished its message. Kills a job at its stop timeout, so that its work
