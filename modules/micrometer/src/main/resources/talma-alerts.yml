@@ -4,7 +4,8 @@
 # Each node reports the parked, overdue and stuck work of the whole store, so these rules take the
 # maximum over the nodes of a job.
 #
-# A moving queue behind withMaxRunning raises no alert. An ask with the outcome "failed" may be a
+# A queue behind withMaxRunning raises an alert only if its reminders stand still.
+# An ask with the outcome "failed" may be a
 # rejection with ctx.fail, as for an item that is sold out. So it counts only beside dead letters,
 # which an actor causes if it cannot start, or cannot read the request.
 groups:

@@ -455,21 +455,30 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public <R> ActorRef<?> async(
       Callable<? extends R> work, Function<? super TaskResult<R>, ? extends M> onEnd) {
     Objects.requireNonNull(onEnd, "onEnd");
+    cell.requireSelf("Context.async");
+    ActorResources has = cell.resources();
+    Class<?> code = Objects.requireNonNull(work, "work").getClass();
+    // The start code runs again after a move, and begins its poll again.
+    boolean isAwaited =
+        cell.moveStage == MoveChecks.RUNNING && !has.repeatsPoll(cell.latest(), code);
     var started = new AtomicReference<ActorRef<?>>();
     ActorRef<?> worker =
         BehaviourContext.super.<R>async(
             work,
             result -> {
-              cell.resources().asyncWork--;
-              if (started.get() != null) {
-                cell.resources().workers().remove(started.get());
+              has.asyncWork--;
+              ActorRef<?> ended = Objects.requireNonNull(started.get());
+              if (isAwaited) {
+                has.workers().remove(ended);
+              } else if (cell.moveStage != MoveChecks.UNWATCHED) {
+                has.lastPoll = new ActorResources.AsyncPoll(ended, code);
               }
               return onEnd.apply(result);
             });
-    cell.resources().asyncWork++;
-    if (cell.moveStage == MoveChecks.RUNNING) { // the start code runs again after a move
-      started.set(worker);
-      cell.resources().workers().add(worker);
+    started.set(worker);
+    has.asyncWork++;
+    if (isAwaited) {
+      has.workers().add(worker);
       AskWait.opens(cell);
     }
     return worker;

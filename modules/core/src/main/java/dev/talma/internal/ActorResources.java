@@ -91,6 +91,12 @@ public final class ActorResources {
   /// The workers of those calls that messages have made; null until the first one.
   private @Nullable Set<ActorRef<?>> workers;
 
+  /// A `ctx.async` of the start code, or its repetition.
+  record AsyncPoll(ActorRef<?> worker, Class<?> code) {}
+
+  /// The poll that has ended last; null if there is none.
+  @Nullable AsyncPoll lastPoll;
+
   /// Whether a move has stopped children of the actor.
   boolean hadChildren;
 
@@ -203,6 +209,14 @@ public final class ActorResources {
       workers = new HashSet<>(4);
     }
     return workers;
+  }
+
+  /// Whether a message is the result of a poll with this code.
+  boolean repeatsPoll(@Nullable Envelope message, Class<?> code) {
+    return lastPoll != null
+        && message instanceof Notice
+        && message.sender == lastPoll.worker
+        && code == lastPoll.code;
   }
 
   List<ActorMonitor> monitorsOfWorkers() {

@@ -25,7 +25,7 @@ final class AskWait implements Stay {
 
   private final ActorRuntime<?> cell;
   private final long limit;
-  private final long begin = System.nanoTime();
+  private volatile long begin = System.nanoTime();
   private final AtomicReference<@Nullable Demand> demand = new AtomicReference<>();
 
   private volatile boolean hasFetched;
@@ -35,6 +35,8 @@ final class AskWait implements Stay {
 
   /// Whether a new message has opened further work. Only then does it help to hold messages back.
   private boolean isFed;
+
+  private boolean hasStayed;
 
   /// The work that was open at the limit; null before.
   private @Nullable Cut cut;
@@ -64,6 +66,16 @@ final class AskWait implements Stay {
     AskWait wait = of(cell);
     if (wait != null && wait.hasFetched && !(cell.latest() instanceof Notice)) {
       wait.isFed = true;
+    }
+  }
+
+  /// Called when a crash ends a run. It costs an actor that stays its state, as it costs any other.
+  /// The exception is a crash after the cut, which the move has caused.
+  static void crashed(ActorRuntime<?> cell) {
+    AskWait wait = of(cell);
+    Handoff move = cell.move();
+    if (wait != null && move != null && wait.hasStayed && wait.cut == null) {
+      move.hasCrashed = true;
     }
   }
 
@@ -113,6 +125,7 @@ final class AskWait implements Stay {
       boolean holdsBack = isFed && age() >= limit / 8 && age() < limit;
       demand.set(new Demand(holdsBack ? Optional.of(askedActors(has)) : Optional.empty()));
     }
+    hasStayed = true;
     setAlarm();
     return true;
   }
@@ -149,7 +162,7 @@ final class AskWait implements Stay {
   /// pause, so it fails. {@return false if the actor has to end instead}
   private boolean awaitLease(ActorResources has) {
     LeaseGate lease = cell.gate == null ? null : cell.gate.lease();
-    if (lease == null || node().hasLease()) {
+    if (lease == null || LeaseGate.isOpenFor(cell)) {
       return true;
     }
     demand.set(null);
@@ -168,7 +181,7 @@ final class AskWait implements Stay {
         has.awaitsOwnWork()
             ? !isOverdue() || !node().isLeaving()
             : !isOverdue()
-                && node().hasLease()
+                && LeaseGate.isOpenFor(cell)
                 && (has.timers.stream().anyMatch(Timer::canAnswer)
                     || has.hasTies()
                     || !cell.childList().isEmpty());
@@ -191,6 +204,11 @@ final class AskWait implements Stay {
   @Override
   public boolean isOverdue() {
     return System.nanoTime() - begin >= limit;
+  }
+
+  @Override
+  public void restart() {
+    begin = System.nanoTime();
   }
 
   @Override

@@ -10,8 +10,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses which actors without a parent a closing system stops next. They stop in the reverse order
-/// of their start, with three exceptions: the [jobs][LateStarts] come first, the [Conveyors] come last,
-/// and the actors of a named type stop together if the [ClosePace] says so.
+/// of their start, with two exceptions: the [Conveyors] come last, and the actors of a named type stop
+/// together if the [ClosePace] says so.
 ///
 /// *Threading*: one thread at a time.
 final class CloseOrder {
@@ -27,7 +27,6 @@ final class CloseOrder {
   private @Nullable String measured;
 
   private long toldAt;
-  private boolean hasBegun;
 
   /// @param timeout the nanoseconds until the system is killed
   CloseOrder(ActorCell<?> top, long timeout) {
@@ -50,10 +49,6 @@ final class CloseOrder {
 
   /// {@return the actors to stop now; none if all have ended} Called when the former ones have ended.
   List<ActorCell<?>> next() {
-    if (!hasBegun && lateStarts.isOpen && !lateStarts.jobs.isEmpty()) {
-      hasBegun = true;
-      return lateStarts.jobs;
-    }
     if (left.isEmpty()) {
       plan();
     }

@@ -78,6 +78,7 @@ final class Conclusion {
     Envelope failed = cell.latest();
     LateRequests.timeOutIfLate(cell, cause);
     cell.hasCrashedAtMessage = failed != null;
+    AskWait.crashed(cell);
     RunResult result = afterCrash(cell, reason, cause);
     if (result instanceof RunResult.End end) {
       result = ended(cell, end);

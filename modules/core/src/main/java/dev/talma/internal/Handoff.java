@@ -35,6 +35,9 @@ final class Handoff {
   /// A stop that the actor has taken while it had to move. Only the receiver uses this field.
   @Nullable ExitReason stop;
 
+  /// Whether the state and the timers have ended in a crash. Only the receiver uses this field.
+  boolean hasCrashed;
+
   @GuardedBy("this")
   private final Queue<Envelope> late = new ArrayDeque<>();
 
@@ -78,7 +81,7 @@ final class Handoff {
   /// has anything else, such as a timer or a child, the next start code has to create it at once.
   void pack(ActorRuntime<?> cell, ActorResources has) {
     if (continues && cell.moveStage != MoveChecks.UNWATCHED && baggage.isEmpty()) {
-      List<SystemMessage> all = new ArrayList<>(KeyedTimers.moving(has));
+      List<SystemMessage> all = new ArrayList<>(hasCrashed ? List.of() : KeyedTimers.moving(has));
       if (!has.timers.isEmpty()
           || has.hasTies()
           || has.hasRestoreHook
@@ -106,7 +109,9 @@ final class Handoff {
   /// @param second the messages in the inbox
   void leave(@Nullable Object state, @Nullable Envelope first, @Nullable Envelope second) {
     try {
-      onState.accept(Optional.ofNullable(state));
+      if (!hasCrashed) {
+        onState.accept(Optional.ofNullable(state));
+      }
     } catch (RuntimeException e) { // the messages still go to the successor
       Log.stateLost(successor, e);
     }

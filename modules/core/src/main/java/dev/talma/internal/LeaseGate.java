@@ -108,6 +108,12 @@ final class LeaseGate implements EffectGate {
     return this;
   }
 
+  /// Whether an actor may send messages and requests now.
+  static boolean isOpenFor(ActorCell<?> actor) {
+    LeaseGate lease = actor.gate == null ? null : actor.gate.lease();
+    return lease == null || lease.node.hasLease();
+  }
+
   /// Pauses the named actor, and each of its descendants before its next message.
   ///
   /// @return true when the lease is back; false when the pause is over without it

@@ -65,6 +65,7 @@ public final class LocalSystem implements ActorSystem {
 
   final boolean logContext;
   final Observations observations = new Observations();
+  final RunningJobs jobs = new RunningJobs();
   final Companions companions = new Companions(this);
 
   /// The context class loader for all code of users that runs in this system.
@@ -243,9 +244,9 @@ public final class LocalSystem implements ActorSystem {
     return order != null && order.lateStarts.allows(actor);
   }
 
-  /// See [LateStarts#awaitJobs()].
+  /// See [RunningJobs#await].
   void awaitJobs() {
-    new LateStarts(top).awaitJobs();
+    jobs.await(top, Nanos.of(settings.shutdownTimeout()));
   }
 
   private ActorCell<?> scopeCell(@Nullable ActorCell<?> owner) {
@@ -574,6 +575,11 @@ public final class LocalSystem implements ActorSystem {
               + " terminate() instead");
     }
     long left = Nanos.of(drain(() -> {}));
+    if (storage != null && !isClosing()) {
+      long begin = System.nanoTime();
+      jobs.await(top, left);
+      left = Math.max(0, left - (System.nanoTime() - begin));
+    }
     var order = new CloseOrder(top, left);
     order.conveyors.flush(); // while named receivers can still start
     synchronized (this) {

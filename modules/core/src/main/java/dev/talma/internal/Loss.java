@@ -35,11 +35,7 @@ enum Loss {
       cell -> cell.resources().hasLocks()),
   MONITOR("a monitor", cell -> cell.resources().watches.size() > cell.resources().asyncWork),
   LINK("a link", cell -> cell.relations().hasLink(_ -> true)),
-  CHILD(
-      "a child",
-      cell ->
-          cell.childList().stream().filter(it -> Conveyors.stage(it) < 0).count()
-              > cell.resources().asyncWork),
+  CHILD("a child", cell -> !cell.childList().stream().allMatch(MoveChecks::isOwnChild)),
   ADAPTER("an adapter", _ -> true),
   SUBSCRIPTION(
       "a subscription",

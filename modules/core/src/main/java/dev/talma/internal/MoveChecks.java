@@ -29,7 +29,7 @@ final class MoveChecks {
 
   /// The [code][Blueprint#code()] of the children that the start code creates again as they were.
   private static final Set<String> HELPERS =
-      Set.of("dev.talma.Context", "dev.talma.routing.Router", "dev.talma.otp.Agent");
+      Set.of("dev.talma.routing.Router", "dev.talma.otp.Agent");
 
   private final TypedActors actors;
   private final Map<String, OfType> types = new ConcurrentHashMap<>();
@@ -78,10 +78,15 @@ final class MoveChecks {
     }
     if (Conveyors.isTopicSubscriber(child)) {
       uses(cell, Loss.SUBSCRIPTION);
-    } else if (Conveyors.stage(child) < 0
+    } else if (!isOwnChild(child)
         && !(cell.moveStage == STARTING && HELPERS.contains(child.blueprint.code()))) {
       uses(cell, Loss.CHILD);
     }
+  }
+
+  /// Whether a child belongs to a stream, a topic or a `ctx.async`.
+  static boolean isOwnChild(ActorCell<?> child) {
+    return Conveyors.stage(child) >= 0 || child.blueprint.code().equals("dev.talma.Context");
   }
 
   /// Called when a timer of the start code replaces a moved timer that differs from it. That may be

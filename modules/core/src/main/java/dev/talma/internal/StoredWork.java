@@ -67,6 +67,9 @@ final class StoredWork {
     if (id == null || (durable != null && durable.hasCompanion())) {
       return true; // a workflow takes a turn for each step
     }
+    if (work instanceof Work.Reminder && cell.system.jobs.areLast && cell.current == null) {
+      return false;
+    }
     WorkGate gate = storage.gate(id.type());
     WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
     var item = new MailboxItem(cell, id.name(), before, envelope, work, past);
@@ -99,6 +102,16 @@ final class StoredWork {
       message.giveBack(cell, "the message has not had its turn");
     }
     return work.turn != null;
+  }
+
+  /// Whether a message is a [job][RunningJobs] for an actor. Any thread may call this.
+  static boolean isJob(ActorCell<?> cell, Envelope message) {
+    DurableActor durable = DurableGate.of(cell);
+    Work work = message.work();
+    return durable != null
+        && !durable.hasCompanion()
+        && work != null
+        && !(work instanceof Work.Request);
   }
 
   /// Called when the code of an actor has handled work. A crash mark stays until the commit.

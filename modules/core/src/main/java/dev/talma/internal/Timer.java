@@ -138,7 +138,7 @@ final class Timer implements Cancellable {
   /// that the program had set, or about the time that was left.
   boolean matches(MovedTimer<?> moved) {
     boolean isSameMessage =
-        message instanceof Record || message instanceof Comparable
+        (message instanceof Record || message instanceof Comparable)
             ? message.equals(moved.message())
             : message.getClass() == moved.message().getClass();
     return isSameMessage

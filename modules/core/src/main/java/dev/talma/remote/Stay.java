@@ -20,6 +20,9 @@ public interface Stay {
   /// {@return whether the actor has stayed for longer than a closing node would allow}
   boolean isOverdue();
 
+  /// Lets the time begin again, because the actor has a new destination.
+  void restart();
+
   /// Gives the stay the limit of a closing node. Called if the new node cannot pass messages back.
   void limit();
 

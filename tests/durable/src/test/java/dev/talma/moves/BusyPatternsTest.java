@@ -12,6 +12,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.Context;
 import dev.talma.cluster.Cluster;
 import dev.talma.moves.BusyPatterns.Event;
 import dev.talma.moves.BusyPatterns.Message;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -170,7 +172,8 @@ class BusyPatternsTest {
         IntStream.range(40, 400).mapToObj(i -> cluster.caller().actor(saga, "" + i)).toList();
     idle.forEach(it -> it.send(new Event("kept")));
     Cluster next = cluster.join();
-    assertTrue(busy.stream().anyMatch(it -> owns(next, saga, it.name())));
+    Await.until(
+        "the new owner", PATIENCE, () -> busy.stream().anyMatch(it -> owns(next, saga, it.name())));
     var left = CompletableFuture.runAsync(() -> cluster.leave(next), Thread::startVirtualThread);
     List<CompletableFuture<String>> calls = new ArrayList<>();
     Await.until(
@@ -208,6 +211,42 @@ class BusyPatternsTest {
     Await.until("the price", PATIENCE, () -> heard.contains("up"));
     assertEquals(old, patterns.nodes.get(idlePath));
     assertEquals(List.of(), log.all("it loses"));
+  }
+
+  @Test
+  void pollInTheBackgroundKeepsNoActorFromMoving() {
+    var polls = new AtomicInteger();
+    Consumer<Context<Message>> poll =
+        ctx ->
+            ctx.<String>async(
+                () -> polls.incrementAndGet() < 3 ? "news" : patterns.answer.get(),
+                _ -> new Event("polled"));
+    var view = patterns.type("view", poll, (_, ctx) -> poll.accept(ctx));
+    start(300, List.of(view));
+    var _ = read(cluster.caller().actor(view, "1"));
+    Await.until("the third poll", PATIENCE, () -> polls.get() == 3);
+    Await.until("the old node has left", PATIENCE, deploy(List.of(view))::isDone);
+    Await.until("the poll on the new node", PATIENCE, () -> polls.get() == 4);
+  }
+
+  @Test
+  void crashOfAnActorThatStaysCostsItsStateAsAnyCrashDoes() {
+    var order =
+        patterns.type(
+            "order",
+            _ -> {},
+            (event, ctx) -> {
+              if (event.equals("crash")) {
+                throw new IllegalStateException("planned");
+              }
+              ask(ctx, patterns.bank, "done");
+            });
+    start(300, List.of(order));
+    var actor = begin(cluster.caller(), order, "1");
+    var left = deploy(List.of(order));
+    actor.send(new Event("crash"));
+    left.join();
+    assertEquals("new", read(actor));
   }
 
   @Test

@@ -20,8 +20,11 @@ import dev.talma.testkit.Await;
 import dev.talma.testkit.Gate;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -99,6 +102,33 @@ class CallsDuringCloseTest {
     assertEquals(List.of("closed", "new", "kept", "new", "billed"), results);
   }
 
+  @Test
+  void chainOfSendsDoesNotKeepTheSystemOpen() {
+    var pages = new AtomicInteger();
+    List<ActorType<Message>> crawler = new ArrayList<>();
+    crawler.add(
+        patterns.type(
+            "page",
+            _ -> {},
+            (_, ctx) -> {
+              gate.pass();
+              try {
+                ctx.system()
+                    .actor(crawler.getFirst(), "next " + pages.incrementAndGet())
+                    .send(BEGIN);
+              } catch (SystemClosedException _) {
+                results.add("closed");
+              }
+            }));
+    ActorSystem system = start(crawler.getFirst(), false);
+    var _ = beginClose(system, crawler.getFirst());
+    Await.until("the later actors have stopped", () -> system.find("/counter:old").isEmpty());
+    gate.open();
+    Await.until("the end", system::isTerminated);
+    assertEquals(List.of("closed"), results);
+    assertEquals(2, pages.get());
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   @Tag("long")
@@ -119,7 +149,9 @@ class CallsDuringCloseTest {
                 })
             .durable();
     Thread closing = beginClose(start(job, isNode), job);
-    Await.until("the close waits", () -> closing.getState() == Thread.State.TIMED_WAITING);
+    Await.until(
+        "the close waits",
+        () -> String.valueOf(LockSupport.getBlocker(closing)).contains("RunningJobs"));
     gate.open();
     assertTrue(closing.join(PATIENCE));
     assertEquals(List.of("kept", "new", "kept", "new", "billed"), results);

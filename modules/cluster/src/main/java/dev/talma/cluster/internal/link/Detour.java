@@ -15,7 +15,7 @@ public sealed interface Detour {
   record Hold(long id) implements Detour {}
 
   /// Answers one of the other two.
-  record Done(long id) implements Detour {}
+  record Done(long id, boolean hasSent) implements Detour {}
 
   /// One actor of a [Fetch].
   ///

@@ -33,7 +33,7 @@ public final class NodeLog {
   /// The caller logs this once for each type.
   public static void staysOnOldNode(Target.Named actor) {
     LOG.warn(
-        "{} stays on its old node, because it always has an open ctx.ask or ctx.async. It keeps working, but its messages take a detour. When this node closes, the open work fails. This is logged once for each type",
+        "{} stays on its old node, because it still has an open ctx.ask or ctx.async. It keeps working, but its messages take a detour. When this node closes, the open work fails. This is logged once for each type",
         PlainText.of(actor.path()));
   }
 

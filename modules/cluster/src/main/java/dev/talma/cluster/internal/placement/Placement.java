@@ -336,8 +336,8 @@ public final class Placement {
     return arrivals.values().stream().allMatch(arrival -> arrival.missing != null);
   }
 
-  /// {@return whether this node is about to leave, and only waits for actors that are busy on nodes
-  /// which stay} Such an actor may never come.
+  /// {@return whether this node is about to leave, and only waits for actors that are busy on their
+  /// former owners} Such an actor may never come.
   public boolean awaitsOnlyBusyActors() {
     Owners known = owners;
     if (known == null || !departures.isEmpty() || arrivals.isEmpty()) {
@@ -353,9 +353,7 @@ public final class Placement {
         && view.types().values().stream()
             .flatMap(it -> it.moves().entrySet().stream())
             .filter(it -> it.getValue().owner().equals(self))
-            .allMatch(it -> it.getValue().from().isPresent() && busyShards.contains(it.getKey()))
-        && arrivals.keySet().stream()
-            .allMatch(step -> view.find(step.peer()).filter(AgreedMember::serves).isPresent());
+            .allMatch(it -> it.getValue().from().isPresent() && busyShards.contains(it.getKey()));
   }
 
   /// {@return whether this node is about to leave, and takes part in no move any more}

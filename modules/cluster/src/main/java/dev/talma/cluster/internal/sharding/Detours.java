@@ -38,7 +38,8 @@ final class Detours {
     this.mover = mover;
   }
 
-  /// {@return completes when all messages that the actors want have arrived}
+  /// {@return completes when all messages that the actors want have arrived, and says whether
+  /// there were any}
   CompletableFuture<Boolean> fetch(Link link, List<Activation> busy) {
     List<Detour.Wanted> wanted = new ArrayList<>();
     for (Activation each : busy) {
@@ -50,7 +51,7 @@ final class Detours {
       }
     }
     return wanted.isEmpty()
-        ? CompletableFuture.completedFuture(true)
+        ? CompletableFuture.completedFuture(false)
         : ask(link, id -> new Detour.Fetch(id, wanted));
   }
 
@@ -91,19 +92,20 @@ final class Detours {
   void received(Link link, Detour detour) {
     switch (detour) {
       case Detour.Fetch(long id, List<Detour.Wanted> wanted) -> {
-        wanted.forEach(each -> passBack(link, each));
-        tell(link, new Detour.Done(id));
+        List<Item> items = wanted.stream().flatMap(each -> take(link, each).stream()).toList();
+        items.forEach(item -> item.prepare(desk, link, false).run());
+        tell(link, new Detour.Done(id, !items.isEmpty()));
       }
       case Detour.Hold(long id) -> {
         actors.backlog().retire(link);
-        tell(link, new Detour.Done(id));
+        tell(link, new Detour.Done(id, false));
       }
-      case Detour.Done(long id) ->
-          Optional.ofNullable(unanswered.get(id)).ifPresent(it -> it.complete(true));
+      case Detour.Done(long id, boolean hasSent) ->
+          Optional.ofNullable(unanswered.get(id)).ifPresent(it -> it.complete(hasSent));
     }
   }
 
-  private void passBack(Link link, Detour.Wanted wanted) {
+  private List<Item> take(Link link, Detour.Wanted wanted) {
     var target = new Target.Named(wanted.type(), wanted.name());
     Activation waiting = actors.activations().find(target);
     Routing routing = mover.routing();
@@ -111,10 +113,10 @@ final class Detours {
         && !link.isBusy(target)
         && waiting.to().place(routing) instanceof Place.Later
         && routing.formerOwner(waiting.to().key()).equals(Optional.of(link.peer()))) {
-      waiting
-          .remove(item -> wanted.senders().map(paths -> isFrom(item, paths)).orElse(true))
-          .forEach(item -> item.prepare(desk, link, false).run());
+      return waiting.remove(
+          item -> wanted.senders().map(paths -> isFrom(item, paths)).orElse(true));
     }
+    return List.of();
   }
 
   private static boolean isFrom(Item item, Set<String> paths) {

@@ -32,8 +32,8 @@ final class Handoffs implements Mover.Actors {
 
   private static final Duration SOON = Duration.ofMillis(20);
 
-  /// How often the actors that stay get the messages that wait on their new node.
-  private static final Duration FETCH = Duration.ofMillis(50);
+  /// The longest pause between two fetches. After a fetch with messages, the pause is shorter.
+  private static final int FETCH_MILLIS = 50;
 
   final Detours detours;
   private final NamedActors actors;
@@ -104,6 +104,7 @@ final class Handoffs implements Mover.Actors {
   private void join(Activation activation, Step step) {
     if (!step.equals(activation.step())) {
       activation.join(step);
+      detours.stayOf(activation).ifPresent(Stay::restart);
       if (activation.isActive()) {
         synchronized (busy) {
           busy.computeIfAbsent(step, _ -> new HashSet<>()).add(activation);
@@ -119,7 +120,7 @@ final class Handoffs implements Mover.Actors {
   }
 
   /// Fetches the messages of the busy actors of a step, again and again until the step is over.
-  private void fetch(Step step) {
+  private void fetch(Step step, int lastPause) {
     List<Activation> staying;
     synchronized (busy) {
       if (!busy.containsKey(step)) {
@@ -131,11 +132,18 @@ final class Handoffs implements Mover.Actors {
         links
             .find(step.peer())
             .map(link -> detours.fetch(link, staying))
-            .orElseGet(() -> CompletableFuture.completedFuture(true));
+            .orElseGet(() -> CompletableFuture.completedFuture(false));
     fetches.put(step, fetched);
-    Runnable again = () -> mover.later(() -> fetch(step));
     if (mover.closed().isEmpty()) {
-      var _ = fetched.thenApply(_ -> TimeSource.system().schedule(FETCH, again));
+      var _ =
+          fetched.thenApply(
+              hasBrought -> {
+                int pause =
+                    Math.min(FETCH_MILLIS, hasBrought ? 1 + staying.size() / 10 : 2 * lastPause);
+                return TimeSource.system()
+                    .schedule(
+                        Duration.ofMillis(pause), () -> mover.later(() -> fetch(step, pause)));
+              });
     }
   }
 
@@ -307,7 +315,7 @@ final class Handoffs implements Mover.Actors {
                 step.peer(),
                 new Note.Placement(new PlacementMessage.Sent(step.since(), part, missing)));
     if (fetched == null && !missing.isEmpty()) { // no node sends by an older view any more
-      fetch(step);
+      fetch(step, FETCH_MILLIS);
     }
   }
 

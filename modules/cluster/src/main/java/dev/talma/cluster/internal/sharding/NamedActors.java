@@ -8,6 +8,7 @@ import dev.talma.SystemClosedException;
 import dev.talma.TalmaException;
 import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.NodeId;
+import dev.talma.cluster.internal.agreement.AgreedMember;
 import dev.talma.cluster.internal.agreement.Owners;
 import dev.talma.cluster.internal.agreement.View;
 import dev.talma.cluster.internal.link.Detour;
@@ -552,7 +553,15 @@ public final class NamedActors implements Activations.Relatives {
 
   /// Whether this closing node need not wait any longer before it calls [#returnStranded].
   public boolean isStranded() {
-    return mover.awaitsOnlyBusyActors() && links.all().stream().allMatch(Link::knowsDetours);
+    // A former owner that closes, too, ends its busy actors soon, and could not keep the others.
+    return mover.awaitsOnlyBusyActors()
+        && mover.routing().owners().map(Owners::view).stream()
+            .allMatch(
+                view ->
+                    view.moves()
+                        .flatMap(move -> move.from().flatMap(view::find).stream())
+                        .noneMatch(AgreedMember::leaving))
+        && links.all().stream().allMatch(Link::knowsDetours);
   }
 
   /// Called on the [Reader] of another node.

@@ -41,6 +41,8 @@ final class Stranded {
     this.mover = mover;
   }
 
+  /// Stops these actors, and sends them back.
+  ///
   /// @param timeLeft the rest of the leave timeout
   /// @return false if a busy actor has just arrived, so that its shard can move on as usual
   boolean returnAll(Duration timeLeft) {

@@ -1,0 +1,58 @@
+package dev.talma.internal;
+
+import dev.talma.internal.support.Nanos;
+import dev.talma.observation.ActorSnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/// Lets the jobs of a system finish before its close stops any actor (CL-2). A *job* is a reminder or a
+/// stored message that a durable actor is handling. It would be stored as done even if its calls failed.
+///
+/// *Threading*: any thread.
+final class RunningJobs {
+  private static final long PAUSE_NANOS = 1_000_000;
+
+  /// Whether further reminders stay in the store, because they would prolong the close.
+  volatile boolean areLast;
+
+  private record Job(ActorRuntime<?> actor, Envelope message) {
+    /// A job in a receive may be waiting for its stop.
+    boolean runs() {
+      return actor.state() == ActorSnapshot.State.RUNNING && actor.current == message;
+    }
+  }
+
+  /// Waits for the jobs that run now. Kills a job at its stop timeout, so that it stays in the store.
+  ///
+  /// @param timeout the nanoseconds for the whole close. A fifth of them is left for the other actors
+  void await(ActorCell<?> top, long timeout) {
+    List<Job> jobs = new ArrayList<>();
+    for (ActorCell<?> cell : top.childList()) {
+      if (cell instanceof ActorRuntime<?> actor) {
+        Envelope message = actor.current;
+        if (message != null && StoredWork.isJob(actor, message)) {
+          jobs.add(new Job(actor, message));
+          areLast = true;
+        }
+      }
+    }
+    long begin = System.nanoTime();
+    long beginOnClock = top.system.time().nanoTime();
+    List<ActorCell<?>> late = new ArrayList<>();
+    for (Job job : jobs) {
+      long most = Math.min(timeout - timeout / 5, Nanos.of(job.actor.stopTimeout()));
+      while (job.runs()
+          && System.nanoTime() - begin < most
+          && top.system.time().nanoTime() - beginOnClock < most
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(this, PAUSE_NANOS);
+      }
+    }
+    jobs.stream().filter(Job::runs).forEach(job -> late.add(job.actor));
+    if (!late.isEmpty()) {
+      Log.killingAll(late, "their stop timeout");
+      late.forEach(ActorCell::killHere);
+    }
+  }
+}
