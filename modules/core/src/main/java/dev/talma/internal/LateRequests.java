@@ -5,6 +5,7 @@ import dev.talma.internal.support.Ticker;
 import dev.talma.internal.support.Timeouts;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +59,9 @@ final class LateRequests {
 
   LateRequests(LocalSystem system) {
     this.system = system;
-    this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::tidy);
+    // In real time: otherwise each timeout in a test would let this thread race with the actor.
+    this.ticker =
+        new Ticker(Duration.ofSeconds(1), new HybridClock(TimeSource.system()), this::tidy);
   }
 
   /// Called by an actor that has reached a request. {@return whether it may handle the request}

@@ -39,7 +39,6 @@ final class RunningJobs {
     }
     long begin = System.nanoTime();
     long beginOnClock = top.system.time().nanoTime();
-    List<ActorCell<?>> late = new ArrayList<>();
     for (Job job : jobs) {
       long most = Math.min(timeout - timeout / 5, Nanos.of(job.actor.stopTimeout()));
       while (job.runs()
@@ -49,8 +48,10 @@ final class RunningJobs {
         LockSupport.parkNanos(this, PAUSE_NANOS);
       }
     }
-    jobs.stream().filter(Job::runs).forEach(job -> late.add(job.actor));
-    if (!late.isEmpty()) {
+    List<ActorCell<?>> late =
+        jobs.stream().filter(Job::runs).<ActorCell<?>>map(Job::actor).toList();
+    if (!late.isEmpty()
+        && !Thread.currentThread().isInterrupted()) { // an interrupt kills all actors
       Log.killingAll(late, "their stop timeout");
       late.forEach(ActorCell::killHere);
     }
