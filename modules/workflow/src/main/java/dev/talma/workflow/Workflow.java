@@ -460,7 +460,8 @@ public interface Workflow {
   /// A [strict][WorkflowType#strict()] workflow first compensates the calls that have failed or were
   /// cancelled. If there are any, the pivot is a wait, and can throw a cancellation.
   ///
-  /// Adding this call needs no [#changed(String)].
+  /// Adding this call needs no [#changed(String)], unless the next call waits for a
+  /// cancelled promise.
   ///
   /// @param name names the point in the journal
   void pivot(String name);

@@ -253,7 +253,8 @@ public final class WorkflowType<I, R> {
   /// call. The type has no retry lanes, unless it calls [#withRetryLanes].
   ///
   /// @param time a positive duration, such as 12 hours. It counts for each step from the failure that
-  ///   has used up its attempts. Keep it shorter than the time for which your services remember a key
+  ///   has used up its attempts. An attempt that is due still runs after a downtime, so use
+  ///   [StepOptions#withKeyLife] for a service that forgets its keys
   public WorkflowType<I, R> withKeepTrying(Duration time) {
     requirePositive(time.isPositive(), "time to keep trying", time);
     return with(copy -> copy.keepTrying = Optional.of(Durations.bounded(time)));

@@ -147,6 +147,62 @@ class FallbacksTest extends Till {
 
   @Tag("WF-38")
   @Test
+  void cancellationDuringTheLastStepIsTooLateAfterAFailedAll() {
+    start(
+        flow -> {
+          Promise<String> stock =
+              flow.async(
+                  "stock",
+                  String.class,
+                  key -> {
+                    workMinutes(2);
+                    return key;
+                  });
+          try {
+            var _ = flow.all(List.of(slowCard(flow, false), stock));
+          } catch (StepFailedException _) {
+            flow.run("wallet", _ -> effects.add("wallet"), undo("refund wallet"));
+          }
+          flow.run("deliver", _ -> workMinutes(4));
+        });
+    passMinutes(3);
+    order().cancel();
+    passMinutes(5);
+    assertEquals("the cancellation came too late", detailIn(Phase.DONE));
+    assertEquals(List.of("wallet", "refund card"), effects);
+  }
+
+  @Tag("WF-37")
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void forkRefundsAFailedStepThatItKeepsByItsOldKey(boolean isParallel) {
+    var isRepaired = new AtomicBoolean();
+    start(
+        flow -> {
+          try {
+            call(
+                flow,
+                isParallel,
+                key -> {
+                  effects.add(key);
+                  throw new WorkflowFailedException("unclear");
+                },
+                StepOptions.undo((_, _) -> effects.add(flow.attempt().stepKey())));
+          } catch (StepFailedException _) {
+            // the wallet pays
+          }
+          flow.step(
+              "pack",
+              String.class,
+              _ -> isRepaired.getAndSet(true) ? "packed" : fail(),
+              Retry.upTo(1).thenWaitForHelp());
+        });
+    assertEquals("tea", order().withOverride().fork("2", "pack").result(Office.PATIENCE));
+    assertEquals(List.of(effects.getFirst(), effects.getFirst()), effects);
+  }
+
+  @Tag("WF-38")
+  @Test
   void compensateCanBeAddedBehindAnOpenWorkflow() {
     start(
         flow -> {

@@ -324,6 +324,7 @@ final class Keys {
 
   /// {@return what makes the lineage of the new run}
   NextLineage next() {
-    return new NextLineage(fork, lineage, request, hasUndone, choices, refusals, this::undone);
+    return new NextLineage(
+        fork, place, lineage, request, hasUndone, choices, refusals, this::undone);
   }
 }

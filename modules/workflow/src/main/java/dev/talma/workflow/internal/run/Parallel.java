@@ -546,10 +546,14 @@ final class Parallel {
         : join(open, " and ", () -> allEnded(open).or(overdue), () -> !onlyCleansUp(open));
   }
 
-  /// Whether a wait at the end of a strict function has only failed and cancelled calls. For example,
+  /// Whether a wait at the end of a strict function has only failed and cancelled calls, and ended
+  /// calls that an earlier wait has left behind. For example,
   /// an order cancels a slow card, pays from the wallet, and delivers. The wait for the end of that
   /// card must not let a cancellation refund the delivery.
   private boolean onlyCleansUp(List<Task<?>> open) {
-    return calls.isStrict && open.stream().allMatch(it -> it.isCancelled || it.hasFailed());
+    return calls.isStrict
+        && open.stream()
+            .allMatch(
+                it -> it.isCancelled || it.hasFailed() || (it.isHeeded && it.place().isPresent()));
   }
 }
