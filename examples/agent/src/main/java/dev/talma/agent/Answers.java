@@ -7,6 +7,8 @@ import dev.langchain4j.model.output.FinishReason;
 import dev.talma.workflow.WorkflowFailedException;
 import java.io.IOException;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Checks that a response of the model is complete.
@@ -18,7 +20,9 @@ final class Answers {
   /// @throws IOException if the stream has ended early, so that another attempt can help
   static AiMessage complete(ChatResponse response) throws IOException {
     FinishReason reason = response.finishReason();
-    if (reason == null && raw(response, "/choices/0/finish_reason").isEmpty()) {
+    if (reason == null && raw(response, "/choices/0/finish_reason").matches("|abort|error")) {
+      LoggerFactory.getLogger("model")
+          .warn("A stream has ended early. {}", raw(response, "/error/message"));
       throw new IOException("The model's answer has broken off"); // for example, at a proxy
     }
     String refusal = raw(response, "/choices/0/delta/refusal");
@@ -29,6 +33,13 @@ final class Answers {
       String cause = reason == FinishReason.LENGTH ? "its length limit" : "its content filter";
       throw new WorkflowFailedException(
           "The answer is incomplete: the model has stopped at " + cause);
+    }
+    for (var call : response.aiMessage().toolExecutionRequests()) {
+      try {
+        var _ = JsonMapper.shared().readTree(call.arguments());
+      } catch (JacksonException _) {
+        throw new IOException("A tool call of the model is incomplete");
+      }
     }
     return response.aiMessage();
   }

@@ -98,12 +98,13 @@ class ModelServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"length", "content_filter"})
-  void toolCallThatIsCutOffFailsTheTurn(String reason) {
+  @CsvSource({"length, true", "content_filter, true", "tool_calls, false", "model_length, false"})
+  void toolCallThatIsCutOffIsNoAnswer(String reason, boolean isFinal) {
     String call =
         "{\"index\":0,\"id\":\"1\",\"function\":{\"name\":\"refund\",\"arguments\":\"{\"}}";
     body = events("{\"tool_calls\":[" + call + "]}", reason);
-    var failure = assertThrows(WorkflowFailedException.class, this::answer);
+    var failure = assertThrows(Exception.class, this::answer);
+    assertEquals(isFinal, failure instanceof WorkflowFailedException);
     assertTrue(failure.getMessage().contains("incomplete"), failure::toString);
   }
 

@@ -207,6 +207,15 @@ final class Log {
     }
   }
 
+  static void neverStarted(ActorCell<?> cell) {
+    say(
+        cell,
+        () ->
+            LOG.warn(
+                "{} has never started, and ends because its asks have expired. Its next message starts it again. If it has to run without messages, give its type withAlwaysRunning",
+                cell));
+  }
+
   static void signalNotSent(AbstractActorRef<?> other, Throwable cause) {
     SafeLog.say(() -> LOG.warn("An exit or unlink signal could not be sent to {}", other, cause));
   }

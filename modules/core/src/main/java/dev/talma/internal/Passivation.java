@@ -171,6 +171,7 @@ final class Passivation {
     if (kept == null || starts == null || !starts.isIdle(cell, kept.limit)) {
       return null;
     }
+    Log.neverStarted(cell);
     endUnused(cell);
     return REASON;
   }

@@ -81,9 +81,9 @@ public enum RecordTable {
   /// A new, empty table must not hide one that is in use, or projections would apply their events
   /// again. For example, the store is in `shop`, the program's search path is `shop, public`, and
   /// its own migration has created `public.talma_projection`. Then the statement does nothing. A
-  /// table beside another store in `public` belongs to that store's program.
+  /// table beside another store belongs to that store's program.
   public String postgresScript() {
-    return "do $$ begin if to_regclass('%1$s') is null and array(select tablename::text from pg_tables where schemaname = 'public' and tablename in ('%1$s', 'talma_state')) <> array['%1$s'] then %2$s; end if; end $$"
+    return "do $$ begin if to_regclass('%1$s') is null and not exists (select schemaname from pg_tables where tablename = '%1$s' except select schemaname from pg_tables where tablename = 'talma_state') then %2$s; end if; end $$"
         .formatted(table, standardDefinition());
   }
 

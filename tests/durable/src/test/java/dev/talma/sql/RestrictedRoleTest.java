@@ -81,6 +81,9 @@ class RestrictedRoleTest extends OnPostgres {
 
   @BeforeEach
   void runTheScriptsAndGrant() throws SQLException {
+    // The script looks at all schemas, so those of other tests must not be there.
+    source.setDatabaseName(
+        TestPostgres.newDatabase("create schema " + source.getCurrentSchema()).getDatabaseName());
     String role = "app_" + source.getCurrentSchema();
     sql("create table booked (item text)");
     sql(Stores.postgresSql() + Cluster.postgresSql());
@@ -205,12 +208,12 @@ class RestrictedRoleTest extends OnPostgres {
   void scriptHidesNoTableThatIsInUse() throws SQLException {
     var database =
         TestPostgres.newDatabase(
-            "create schema shop; create table public.talma_projection (name text)");
+            "create schema shop; create schema app; create table app.talma_projection (name text)");
 
     sql(database, "set search_path = shop; " + Stores.postgresSql());
 
     assertEquals(
-        List.of("public.talma_projection", "shop.talma_step"),
+        List.of("app.talma_projection", "shop.talma_step"),
         sql(
             database,
             "select schemaname || '.' || tablename from pg_tables where tablename in ('talma_step', 'talma_projection') order by 1"));

@@ -1,6 +1,8 @@
 package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.Translator;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 
 /// The hash of a request whose id Talma has made. The store keeps it as a field in the JSON of
@@ -30,6 +32,7 @@ final class RequestHash {
   /// Adds up the hashes of the fields and elements, because the order of a set or a map can differ
   /// after a restart.
   private static long hash(String json) {
+    Deque<Long> outer = new ArrayDeque<>();
     long sum = 0;
     long part = OFFSET;
     for (int i = 0; i < json.length(); i++) {
@@ -38,6 +41,12 @@ final class RequestHash {
         case ',', '[', ']', '{', '}' -> {
           sum += part * (part >>> Integer.SIZE);
           part = OFFSET;
+          if (next == '{') {
+            outer.push(sum);
+            sum = 0;
+          } else if (next == '}' && !outer.isEmpty()) { // a field counts together with its object
+            sum = outer.pop() + sum * (sum >>> Integer.SIZE);
+          }
         }
         default -> part = (part ^ next) * PRIME;
       }
