@@ -460,8 +460,7 @@ public interface Workflow {
   /// A [strict][WorkflowType#strict()] workflow first compensates the calls that have failed or were
   /// cancelled. If there are any, the pivot is a wait, and can throw a cancellation.
   ///
-  /// Adding this call needs no [#changed(String)], unless the next call waits for a
-  /// cancelled promise.
+  /// Adding this call needs no [#changed(String)].
   ///
   /// @param name names the point in the journal
   void pivot(String name);
@@ -472,7 +471,8 @@ public interface Workflow {
   ///
   /// Successful calls keep their undos, and the workflow can still be cancelled. If there is anything
   /// to compensate, this call is a wait: it returns when the undos have succeeded, and can throw a
-  /// cancellation. Adding this call needs no [#changed(String)].
+  /// cancellation. Adding this call needs no [#changed(String)], unless the next call waits for a
+  /// cancelled promise.
   ///
   /// The type must be [strict][WorkflowType#strict()], or the workflow is stuck. In a workflow that
   /// has started before its type became strict, the call does nothing.

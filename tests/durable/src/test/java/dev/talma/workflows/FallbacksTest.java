@@ -146,8 +146,9 @@ class FallbacksTest extends Till {
   }
 
   @Tag("WF-38")
-  @Test
-  void cancellationDuringTheLastStepIsTooLateAfterAFailedAll() {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4})
+  void cancellationDuringTheLastStepIsTooLateAfterAFailedAll(int minutesOfStock) {
     start(
         flow -> {
           Promise<String> stock =
@@ -155,7 +156,7 @@ class FallbacksTest extends Till {
                   "stock",
                   String.class,
                   key -> {
-                    workMinutes(2);
+                    workMinutes(minutesOfStock);
                     return key;
                   });
           try {
@@ -163,9 +164,9 @@ class FallbacksTest extends Till {
           } catch (StepFailedException _) {
             flow.run("wallet", _ -> effects.add("wallet"), undo("refund wallet"));
           }
-          flow.run("deliver", _ -> workMinutes(4));
+          flow.run("deliver", _ -> workMinutes(2));
         });
-    passMinutes(3);
+    passMinutes(2);
     order().cancel();
     passMinutes(5);
     assertEquals("the cancellation came too late", detailIn(Phase.DONE));

@@ -25,6 +25,7 @@ final class Services {
 
   private final Map<String, Effect> byKey = new HashMap<>();
   private final Set<String> declined = new HashSet<>();
+  private final Set<String> refundKeys = new HashSet<>();
   private final boolean declinesFirstCard;
   private int unknownRefunds;
 
@@ -88,6 +89,9 @@ final class Services {
     if (!byKey.containsKey(payment) || state(payment).equals("DECLINED")) {
       unknownRefunds++;
       throw new UnknownPaymentException();
+    }
+    if (refundKeys.add(key)) {
+      change(payment, "REFUNDED", "REFUNDED TWICE");
     }
     change(payment, "PAID", "REFUNDED");
     change(payment, "AUTHORIZED", "CANCELLED");

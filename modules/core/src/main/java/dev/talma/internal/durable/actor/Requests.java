@@ -140,9 +140,6 @@ public final class Requests implements StepPart {
         Optional<String> stored = note.request().flatMap(ForwardTexts::requestIn);
         if (stored.filter(RequestHash::isHash).isPresent()) {
           if (!stored.equals(RequestHash.of(again.request, reads))) {
-            if (actor.type().comparesRequests()) {
-              return refusal(again, "it had other values", null);
-            }
             log.replyOfAnotherRequest(actor.id(), again.request.getClass());
           }
         } else if (actor.type().comparesRequests()

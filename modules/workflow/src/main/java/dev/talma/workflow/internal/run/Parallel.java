@@ -63,6 +63,9 @@ final class Parallel {
     /// Whether the function has waited for this promise, or has cancelled it.
     boolean isHeeded;
 
+    /// Whether an `all` with this promise has failed.
+    boolean isOfFailedAll;
+
     Optional<Children.Child> child = Optional.empty();
 
     Base(String name) {
@@ -320,6 +323,7 @@ final class Parallel {
             ? ALL_ENDED
             : join(all, " and ", () -> first(all, Base::hasFailed).or(() -> allEnded(all)));
     if (failed >= 0) {
+      all.forEach(it -> it.isOfFailedAll = true);
       resolve(List.of(all.get(failed)));
       Object _ = all.get(failed).result(); // throws its failure
     }
@@ -546,14 +550,17 @@ final class Parallel {
         : join(open, " and ", () -> allEnded(open).or(overdue), () -> !onlyCleansUp(open));
   }
 
-  /// Whether a wait at the end of a strict function has only failed and cancelled calls, and ended
-  /// calls that an earlier wait has left behind. For example,
-  /// an order cancels a slow card, pays from the wallet, and delivers. The wait for the end of that
-  /// card must not let a cancellation refund the delivery.
+  /// Whether a wait at the end of a strict function has only calls that the function has given up.
+  /// For example, an order cancels a slow card, pays from the wallet, and delivers. The wait for the
+  /// end of that card must not let a cancellation refund the delivery.
   private boolean onlyCleansUp(List<Task<?>> open) {
-    return calls.isStrict
-        && open.stream()
-            .allMatch(
-                it -> it.isCancelled || it.hasFailed() || (it.isHeeded && it.place().isPresent()));
+    return calls.isStrict && open.stream().allMatch(Parallel::isLeftBehind);
+  }
+
+  private static boolean isLeftBehind(Task<?> call) {
+    return call.isCancelled
+        || call.hasFailed()
+        || call.isOfFailedAll
+        || (call.isHeeded && call.place().isPresent());
   }
 }
