@@ -86,6 +86,20 @@ final class AskWait implements Stay {
     return wait == null ? cell.move() != null : wait.hasLimit();
   }
 
+  /// Called by any thread while an actor waits for the turn of stored work. An actor that stays keeps
+  /// waiting, and takes new messages meanwhile, so that requests can overtake that work.
+  ///
+  /// @return false if the actor leaves that work to its successor
+  static boolean staysForTurn(ActorRuntime<?> cell) {
+    AskWait wait = of(cell);
+    ActorResources has = cell.resourcesIfAny();
+    if (wait == null || wait.isOver || wait.hasLimit() || has == null || !has.awaitsOutcome()) {
+      return false;
+    }
+    boolean _ = wait.demand.compareAndSet(null, new Demand(Optional.empty()));
+    return true;
+  }
+
   /// Lets the outcomes of work that was cut off overtake a backlog. Must not be called during a
   /// selective receive, which walks through the mailbox.
   static void putOutcomesFirst(ActorRuntime<?> cell) {

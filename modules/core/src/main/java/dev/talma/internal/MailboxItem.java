@@ -30,7 +30,7 @@ record MailboxItem(
   /// The actor waits meanwhile, so its own list does not change.
   @Override
   public Demand demand() {
-    if (cell.life != Life.RUNNING || cell.system.isClosing()) {
+    if ((cell.life != Life.RUNNING && !AskWait.staysForTurn(cell)) || cell.system.isClosing()) {
       return Demand.GONE;
     }
     if (isNested()) {

@@ -22,6 +22,7 @@ import dev.talma.streams.TopicType;
 import dev.talma.support.LoggedErrors;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.testkit.Gate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -211,6 +212,38 @@ class BusyPatternsTest {
     Await.until("the price", PATIENCE, () -> heard.contains("up"));
     assertEquals(old, patterns.nodes.get(idlePath));
     assertEquals(List.of(), log.all("it loses"));
+  }
+
+  @Test
+  void remindersOfActorsThatStayWaitForTheirTurns() {
+    Gate slot = Gate.closed("the only slot", PATIENCE);
+    var order =
+        patterns
+            .type(
+                "order",
+                _ -> {},
+                (event, ctx) -> {
+                  if (event.equals("begin")) {
+                    ask(ctx, patterns.bank, "done");
+                    ctx.remind("deadline", Duration.ofSeconds(1), new Event("late"));
+                  } else if (event.equals("late")) {
+                    slot.pass();
+                  }
+                })
+            .durable()
+            .withMaxRunning(1);
+    start(300, List.of(order));
+    var all = IntStream.range(0, 20).mapToObj(i -> begin(cluster.caller(), order, "" + i)).toList();
+    cluster.time.advance(Duration.ofSeconds(1));
+    slot.awaitArrival();
+    Cluster next = cluster.join();
+    Await.until(
+        "the new owner", PATIENCE, () -> all.stream().anyMatch(it -> owns(next, order, it.name())));
+    var answered = new AtomicInteger();
+    all.forEach(it -> it.askAsync(new Read()).thenRun(answered::incrementAndGet));
+    Await.until("the waiting actors answer", PATIENCE, () -> answered.get() == 19);
+    slot.open();
+    all.forEach(it -> awaitState("late", it));
   }
 
   @Test
