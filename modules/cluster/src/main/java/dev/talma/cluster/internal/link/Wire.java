@@ -387,8 +387,7 @@ public final class Wire {
       case LETTER -> letter(link, in);
       case STATE -> state(link, in, false);
       case GENERIC_STATE -> state(link, in, true);
-      case DETOUR ->
-          note(new Note.OfDetour((Detour) link.codec().read(in, Detour.class, link.references())));
+      case DETOUR -> detour(link, in);
       case WATCH -> note(new Note.Watch(target(link, in), in.u8() != 0));
       case UNWATCH -> note(new Note.Unwatch(target(link, in), in.u8() != 0));
       case ENDED ->
@@ -413,6 +412,13 @@ public final class Wire {
 
   private static Arrival note(Note note) {
     return new Arrival.OfNote(note);
+  }
+
+  private static Arrival detour(Link link, Input in) {
+    if (link.codec().readAny(in, link.references()) instanceof Detour detour) {
+      return note(new Note.OfDetour(detour));
+    }
+    throw new MalformedException("The frame of a detour contains another value");
   }
 
   private static Set<Long> marks(Input in) {

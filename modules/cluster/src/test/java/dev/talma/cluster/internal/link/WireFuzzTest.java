@@ -59,7 +59,7 @@ class WireFuzzTest {
   }
 
   private Link link() {
-    Schema schema = Schema.of(List.of(Shop.class));
+    Schema schema = Schema.of(List.of(Shop.class, Detour.class));
     return new Link(
         new FakeSession(PEER).newPipe(),
         schema.peer(schema.table(), "node-2"),
@@ -125,6 +125,9 @@ class WireFuzzTest {
     }
     Object state = new Shop.Stock(Optional.of("x"));
     corpus.add(Wire.state(link, new Target.Named("shop", "a"), state, true));
+    corpus.add(Wire.state(link, new Target.Named("shop", "a"), state, Shop.class, true));
+    var wanted = new Detour.Wanted("shop", "a", Optional.of(Set.of("/till:1")));
+    corpus.add(Wire.note(link, new Note.OfDetour(new Detour.Fetch(7, List.of(wanted)))));
     notes().forEach(note -> corpus.add(Wire.note(link, note)));
     return corpus;
   }
