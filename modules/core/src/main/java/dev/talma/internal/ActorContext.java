@@ -455,7 +455,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public <R> ActorRef<?> async(
       Callable<? extends R> work, Function<? super TaskResult<R>, ? extends M> onEnd) {
     Objects.requireNonNull(onEnd, "onEnd");
-    cell.requireSelf("Context.async");
+    cell.requireSelf("Context.spawnMonitored"); // which starts the worker
     ActorResources has = cell.resources();
     Class<?> code = Objects.requireNonNull(work, "work").getClass();
     // The start code runs again after a move, and begins its poll again.
