@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.work.Steps;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -26,7 +27,7 @@ final class LateStarts {
 
   /// Called before the close stops an actor.
   void stops(ActorCell<?> cell) {
-    if (cell.isNamed && cell.givenName != null && DurableGate.of(cell) == null) {
+    if (cell.isNamed && cell.givenName != null && cell.steps() == Steps.NONE) {
       stopped.add(cell.givenName);
     }
   }
