@@ -5,7 +5,6 @@ import dev.talma.internal.support.Ticker;
 import dev.talma.internal.support.Timeouts;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
-import dev.talma.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +20,18 @@ import java.util.function.Predicate;
 final class LateRequests {
   private static final int MOST_LOOKS = 1_000;
 
+  /// The real time before a removal. The clock of a test also drives the ticker, which must not race
+  /// with an actor that the test releases just after a timeout.
+  private static final long SWEEP_NANOS = 900_000_000;
+
   private final LocalSystem system;
   private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
 
-  /// The actors whose mailboxes may have abandoned requests.
+  /// The actors that have got an abandoned request since the last tick.
   private final Set<ActorCell<?>> littered = ConcurrentHashMap.newKeySet();
+
+  /// When each actor has got an abandoned request that is not removed yet, in real time.
+  private final Map<ActorCell<?>, Long> unswept = new ConcurrentHashMap<>();
 
   private final Ticker ticker;
 
@@ -59,9 +65,7 @@ final class LateRequests {
 
   LateRequests(LocalSystem system) {
     this.system = system;
-    // In real time: otherwise each timeout in a test would let this thread race with the actor.
-    this.ticker =
-        new Ticker(Duration.ofSeconds(1), new HybridClock(TimeSource.system()), this::tidy);
+    this.ticker = new Ticker(Duration.ofSeconds(1), new HybridClock(system.time()), this::tidy);
   }
 
   /// Called by an actor that has reached a request. {@return whether it may handle the request}
@@ -147,33 +151,42 @@ final class LateRequests {
   /// Called when an asker has stopped waiting for a request that no actor has reached.
   void abandoned(ActorCell<?> cell) {
     littered.add(cell);
+    unswept.putIfAbsent(cell, System.nanoTime());
     ticker.start();
   }
 
   private boolean tidy() {
     for (ActorCell<?> cell : List.copyOf(littered)) {
       littered.remove(cell);
-      removeAbandoned(cell);
+      SystemStorage storage = system.storageIfAny();
+      if (cell.inbox.canRemove()
+          && cell.inbox.has(LateRequests::isAbandoned)
+          && (storage == null || !storage.fails())) {
+        report(cell);
+      }
     }
+    unswept.forEach(
+        (cell, since) -> {
+          if (System.nanoTime() - since >= SWEEP_NANOS && unswept.remove(cell, since)) {
+            removeAbandoned(cell);
+          }
+        });
     long now = system.time().nanoTime();
     meters.values().removeIf(meter -> now - meter.lastLate > Pace.EVIDENCE_NANOS);
-    return !meters.isEmpty() && !system.isClosing();
+    return !(meters.isEmpty() && unswept.isEmpty()) && !system.isClosing();
   }
 
-  private void removeAbandoned(ActorCell<?> cell) {
-    Envelope removed =
-        cell.inbox.removeIf(
-            each ->
-                each instanceof AskEnvelope ask && ask.isCounted() && ask.pending.isAbandoned());
+  private static boolean isAbandoned(Envelope waiting) {
+    return waiting instanceof AskEnvelope ask && ask.isCounted() && ask.pending.isAbandoned();
+  }
+
+  private static void removeAbandoned(ActorCell<?> cell) {
+    Envelope removed = cell.inbox.removeIf(LateRequests::isAbandoned);
     if (removed != null) {
       for (Envelope each = removed; each != null; each = each.next) {
         Passivation.expired(cell, (AskEnvelope) each);
       }
       Undeliverable.discard(cell, removed, DeadLetter.Reason.ABANDONED, new AskFailure.TimedOut());
-      SystemStorage storage = system.storageIfAny();
-      if (storage == null || !storage.fails()) {
-        report(cell);
-      }
       Passivation.withdrawIfUnused(cell);
     }
   }

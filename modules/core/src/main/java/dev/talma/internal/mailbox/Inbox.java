@@ -123,6 +123,11 @@ public abstract sealed class Inbox<E extends Entry<E>>
   /// takes messages at the same time, the result may be wrong.
   public abstract boolean has(Predicate<? super E> condition);
 
+  /// Returns whether [#removeIf] can remove anything.
+  public boolean canRemove() {
+    return false;
+  }
+
   /// Removes the messages that are no longer wanted from an inbox without a limit. One thread at a
   /// time may call this, beside the senders and the receiver.
   ///

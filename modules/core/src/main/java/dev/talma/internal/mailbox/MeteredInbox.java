@@ -84,6 +84,11 @@ final class MeteredInbox<E extends Entry<E>> extends Inbox<E> {
   }
 
   @Override
+  public boolean canRemove() {
+    return inbox.canRemove();
+  }
+
+  @Override
   public @Nullable E removeIf(Predicate<? super E> condition) {
     E removed = inbox.removeIf(condition);
     for (E each = removed; each != null; each = each.next) {

@@ -121,6 +121,11 @@ final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {
   }
 
   @Override
+  public boolean canRemove() {
+    return true;
+  }
+
+  @Override
   public @Nullable E removeIf(Predicate<? super E> condition) {
     E removed = null;
     isRemoving = true;
