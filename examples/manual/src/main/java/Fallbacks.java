@@ -18,7 +18,10 @@ interface Bank {
 
   void capture(String key, String authorization) throws IOException;
 
-  // Also voids an authorization with its capture. A second refund of a payment does nothing.
+  // Ends an authorization that is still open. It does nothing for any other, and moves no money.
+  void release(String key, String authorization) throws IOException;
+
+  // Also voids an authorization with its capture.
   void refund(String key, String chargeKey) throws IOException, NoSuchPaymentException;
 }
 
@@ -86,7 +89,9 @@ record Payments(Bank bank) {
                 }
                 return key;
               },
-              Retry.upTo(2).thenFail().withUndo(refundIt));
+              Retry.upTo(2)
+                  .thenFail()
+                  .withUndo((key, _) -> bank.release(key, flow.attempt().stepKey())));
       flow.run(
           "capture",
           key -> bank.capture(key, authorization),
@@ -119,6 +124,11 @@ static WorkflowType<String, String> captures(Bank bank) {
 }
 
 static final class LossyBank implements Bank {
+  @Override
+  public void release(String key, String authorization) {
+    IO.println("Releasing the authorization");
+  }
+
   @Override
   public boolean charge(String key, String customer, String means) {
     IO.println("Charging the " + means);

@@ -120,6 +120,7 @@ final class Services {
 
   synchronized void release(String key, String reservation) {
     change(reservation, "RESERVED", "CANCELLED");
+    change(reservation, "AUTHORIZED", "CANCELLED");
   }
 
   synchronized String ship(String key, String subject) {
