@@ -6,6 +6,7 @@ import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
+import dev.talma.durable.Index;
 import dev.talma.durable.RetryLanes;
 import dev.talma.durable.SqlCall;
 import dev.talma.durable.Storage;
@@ -98,6 +99,7 @@ public final class WorkflowType<I, R> {
             body,
             options.messages,
             options.progress,
+            options.indexes,
             options.limit,
             options.maxRunning,
             options.maxEntries,
@@ -199,6 +201,26 @@ public final class WorkflowType<I, R> {
       byName.put(each.getSimpleName(), each);
     }
     return with(copy -> copy.messages = byName);
+  }
+
+  /// {@return a copy of this type with one more index over the input} Programs, operators and SQL
+  /// find workflows by its keys, such as a tenant. The keys are stored with the start of a workflow.
+  /// Existing workflows get their keys in the background, and do not wake up for that.
+  ///
+  /// If the function of the index throws, the workflow runs without these keys, and the log has an
+  /// error.
+  ///
+  /// @param index an index for the class of the input
+  /// @throws IllegalArgumentException if the type has an index with this name
+  public WorkflowType<I, R> withIndex(Index<? super I> index) {
+    Objects.requireNonNull(index, "the index");
+    if (options.indexes.stream().anyMatch(it -> it.name().equals(index.name()))) {
+      throw new IllegalArgumentException(
+          "The workflow type %s has the %s already".formatted(name, index));
+    }
+    List<Index<? super I>> all = new ArrayList<>(options.indexes);
+    all.add(index);
+    return with(copy -> copy.indexes = List.copyOf(all));
   }
 
   /// {@return a copy of this type whose workflows the SQL function `talma_start` can start} The view
@@ -486,6 +508,7 @@ public final class WorkflowType<I, R> {
     private Optional<Function<I, LimitUse>> limit = Optional.empty();
     private Optional<Class<?>> progress = Optional.empty();
     private Map<String, Class<?>> messages = Map.of();
+    private List<Index<? super I>> indexes = List.of();
     private Optional<Integer> maxRunning = Optional.empty();
     private Optional<RetryLanes> retryLanes = Optional.empty();
     private int maxEntries = 50_000;
@@ -513,6 +536,7 @@ public final class WorkflowType<I, R> {
       deadline = from.deadline;
       limit = from.limit;
       progress = from.progress;
+      indexes = from.indexes;
       messages = from.messages;
       maxRunning = from.maxRunning;
       retryLanes = from.retryLanes;

@@ -2,6 +2,7 @@ package dev.talma.workflow.internal.type;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
+import dev.talma.durable.Index;
 import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
 import dev.talma.workflow.Outcome;
@@ -30,6 +31,7 @@ public record Definition<I, R>(
     Workflow.Body<I, R> body,
     Map<String, Class<?>> messages,
     Optional<Class<?>> progress,
+    List<Index<? super I>> indexes,
     Optional<Function<I, LimitUse>> limit,
     Optional<Integer> maxRunning,
     int maxEntries,
