@@ -63,7 +63,7 @@ const PARTS = {
     Artifacts: 'docs/reference/artifacts.md',
     Examples: 'docs/reference/examples.md',
     Glossary: 'docs/reference/glossary.md',
-    'What differs between releases': 'docs/reference/releases.md',
+    'Upgrade steps by release': 'docs/reference/releases.md',
     'Stored data': {
       'Durable actors': 'docs/reference/durable.md',
       Workflows: 'docs/reference/workflows.md',
