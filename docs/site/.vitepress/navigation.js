@@ -31,7 +31,8 @@ const PARTS = {
     'First workflow': 'docs/manual/workflows.md',
     'Retries and timeouts': 'docs/manual/workflow-retries.md',
     'Compensation (sagas)': 'docs/manual/compensation.md',
-    'Signals, parallel steps and children': 'docs/manual/signals.md',
+    'Signals and parallel steps': 'docs/manual/signals.md',
+    'Child workflows': 'docs/manual/children.md',
     'Concurrency and rate limits': 'docs/manual/limits.md',
   },
   Test: {
