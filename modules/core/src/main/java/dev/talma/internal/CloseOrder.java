@@ -13,6 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// of their start, with two exceptions: the [Conveyors] come last, and the actors of a named type stop
 /// together if the [ClosePace] says so.
 ///
+/// Programs rely on that order, so named actors stop together only if they would need more than 90
+/// % of the timeout. They never overtake a spawned actor.
+///
+/// Before the first stop, the system waits only for the conveyors. If it waited until all actors
+/// are idle, one endless job would delay each close. If it waited for the jobs of task supervisors,
+/// a job that keeps sending could flood an actor that has to stop.
+///
 /// *Threading*: one thread at a time.
 final class CloseOrder {
   final Conveyors conveyors;

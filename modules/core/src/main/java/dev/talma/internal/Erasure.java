@@ -27,6 +27,13 @@ import java.util.function.Consumer;
 ///
 /// A kill before that transaction drops the mailbox. A second kill ends an actor that has loaded
 /// the former state in between.
+///
+/// The ids of requests stay, without their data, because a repeated request would otherwise store
+/// the data again. A deleted message counts as handled, because its sender may still have it in
+/// memory. Messages from the actor carry its data, so they are deleted, too, after a short wait.
+///
+/// `talma-cli` leaves the erasure to the running program: with a store for one system, an actor
+/// answers from memory, and would not notice a deletion.
 public final class Erasure {
   // These are real times, as the times of the store's calls are.
   private static final Duration FOR_SENT_MESSAGES = Duration.ofSeconds(2);

@@ -12,6 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// An event is an *echo* if its type is already on the trail. Listeners that have caused events of
 /// this type do not get the echo. All other listeners get the echo.
 ///
+/// A trail has to end, or the events of a long conversation would stay hidden from the listener for
+/// ever. Hiding an echo from all listeners would mislead one that only counts, as the testkit's
+/// does. A rate limit would hide unrelated events.
+///
+/// A trail does not follow other threads, timers or nodes, and all listeners get the event of an
+/// orderly stop. So a listener can still loop if it starts a short-lived actor for each end.
+///
 /// @param types the types of all events on the trail, one bit for each type
 /// @param steps the number of messages and actors between the last event and the present action
 /// @param listener the listener that handled the last event

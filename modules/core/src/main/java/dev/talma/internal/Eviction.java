@@ -13,7 +13,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Ends the longest unused durable actors when the heap is nearly full, and the [EvictionRule] says so.
-/// Each actor decides itself whether it would lose anything: see [Passivation#leave]. See docs/adr/0122.
+/// Each actor decides itself whether it would lose anything: see [Passivation#leave].
+///
+/// A default idle timeout would also end the actors of programs that fit into their heap. A limit
+/// on the number of actors would not work, because states differ in size by a factor of thousands.
+/// A loop notes before each wait whether it has to stay, because waking it for that question would
+/// allocate a second stack.
 ///
 /// *Threading*: any thread may call [#look()]; one background thread at a time does the rest.
 final class Eviction {

@@ -10,7 +10,15 @@ import java.util.Map;
 import org.slf4j.LoggerFactory;
 
 /// Warns if a URL lists several PostgreSQL servers, but does not find the new primary after each kind
-/// of failure. See docs/adr/0218.
+/// of failure.
+///
+/// Since pgjdbc 42.7.11, all servers share one `connectTimeout`, so a silent first server makes the
+/// second one fail, too. In random order, each attempt has a chance of one half. With
+/// `connectTimeout=0`, a silent server would take about two minutes on Linux.
+///
+/// The check only warns, because released programs have such URLs. Talma does not change the URL,
+/// because the program's own SQL has to fail over, too. A socket factory of Talma would compete
+/// with those of cloud databases, and the driver's class loader would have to see it.
 ///
 /// *Threading*: any thread.
 final class FailoverCheck {

@@ -23,7 +23,12 @@ import org.slf4j.LoggerFactory;
 ///
 /// After the database has ended all connections, requests can take the whole pool and wait for
 /// actors, while the actors wait for a connection. The program brings HikariCP, so this class calls
-/// it by reflection. See docs/adr/0078.
+/// it by reflection.
+///
+/// While the lease and the store use the bypass, a node has two connections more than its pool
+/// allows. A permanent second pool would avoid the program's wrappers and metrics on good days,
+/// too. Failing the asks to free the pool would show errors to callers in each outage, and requests
+/// can hold connections for other reasons.
 ///
 /// *Threading*: any thread.
 public final class PoolBypass {

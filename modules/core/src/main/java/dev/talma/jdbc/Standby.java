@@ -16,7 +16,10 @@ import javax.sql.DataSource;
 /// A commit is invisible while it waits for a standby. If its session ends or is cancelled during
 /// that wait, or if the server restarts, the commit becomes visible although no standby has it. The
 /// log is replicated in order. So a later commit that has waited for a standby covers that commit.
-/// See docs/adr/0120.
+///
+/// Each read of another transaction's data pays for such a commit, which only locks a row. Waiting
+/// only after a failure of this process is not enough, because the failed commit may be another
+/// node's. Comparing the positions in `pg_stat_replication` would need the role `pg_monitor`.
 ///
 /// *Threading*: any thread.
 public final class Standby {

@@ -28,6 +28,18 @@ import org.jspecify.annotations.Nullable;
 /// One call of [Task#parallelMap] or [Task#asyncStream]. Each item has its own task. While the
 /// caller waits for results, its thread starts new tasks, as many as the limit allows.
 ///
+/// By default, the caller's thread reads the source, because a source can depend on the caller's
+/// transaction, tenant or locks. On another thread, a source that pages through a table would end
+/// early without an error. Moving the consumer to another thread instead would lose its
+/// thread-locals, and could not serve `iterator()` or `limit`. If the options choose another
+/// reader, the caller waits 50 ms for each item, so that a quick source never runs beside the
+/// caller's code.
+///
+/// An ordered stream starts no further item when its waiting results fill the heap to 85 %. A fixed
+/// number of results would not do, because an item may wait for a much later one. A stream that has
+/// stalled for a second with more than half of the heap in use calls `System.gc()`, to tell its
+/// results from garbage.
+///
 /// *Threading*: only one thread at a time may use this object.
 final class ParallelRun<T, R> {
   /// How long a result may wait for the source. A quicker source never runs beside the caller's code.

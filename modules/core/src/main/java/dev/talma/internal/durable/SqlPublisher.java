@@ -18,7 +18,12 @@ import java.util.concurrent.TimeUnit;
 
 /// Tells the SQL functions what the types of this system accept. A type with a refused class changes
 /// nothing there. A type that is not in `withTypes` may be the outdated copy of a job that only sends,
-/// so it never overrules a registered type: see docs/adr/0217.
+/// so it never overrules a registered type.
+///
+/// A row of the kind `calls` in `talma_mark` says that a system has registered the type. Without
+/// that row, the last system to use the type decides, because released programs without `withTypes`
+/// must still be able to change and withdraw their calls. Publishing periodically would not help:
+/// triggers would fail in between, and two versions would take turns during a deploy.
 ///
 /// *Threading*: any thread.
 public final class SqlPublisher {

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// compare-and-set in `take` reads them. A push that finds [#ASLEEP] sees the writes of the last
 /// receiver thread, and passes them to the next receiver thread by the wake-up.
 ///
+/// A linked queue of JCTools takes several hundred bytes, which is too much for a million actors.
+/// Like the slower `ConcurrentLinkedQueue`, it also allocates a node for each message, and cannot
+/// say that the receiver sleeps or has ended. The price of the stack is that many senders repeat
+/// some compare-and-sets, and that the receiver walks the messages twice. An exact bound needs a
+/// lock, so only a [BoundedInbox] pays for one.
+///
 /// Source: R. K. Treiber, Systems Programming: Coping with Parallelism, 1986. The original
 /// algorithm has no value for a sleeping receiver.
 final class UnboundedInbox<E extends Entry<E>> extends Inbox<E> {

@@ -31,6 +31,15 @@ import org.slf4j.LoggerFactory;
 /// If several threads want the same lease, they get it one after the other, each with its own
 /// token.
 ///
+/// When two clusters merge, the planner gives a new token to each lease that the other cluster's
+/// highest token has reached, whatever the lease's name. Removing the grant instead could let the
+/// next holder begin before the former one has seen the view. Programs read their token once, so a
+/// leader takes the new token as the loss of its lease, and starts again.
+///
+/// The holder of a lock ignores the new token. Nothing interrupts its thread, so ending the lock
+/// would let a second thread enter. An external system may reject its writes until it closes the
+/// lock.
+///
 /// *Threading*: every thread may call every method.
 public final class Leases {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");

@@ -15,10 +15,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Reports the reminders of a system that cannot be read, and those that a wrong clock has moved
-/// into the future. It changes no reminder: see docs/adr/0215 and docs/adr/0216.
+/// into the future. It changes no reminder.
 ///
 /// A problem lasts while an actor waits for such a reminder. An actor that ends takes its reminders
 /// out of sight, so the problem then stays for [#AFTERWARDS].
+///
+/// If a due time lies too far ahead, either the clock was ahead then, or it is behind now. Talma
+/// cannot tell which. A reminder that resumed by itself could repeat a monthly billing run, for
+/// example on a node that boots with an old date.
+///
+/// Only the reminders of running actors are checked: no index finds the others, and only the
+/// program can read a schedule. For the others, Talma watches the system's clock, and so misses a
+/// correction between two processes.
 ///
 /// *Threading*: any thread.
 public final class ReminderProblems {

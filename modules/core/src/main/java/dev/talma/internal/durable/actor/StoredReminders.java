@@ -14,7 +14,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Reads the reminders in the loaded data of an actor. A reminder that cannot be read does not fail
-/// the load: its entry gets an [Unreadable] as its message. See docs/adr/0215.
+/// the load: its entry gets an [Unreadable] as its message.
+///
+/// Such a reminder is parked only when it is due. Otherwise a rollback of one hour would park the
+/// reminders of next month. It gets no retries, because the classes of a process do not change. If
+/// its schedule is unreadable, too, it stays due, because parking would end the repetition.
+/// `ctx.reminders()` leaves it out, because it has no message of the actor's protocol.
 record StoredReminders(LoadedActor actor, ReminderRetries retries) {
 
   /// @param internal gets the reminders that the former actor has left partly done

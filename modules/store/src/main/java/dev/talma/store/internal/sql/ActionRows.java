@@ -13,6 +13,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The table `talma_action`: what operators have done.
+///
+/// The journal would be the wrong place: a restart replaces it, an older node would replay the
+/// entries, and parked work has no journal. A row is written before its action, so no change lacks
+/// a row. It has the workflow's id, so a reused name inherits no history. It outlives the workflow,
+/// because questions about a refund come late. An erasure keeps who has acted and when, because
+/// that is not the customer's data.
 record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   private static final int MOST_CLEANED = 1_000;
   private static final String COLUMNS =

@@ -23,7 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Deletes the rows of `talma_step` that the workflows of one type have left. It reaches a table through
-/// the data source of the last step there, or else through that of the store. See docs/adr/0171.
+/// the data source of the last step there, or else through that of the store.
+///
+/// A row is deleted when neither its workflow nor a fork has the row's id any more. Age would be
+/// the wrong test, because a workflow can be open for years. The row cannot be deleted together
+/// with its workflow, because the two databases share no transaction.
+///
+/// The sweep reads pages, so a row of a large table can stay for hours. An index would slow down
+/// each step, and its creation would block the table.
 ///
 /// *Threading*: any thread. The rounds run in the background, one at a time, and in real time.
 public final class StepSweep {
