@@ -15,8 +15,8 @@ public final class Attempt {
     this.attempt = attempt;
   }
 
-  /// {@return the name of the workflow that makes this attempt} For a fork, it is not
-  /// [Workflow#name()].
+  /// {@return the name of the workflow that makes this attempt} In a fork, this is the fork's own
+  /// name, while [Workflow#name()] keeps the name of the origin.
   public String workflow() {
     return attempt.workflow().name();
   }
@@ -28,8 +28,8 @@ public final class Attempt {
   }
 
   /// {@return inside a [tied undo][StepOptions#withUndo], the idempotency key of the step that it
-  /// reverses} The key is also known if the step's answer was lost. If an order has tried two cards,
-  /// a refund by this key takes back only the charge of its own try.
+  /// reverses} The key is also known if the step's answer was lost. If an order has tried two
+  /// cards, a refund by this key reverses only the charge of its own try.
   ///
   /// @throws IllegalStateException in a step, in a [Workflow#undo], and in the undo of a child, whose
   ///   steps have keys of their own

@@ -1,10 +1,10 @@
 package dev.talma.workflow;
 
-/// A workflow has refused a [message][WorkflowHandle#deliver], and has stored nothing of it.
+/// A workflow has rejected a [message][WorkflowHandle#deliver], and has stored nothing of it.
 public final class NotDeliveredException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
-  /// Why a workflow takes no message.
+  /// Why a workflow rejects a message.
   public enum Reason {
     /// There is no such workflow. Its start may be on its way, or the retention has deleted it.
     NOT_STARTED,
@@ -16,7 +16,7 @@ public final class NotDeliveredException extends IllegalStateException {
     JOURNAL_FULL
   }
 
-  /// Why the message was refused.
+  /// Why the message was rejected.
   private final Reason reason;
 
   NotDeliveredException(Reason reason, String message) {
@@ -24,7 +24,7 @@ public final class NotDeliveredException extends IllegalStateException {
     this.reason = reason;
   }
 
-  /// {@return why the message was refused}
+  /// {@return why the message was rejected}
   public Reason reason() {
     return reason;
   }

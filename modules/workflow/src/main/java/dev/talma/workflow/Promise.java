@@ -6,7 +6,8 @@ package dev.talma.workflow;
 /// A promise does not say whether it has ended, because a replay could get another answer.
 /// [Workflow#any] stores that answer.
 ///
-/// *Threading*: only the function, outside of steps. Programs do not implement this interface.
+/// *Threading*: only the workflow's function may use a promise, and not inside a step. Programs do
+/// not implement this interface.
 ///
 /// @param <T> the type of the result
 public interface Promise<T> {
@@ -19,8 +20,9 @@ public interface Promise<T> {
   /// Cancels a parallel step or a child, unless it has ended. A running attempt is interrupted.
   /// Does not wait. Messages and timers need no cancellation.
   ///
-  /// In a [strict][WorkflowType#strict()] workflow, the tied undo of the call runs before the next
-  /// pivot or the return, even if the call has still succeeded, and [#get()] then has no result. If
-  /// the function has already seen the end of the call, this method does nothing.
+  /// In a [strict][WorkflowType#strict()] workflow, the call's undo runs at the next
+  /// [Workflow#compensate()], pivot or return, even if the call succeeds after all. [#get()] of a
+  /// cancelled call with an undo throws, so the function cannot use a payment that is about to be
+  /// refunded. If the function has already seen the end of the call, this method does nothing.
   void cancel();
 }

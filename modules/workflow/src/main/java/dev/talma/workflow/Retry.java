@@ -8,7 +8,7 @@ import java.util.Optional;
 /// The attempts of a step. Failed attempts and the time of the next one are stored. An attempt that
 /// a crash, a move or a shutdown cuts off does not count.
 ///
-/// @param attempts the greatest number of attempts; at least 1
+/// @param attempts the maximum number of attempts, including the first one; at least 1
 /// @param delays the waits between the attempts
 /// @param timeout the longest time for one attempt; positive. Then its thread is interrupted, its
 ///   result is ignored, and the attempt has failed
@@ -52,7 +52,7 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
     return new Retry(attempts, value, timeout);
   }
 
-  /// {@return a copy with another limit for one attempt}
+  /// {@return a copy with another timeout for each attempt}
   ///
   /// @param value a positive duration
   public Retry withTimeout(Duration value) {
@@ -61,16 +61,17 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
 
   /// {@return the options of a step that waits for help after these attempts} The workflow is then
   /// [stuck][WorkflowStatus.Phase#STUCK], and nothing is undone. [WorkflowHandle#retry()] makes a
-  /// further attempt. A [WorkflowFailedException] in the step, or a refused ask, still fails it.
+  /// further attempt. A [WorkflowFailedException] in the step, or a request that the asked actor
+  /// fails, still fails the step at once.
   ///
   /// @param <T> the type of the step's result
   public <T> StepOptions<T> thenWaitForHelp() {
     return StepOptions.of(this, Optional.of(true));
   }
 
-  /// {@return the options of a step that throws a [StepFailedException] after these attempts} It
-  /// does so in spite of [WorkflowType#withWaitingForHelp()], [WorkflowType#withKeepTrying] and
-  /// [Workflow#pivot].
+  /// {@return the options of a step that throws a [StepFailedException] after these attempts} This
+  /// option overrides the defaults of [WorkflowType#strict()], [WorkflowType#withWaitingForHelp()],
+  /// [WorkflowType#withKeepTrying] and [Workflow#pivot].
   ///
   /// @param <T> the type of the step's result
   public <T> StepOptions<T> thenFail() {

@@ -3,8 +3,9 @@ package dev.talma.workflow;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Failure;
 
-/// A step has failed for good. The exception is made from the journal, so it is the same in each
-/// replay, and has no cause. If the function does not catch it, the workflow fails.
+/// A step has failed, and gets no further attempt. Talma builds this exception from the journal, so
+/// that it is the same in each replay. Its cause is therefore null: [#exception()] and [#reason()]
+/// describe the original exception. If the function does not catch the failure, the workflow fails.
 public final class StepFailedException extends WorkflowFailedException {
   private static final long serialVersionUID = 1L;
 

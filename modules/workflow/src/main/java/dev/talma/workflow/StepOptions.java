@@ -80,15 +80,16 @@ public final class StepOptions<T> {
     return retry(Retry.standard()).withUndo(code);
   }
 
-  /// {@return a copy with an undo} If the workflow fails or is cancelled, the undo runs as those of
-  /// [Workflow#undo] do, but only if its step may have begun. It does not run for an ask that the
-  /// actor has refused, for a transaction that was not committed, or for a step whose first attempt
-  /// was [rejected][StepRejectedException]. Each attempt of the undo may take 5 minutes, or the
-  /// timeout of the step if that is longer.
+  /// {@return a copy with an undo, the compensation of the step} If the workflow fails or is
+  /// cancelled, the undos run in the reverse order of their steps. An undo runs if its step may
+  /// have begun, even if that step has failed. It does not run for an ask that the actor has
+  /// failed, for a transaction that was not committed, or for a step whose first attempt was
+  /// [rejected][StepRejectedException]. Each attempt of the undo may take 5 minutes, or the timeout
+  /// of the step if that is longer.
   ///
-  /// In a [strict][WorkflowType#strict()] workflow, the undo also runs if the call has failed, or its
-  /// promise was cancelled, and the function continues. So it must take back only its own call:
-  /// see [Attempt#stepKey()].
+  /// In a [strict][WorkflowType#strict()] workflow, the undo also runs if the call has failed, or
+  /// its promise was cancelled, and the function continues. So the undo must reverse only its own
+  /// call: see [Attempt#stepKey()].
   ///
   /// @param code the code; its key differs from the key of the step
   /// @param <U> the type of the step's result
@@ -112,7 +113,7 @@ public final class StepOptions<T> {
   }
 
   /// {@return a copy in which each attempt needs a permit, also each attempt of its undo} Between
-  /// two attempts, the step holds none.
+  /// two attempts, the step holds no permit.
   ///
   /// @param value the limit, perhaps with a [key][Limit#key] and a [priority][Limit#priority]
   public StepOptions<T> withLimit(Limit value) {
@@ -155,7 +156,7 @@ public final class StepOptions<T> {
   }
 
   /// {@return options with the [standard attempts][Retry#standard()], for a step that the undo of
-  /// another step takes back, too}
+  /// another step also reverses}
   ///
   /// @param undo see [#withUndoneBy]
   /// @param <T> the type of the step's result
@@ -163,24 +164,24 @@ public final class StepOptions<T> {
     return StepOptions.<T>retry(Retry.standard()).withUndoneBy(undo);
   }
 
-  /// {@return options with the [standard attempts][Retry#standard()], for a step that no undo takes
-  /// back} See [#withUndoneBy].
+  /// {@return options with the [standard attempts][Retry#standard()], for a step that no undo
+  /// reverses} See [#withUndoneBy].
   ///
   /// @param <T> the type of the step's result
   public static <T> StepOptions<T> neverUndone() {
     return StepOptions.<T>retry(Retry.standard()).withUndoneBy();
   }
 
-  /// {@return a copy that says which undos take this step back, too} For example, voiding an
-  /// authorization also voids its capture. If one of them has run, a
+  /// {@return a copy that says which undos also reverse this step} For example, voiding an
+  /// authorization also voids its capture. If one of these undos has run, a
   /// [restart][WorkflowHandle#restart()] gives this step a new idempotency key. Otherwise the step
-  /// keeps its key. Without this option, a step that has succeeded after an undone one needs the
-  /// answer of an operator.
+  /// keeps its key. Without this option, a restart asks the operator about each step that has
+  /// succeeded after an undone step.
   ///
   /// This option runs no undo. If the step fails, and the workflow ends without having run one of
   /// these undos, its final status names the step. Before a fallback, give the step its own undo.
   ///
-  /// @param undos the names of the undos; none if no undo takes the step back. A tied undo has the
+  /// @param undos the names of the undos; none if no undo reverses the step. A tied undo has the
   ///   name of its step
   public StepOptions<T> withUndoneBy(String... undos) {
     return new StepOptions<>(

@@ -14,7 +14,7 @@ public final class StepRejectedException extends WorkflowFailedException {
 
   /// Makes the exception.
   ///
-  /// @param message why; it is stored
+  /// @param message the reason for the rejection, which Talma stores
   public StepRejectedException(String message) {
     super(message);
   }

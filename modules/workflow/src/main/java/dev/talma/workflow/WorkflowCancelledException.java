@@ -4,8 +4,11 @@ import dev.talma.TalmaException;
 import dev.talma.workflow.internal.model.Call;
 
 /// Tells the function that its workflow was [cancelled][WorkflowHandle#cancel()]. If the function
-/// does not catch it, the workflow ends after its undos. If the function catches it, later steps
-/// and waits work as usual.
+/// does not catch it, the workflow ends after its undos.
+///
+/// In a [strict][WorkflowType#strict()] workflow, catching the exception does not help: each later
+/// step, wait or pivot throws it again, and the workflow ends as cancelled. In other workflows,
+/// later steps and waits work as usual.
 public final class WorkflowCancelledException extends TalmaException {
   private static final long serialVersionUID = 1L;
 

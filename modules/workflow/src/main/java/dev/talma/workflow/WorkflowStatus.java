@@ -3,28 +3,31 @@ package dev.talma.workflow;
 import java.time.Instant;
 import java.util.Optional;
 
-/// Where a workflow stands.
+/// The current phase of a workflow, and what the workflow is doing or waiting for.
 ///
 /// @param phase the phase
-/// @param detail for people: the present step or wait, or why the workflow is stuck or has failed
-/// @param until when a waiting or stuck workflow goes on at the latest; otherwise empty
+/// @param detail a text for people, which programs should not parse: the current step or wait, or
+///   why the workflow is stuck or has failed
+/// @param until when a waiting or stuck workflow continues at the latest; otherwise empty
 public record WorkflowStatus(Phase phase, String detail, Optional<Instant> until) {
 
   /// The phases of a workflow.
   public enum Phase {
     /// There is no workflow with this name.
     NOT_STARTED,
-    /// The function or an undo runs, or waits for [room][WorkflowType#withMaxRunning].
+    /// The function or an undo runs, or the workflow is queued because its node [runs too many
+    /// workflows][WorkflowType#withMaxRunning].
     RUNNING,
     /// The workflow waits for a time, a message, another workflow, a permit, or the next attempt of
     /// a step.
     WAITING,
-    /// The code differs from the journal, or has thrown an exception outside of a step. Or an undo,
-    /// a step after the [point of no return][Workflow#pivot], or a step of a type that [keeps
-    /// trying][WorkflowType#withKeepTrying] has no attempts left. Nothing more
-    /// is undone. Talma tries again each minute, unless a step has left no outcome that can be
-    /// stored, or [waits for
-    /// help][Retry#thenWaitForHelp()].
+    /// The workflow cannot continue until a cause, such as an outage or a bug, is gone. It keeps
+    /// its progress meanwhile. Typically, a step or an undo has used up its attempts, the function
+    /// has thrown an unexpected exception, or its calls differ from the journal.
+    ///
+    /// Talma tries again about each minute, with two exceptions. A step that [waits for
+    /// help][Retry#thenWaitForHelp()] needs [WorkflowHandle#retry()]. A step whose outcome cannot
+    /// be stored needs that call, or a restart of the application.
     STUCK,
     /// The function has returned its result.
     DONE,
