@@ -86,6 +86,11 @@
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-workflow</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
+      <artifactId>talma-cron</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

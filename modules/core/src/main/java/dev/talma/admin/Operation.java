@@ -36,7 +36,10 @@ public record Operation(Verb verb, List<String> arguments) {
     SKIP_UNDO(2, "skip the undo \"%3$s\" of the workflow %1$s:%2$s"),
     CHANGE_LIMIT(2, "change the limit %1$s to %3$s"),
     SKIP_EVENT(2, "skip the event at position %3$s in %1$s"),
-    RELEASE_RETRIES(1, "release the waiting retries of the type %s");
+    RELEASE_RETRIES(1, "release the waiting retries of the type %s"),
+    PAUSE_JOB(1, "pause the job %s"),
+    RESUME_JOB(1, "resume the job %s"),
+    RUN_JOB(1, "run the job %s now");
 
     private final int arity;
     private final String words;
@@ -100,7 +103,7 @@ public record Operation(Verb verb, List<String> arguments) {
   public IllegalArgumentException notFor(String type) {
     String kind =
         Map.of(Verb.CHANGE_LIMIT, "limit that takes these bounds", Verb.SKIP_EVENT, "projection")
-            .getOrDefault(verb, "workflow");
+            .getOrDefault(verb, JobType.isForJobs(verb) ? "cron job" : "workflow");
     return new IllegalArgumentException("The type \"" + PlainText.of(type) + "\" is no " + kind);
   }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 /// The part of a [Store] that keeps what a process was doing when it died. With these marks, the
 /// runtime finds work that ends each process, and sets it aside. A mark is a number under a key.
 /// Workflows keep a few marks of their own, under the name of their type with `/steps` at its end.
-/// Admission control does the same with `/queues`.
+/// Admission control does the same with `/queues`. The pauses and requested runs of cron jobs are under `/jobs`.
 ///
 /// *Threading and failure*: as for [Store].
 public interface CrashMarks {

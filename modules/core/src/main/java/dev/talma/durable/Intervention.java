@@ -1,6 +1,7 @@
 package dev.talma.durable;
 
 import dev.talma.ActorSystem;
+import dev.talma.admin.JobType;
 import dev.talma.admin.Operation;
 import dev.talma.admin.Operator;
 import dev.talma.admin.Rerun;
@@ -126,6 +127,34 @@ public record Intervention(Action action, String type, String name, String by) {
   public static Intervention skipEvent(String projection, long position, String by) {
     return Operation.Verb.SKIP_EVENT.of(
         "projection-" + projection, by, "driver", Long.toString(position));
+  }
+
+  /// {@return a change that pauses a cron job} A run that has begun finishes. Further runs and retries
+  /// wait for [#resumeJob], also after a restart. Pausing a paused job does nothing.
+  ///
+  /// @param job the name of the job
+  /// @param by the operator and the tool, for the log
+  public static Intervention pauseJob(String job, String by) {
+    return Operation.Verb.PAUSE_JOB.of(job, by, JobType.ACTOR);
+  }
+
+  /// {@return a change that ends the pause of a cron job} If the job has missed runs, the first of
+  /// them comes now. Resuming a job that is not paused does nothing.
+  ///
+  /// @param job the name of the job
+  /// @param by the operator and the tool, for the log
+  public static Intervention resumeJob(String job, String by) {
+    return Operation.Verb.RESUME_JOB.of(job, by, JobType.ACTOR);
+  }
+
+  /// {@return a change that runs a cron job one more time, also if it is paused} The run begins when no
+  /// other run is in progress, and has the time of the request as its due time. The schedule stays.
+  /// [#carryOut] stores the request, and does not wait for the run.
+  ///
+  /// @param job the name of the job
+  /// @param by the operator and the tool, for the log
+  public static Intervention runJob(String job, String by) {
+    return Operation.Verb.RUN_JOB.of(job, by, JobType.ACTOR);
   }
 
   /// {@return this restart or fork, with what the operator knows of the workflow's steps} A name

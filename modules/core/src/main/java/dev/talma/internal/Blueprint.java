@@ -6,11 +6,13 @@ import dev.talma.Handler;
 import dev.talma.Mailbox;
 import dev.talma.Overflow;
 import dev.talma.Supervision;
+import dev.talma.admin.LogSubject;
 import dev.talma.internal.support.Nanos;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// An actor with its settings. The methods of [Actor] such as `supervised` and `bounded` return a
 /// blueprint.
@@ -106,13 +108,27 @@ public record Blueprint<M>(
   Class<?> codeClass() {
     return switch (body) {
       case Loop<M>(Ended<M> ended) -> ended.code();
+      case Loop<M>(LogSubject.Loop<M> loop) -> loop.code().getClass();
       case Loop<M>(Actor<M> function) -> function.getClass();
       case Events<M> events -> events.code().getClass();
     };
   }
 
+  @Nullable LogSubject subject() {
+    if (body instanceof Loop<M>(Ended<M> ended)) {
+      return ended.subject();
+    }
+    if (body instanceof Loop<M>(LogSubject.Loop<M> loop)) {
+      return loop.subject();
+    }
+    return body instanceof Events<M> events
+            && events.code() instanceof LogSubject.Handlers<?> handlers
+        ? handlers.subject()
+        : null;
+  }
+
   /// Takes the place of the code of an ended actor, whose fields may hold its state.
-  private record Ended<M>(Class<?> code) implements Actor<M> {
+  private record Ended<M>(Class<?> code, @Nullable LogSubject subject) implements Actor<M> {
     @Override
     public void run(Mailbox<M> mailbox, Context<M> ctx) {
       throw new IllegalStateException("An ended actor does not run again");
@@ -122,7 +138,7 @@ public record Blueprint<M>(
   /// {@return the settings of this actor, and only the class of its code}
   Blueprint<M> withoutCode() {
     return new Blueprint<>(
-        new Loop<>(new Ended<>(codeClass())),
+        new Loop<>(new Ended<>(codeClass(), subject())),
         supervision,
         bound,
         stopTimeout,

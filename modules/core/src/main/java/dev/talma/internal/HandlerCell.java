@@ -175,7 +175,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
     try {
       if (system.logContext) {
         if (logName == null) {
-          logName = toString();
+          logName = qualifiedPath();
         }
         LogContext.clear(); // an actor of another system may have left entries
         LogContext.enter(logName);

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.admin.LogSubject;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.slf4j.helpers.NOPMDCAdapter;
@@ -33,9 +34,14 @@ final class LogContext {
       return;
     }
     @Nullable String before = MDC.get(KEY);
-    enter(cell.toString());
+    enter(cell.qualifiedPath());
     try {
-      line.run();
+      LogSubject subject = cell.blueprint.subject();
+      if (subject == null) {
+        line.run();
+      } else {
+        subject.during(line);
+      }
     } finally {
       if (before == null) {
         MDC.remove(KEY);

@@ -111,7 +111,7 @@ final class LoopCell<M> extends ActorRuntime<M>
   public void run() {
     try {
       if (system.logContext) {
-        LogContext.enter(toString());
+        LogContext.enter(qualifiedPath());
       }
       live();
     } catch (Throwable failure) {

@@ -222,6 +222,11 @@ final class StoredWork {
       }
       return true;
     }
+    if (message instanceof JobProbe probe && durable != null) {
+      Replies.answer(cell, probe, true);
+      durable.outputs().endInternalStep();
+      return true;
+    }
     if (message instanceof RetryParked retry && durable != null) {
       Object outcome;
       try {

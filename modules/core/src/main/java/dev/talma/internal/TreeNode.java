@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Supervision;
+import dev.talma.admin.LogSubject;
 import dev.talma.internal.support.Names;
 import dev.talma.observation.SystemEvent;
 import java.lang.invoke.MethodHandles;
@@ -135,6 +136,11 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
   /// deep.
   @Override
   public final String toString() {
+    LogSubject subject = blueprint.subject();
+    return subject == null ? qualifiedPath() : system.name() + ":/" + subject.label();
+  }
+
+  final String qualifiedPath() {
     return system.name() + ":" + path(NAMES_IN_TEXT);
   }
 

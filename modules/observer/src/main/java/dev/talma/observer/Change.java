@@ -47,4 +47,10 @@ sealed interface Change {
   record Bounds(String limit, Map<String, String> bounds) implements Change {}
 
   record SkipEvent(String projection, long position) implements Change {}
+
+  record PauseJob(String job) implements Change {}
+
+  record ResumeJob(String job) implements Change {}
+
+  record RunJob(String job) implements Change {}
 }

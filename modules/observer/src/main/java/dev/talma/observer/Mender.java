@@ -37,6 +37,9 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
       case Change.NewStart it ->
           one(Intervention.startOver(it.workflow(), it.name(), it.isConfirmed(), by));
       case Change.SkipEvent it -> one(Intervention.skipEvent(it.projection(), it.position(), by));
+      case Change.PauseJob it -> one(Intervention.pauseJob(it.job(), by));
+      case Change.ResumeJob it -> one(Intervention.resumeJob(it.job(), by));
+      case Change.RunJob it -> one(Intervention.runJob(it.job(), by));
       case Change.Bounds it ->
           StoredLimit.read(store, it.limit())
               .map(limit -> one(limit.change(it.bounds(), by)))

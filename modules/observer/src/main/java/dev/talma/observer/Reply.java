@@ -351,7 +351,8 @@ sealed interface Reply {
       List<StoreReader.Parked> parked,
       boolean hasMoreParked,
       List<StoreReader.Due> reminders,
-      List<ActionLog.Entry> actions)
+      List<ActionLog.Entry> actions,
+      List<StoreReader.Job> jobs)
       implements Reply {}
 
   /// A page of stored actors.

@@ -3,6 +3,8 @@ package dev.talma.observer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.talma.ActorSystem;
+import dev.talma.admin.JobMarks;
+import dev.talma.admin.StoredJob;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -75,6 +77,11 @@ record StoreReader(ActorSystem system) {
   /// What a retry of all parked work needs to know of an item.
   record ParkedId(String id, String actorType, String receiverType, boolean isPartlyDone) {}
 
+  /// A [StoredJob].
+  ///
+  /// @param left the time until its next scheduled run is due
+  record Job(String name, String schedule, boolean isPaused, long left, int requested) {}
+
   /// A reminder with the path of its actor.
   record Due(String path, Alarm reminder) {}
 
@@ -114,14 +121,22 @@ record StoreReader(ActorSystem system) {
     StoreAdmin admin = admin();
     int count = Math.clamp(ask.parked(), 1, MOST_ROWS);
     List<StoredFailure> parked = admin.parkedAfter("", count + 1);
+    List<StoreAdmin.Group> groups = admin.groups(COUNTED);
+    JobMarks marks = JobMarks.read(system.settings().store().orElseThrow());
     return new Reply.Inventory(
-        admin.groups(COUNTED).stream().map(StoreReader::group).toList(),
+        groups.stream().map(StoreReader::group).toList(),
         parked.stream().limit(count).map(this::parked).toList(),
         parked.size() > count,
         admin.reminders(REMINDERS).stream()
             .map(each -> new Due(path(each.actor()), reminder(each.timer())))
             .toList(),
-        actions(Optional.empty(), WORKFLOWS));
+        actions(Optional.empty(), WORKFLOWS),
+        StoredJob.all(admin, groups, marks).stream()
+            .map(
+                it ->
+                    new Job(
+                        it.name(), it.schedule(), it.isPaused(), until(it.due()), it.requested()))
+            .toList());
   }
 
   private Parked parked(StoredFailure work) {

@@ -40,6 +40,7 @@ final class UnknownProperties {
           "talma.rows.change-tracking",
           "talma.log",
           "talma.patience",
+          "talma.test.crashing",
           "talma.test.start",
           "talma.test.replace-database");
 

@@ -56,6 +56,24 @@ public final class WorkflowRefs<I, R> {
     type().start(ctx, name, input, toMessage);
   }
 
+  /// Sends a message to a workflow with the commit of a durable actor: see [WorkflowType#deliver].
+  ///
+  /// @param ctx the context of the actor
+  /// @param name the name of the workflow
+  /// @param id names the message. The workflow ignores a second message with the same id
+  /// @param message the message
+  public void deliver(Context<?> ctx, String name, String id, Object message) {
+    type().deliver(ctx, name, id, message);
+  }
+
+  /// Cancels a workflow with the commit of a durable actor: see [WorkflowType#cancel].
+  ///
+  /// @param ctx the context of the actor
+  /// @param name the name of the workflow
+  public void cancel(Context<?> ctx, String name) {
+    type().cancel(ctx, name);
+  }
+
   /// Starts a workflow after the commit of the present `@Transactional` method, and never after a
   /// rollback.
   ///

@@ -36,6 +36,8 @@ public final class TestWorkflows {
   /// same key. Code that makes other calls in a replay gets stuck, which fails the test. A step that
   /// changes a variable of the function only gives a wrong result, so assert the result, too.
   ///
+  /// In a Spring test, the property `talma.test.crashing=true` applies this method to each workflow type bean.
+  ///
   /// @param type the type; use only the copy in the test, also in `withTypes`
   /// @param <I> the type of the input
   /// @param <R> the type of the result
@@ -71,7 +73,7 @@ public final class TestWorkflows {
       if (flow.system().settings().types().stream()
           .anyMatch(known -> known != copy && known.name().equals(copy.name()))) {
         throw new ExpectationError(
-            "The settings have another type \"%s\", which would take over after a kill, and never crash. Give the result of crashing to withTypes"
+            "The settings have another type \"%s\", which would take over after a kill, and never crash. Give the result of crashing to withTypes. In a Spring test, set talma.test.crashing=true instead"
                 .formatted(copy.name()));
       }
       flow.system().actor(copy, flow.attempt().workflow()).kill();

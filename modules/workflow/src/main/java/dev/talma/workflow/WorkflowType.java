@@ -13,6 +13,7 @@ import dev.talma.durable.Storage;
 import dev.talma.durable.ValueType;
 import dev.talma.spi.ClassCheck;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.internal.actor.ActorSignals;
 import dev.talma.workflow.internal.actor.WorkflowActor;
 import dev.talma.workflow.internal.actor.WorkflowCompanion;
 import dev.talma.workflow.internal.actor.WorkflowOperations;
@@ -143,7 +144,7 @@ public final class WorkflowType<I, R> {
   }
 
   private Actor<Command> actor(String workflow) {
-    return Actor.handler(Command.class, () -> WorkflowActor.handler(definition, workflow))
+    return Actor.handler(Command.class, WorkflowActor.handlers(definition, workflow))
         .stopTimeout(options.stopTimeout.plus(LAST_COMMIT));
   }
 
@@ -461,6 +462,33 @@ public final class WorkflowType<I, R> {
     ActorId actor = handle.codecs().storage().references().identify(ctx.self());
     Recipient starter = new Outcomes<>(handle).starter(actor, toMessage);
     handle.actor().send(new Command.Launch(encoded, Optional.of(starter)));
+  }
+
+  /// Sends a message to a workflow as a part of a durable actor's commit. The call does not wait. If the
+  /// actor's step is stored, the message arrives exactly once, after the actor's earlier calls for this workflow.
+  ///
+  /// *Failure*: if the workflow has ended or closed its inbox, the message is a dead letter. If the
+  /// workflow does not exist, or its journal is full, the message is retried, and then parked.
+  ///
+  /// @param ctx the context of the actor
+  /// @param workflow the name of the workflow
+  /// @param id names the message. The workflow ignores a second message with the same id
+  /// @param message an object of one of the classes of [#withMessages]
+  /// @throws IllegalArgumentException if the message has another class, or cannot be stored
+  /// @throws IllegalStateException if the actor is not durable
+  public void deliver(Context<?> ctx, String workflow, String id, Object message) {
+    ActorSignals.deliver(ctx, definition.on(ctx.system(), workflow), id, message);
+  }
+
+  /// [Cancels][WorkflowHandle#cancel()] a workflow as a part of a durable actor's commit, in the same
+  /// order as [#deliver]. A cancellation that is too late does nothing. If the workflow does not exist,
+  /// the cancellation is retried, and then parked.
+  ///
+  /// @param ctx the context of the actor
+  /// @param workflow the name of the workflow
+  /// @throws IllegalStateException if the actor is not durable
+  public void cancel(Context<?> ctx, String workflow) {
+    ActorSignals.cancel(ctx, definition.on(ctx.system(), workflow));
   }
 
   private WorkflowRef<I, R> startedBy(Context<?> ctx, String workflow) {

@@ -44,7 +44,7 @@ final class Modules {
                   "observer",
                   "opentelemetry",
                   "workflow")),
-          entry("spring.test", Set.of("core", "spring", "store", "testkit")),
+          entry("spring.test", Set.of("core", "spring", "store", "testkit", "workflow")),
           entry("agent", Set.of("core", "codec", "spring", "workflow")),
           entry("sample", Set.of("core", "spring", "cron")),
           entry("examples", Set.of("core", "otp", "cluster", "store", "observer", "workflow")),

@@ -2,6 +2,7 @@ package dev.talma.internal.durable;
 
 import dev.talma.ActorType;
 import dev.talma.ExitReason;
+import dev.talma.admin.JobType;
 import dev.talma.admission.RetryGate;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoredFailure;
@@ -51,6 +52,9 @@ public final class DurableActor implements Steps {
 
   /// Null until the actor has read the loaded data.
   private @Nullable ActorData data;
+
+  /// Null unless this is the actor of a cron job, and has read its data.
+  private @Nullable JobControl job;
 
   /// Whether the run has not begun to take messages.
   private boolean isStarting;
@@ -159,6 +163,10 @@ public final class DurableActor implements Steps {
       gate().loaded(committer().loaded().size());
       gate().started(id.name());
       committer().forgetLoaded();
+      if (JobType.isJob(type)) {
+        job = new JobControl(system, type, ownership, data.reminders);
+        job.update();
+      }
     }
   }
 
@@ -260,6 +268,7 @@ public final class DurableActor implements Steps {
 
   @Override
   public void forget() {
+    job = null;
     data = null;
     stateSource = null;
     stateRestorer = null;
@@ -314,6 +323,9 @@ public final class DurableActor implements Steps {
     gate().started(id.name());
     ownership.outbox.readMore(); // other senders may have made room
     data().reminders.followClock();
+    if (job != null) {
+      job.update();
+    }
     if (!lanes().ringInvited()
         && !ownership.outbox.hasStored()
         && !isDueWithin(WakeUpTimes.AFTER_CRASH)
@@ -332,8 +344,11 @@ public final class DurableActor implements Steps {
     return new ReminderLanes(system, type, id, data().reminders);
   }
 
-  /// See [ReminderLanes#enter].
+  /// See [ReminderLanes#enter]. The reminder of a paused job has to wait, too.
   public Optional<RetryGate.Running> enterLane(Work.Reminder work, boolean isNested) {
+    if (job != null && !job.admit(work)) {
+      return Optional.empty();
+    }
     return lanes().enter(work, isNested, committer());
   }
 

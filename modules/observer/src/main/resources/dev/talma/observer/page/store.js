@@ -2,6 +2,7 @@
 // What the store keeps: parked work, workflows, stored actors and reminders.
 
 import { actionList } from "./actions.js";
+import { jobs } from "./jobs.js";
 import { askReason, changeAll } from "./mend.js";
 import { actor, brief, card, count, duration, list, nothing, number, stackTrace, tag } from "./parts.js";
 
@@ -16,7 +17,7 @@ const { article, button, code, div, p, pre, span, strong, wbr } = tag;
  * @typedef {{ path: string, name: string, label: string | null, summary: string, age: number | null, stuck: string | null }} Entry
  * @typedef {{ type: "Failed", reason: string }} Failed
  * @typedef {{ type: "Inventory", groups: Group[], parked: Parked[], hasMoreParked: boolean,
- *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[] }} Inventory
+ *   reminders: { path: string, reminder: Alarm }[], actions: import("./actions.js").Action[], jobs: import("./jobs.js").Job[] }} Inventory
  * @typedef {{ type: "Entries", entries: Entry[], hasMore: boolean }} Entries
  * @typedef {{ type: string, hasStore?: boolean, durableTypes?: string[], steps?: Record<string, import("./workflow.js").Running> }} Pulse
  * @typedef {{ view: string, place: string, control: boolean, nodes: Record<string, Pulse>, cluster: { self: string } | null }} State
@@ -100,7 +101,15 @@ export function store(state, act) {
   }
   const actions = inventory.actions.length === 0 ? null : card("Last actions of operators", null, actionList(inventory.actions));
   const { groups } = inventory;
-  return div(null, parkedWork(state, act, inventory), storedActors(state, act, groups), unknownTypes(state, groups), reminders(state, inventory), actions);
+  return div(
+    null,
+    parkedWork(state, act, inventory),
+    storedActors(state, act, groups),
+    unknownTypes(state, groups),
+    jobs(state, act, inventory.jobs),
+    reminders(state, inventory),
+    actions,
+  );
 }
 
 // --- parked work
@@ -321,7 +330,7 @@ const reminders = (state, inventory) =>
               code(null, reminder.key),
               json(reminder.message),
               reminder.period === null ? "" : duration(reminder.period),
-              due(reminder),
+              inventory.jobs.some((job) => job.isPaused && path === `/${job.name}:job` && reminder.key === job.name) ? "paused" : due(reminder),
             ],
           })),
         ),

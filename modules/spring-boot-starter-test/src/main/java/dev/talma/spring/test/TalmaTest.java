@@ -41,6 +41,9 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 /// `spring.datasource.url`. With `talma.test.replace-database=false`, it uses that of the
 /// application.
 ///
+/// With `talma.test.crashing=true`, the workflows of each `WorkflowType` bean are
+/// [killed and replayed][dev.talma.testkit.TestWorkflows#crashing] at each step.
+///
 /// See [AutoConfigureTestSystem] for the actor system of the test.
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -6,11 +6,15 @@ import dev.talma.spring.SystemSettingsCustomizer;
 import dev.talma.spring.TalmaAutoConfiguration;
 import dev.talma.store.MemoryStore;
 import dev.talma.testkit.TestSystem;
+import dev.talma.testkit.TestWorkflows;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.WorkflowType;
 import java.time.Instant;
 import org.springframework.beans.factory.ObjectFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
@@ -42,6 +46,17 @@ public final class TestSystemAutoConfiguration {
           () -> AopTestUtils.getUltimateTargetObject(beans.getBean(ActorSystem.class));
       beans.registerResolvableDependency(TestSystem.class, present);
     };
+  }
+
+  /// Replaces each workflow type of the application with its [crashing][TestWorkflows#crashing] copy.
+  @Configuration(proxyBeanMethods = false)
+  @ConditionalOnClass(WorkflowType.class)
+  @ConditionalOnBooleanProperty("talma.test.crashing")
+  static class Crashing implements BeanPostProcessor {
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+      return bean instanceof WorkflowType<?, ?> type ? TestWorkflows.crashing(type) : bean;
+    }
   }
 
   /// The store of durable actors.

@@ -3,6 +3,7 @@ package dev.talma.internal.durable.actor;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredTimer;
 import dev.talma.internal.durable.io.WakeUpTimes;
+import dev.talma.internal.support.ReminderTexts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -122,9 +123,9 @@ record ReminderEntry(
 
   /// Whether both entries are calendar reminders with the same schedule.
   boolean hasScheduleOf(ReminderEntry other) {
-    Optional<String> schedule = ScheduledMessages.scheduleText(timer.message());
+    Optional<String> schedule = ReminderTexts.scheduleText(timer.message());
     return schedule.isPresent()
-        && schedule.equals(ScheduledMessages.scheduleText(other.timer.message()));
+        && schedule.equals(ReminderTexts.scheduleText(other.timer.message()));
   }
 
   /// {@return the entry that results if the start of the actor sets this reminder again} A start

@@ -9,6 +9,7 @@ import dev.talma.internal.durable.io.ErrorTexts;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.Lazy;
+import dev.talma.internal.support.ReminderTexts;
 import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.TimeSource;
@@ -219,13 +220,13 @@ public final class Reminders implements StepPart {
     step.wake = wake();
   }
 
-  /// Moves the next attempt of a failed reminder, between two steps.
+  /// Moves the next attempt of a due reminder, between two steps.
   public void postpone(Work.Reminder work, Instant until, Step step) {
     ReminderEntry entry = present((DueReminder) work);
     if (entry == null) {
       return;
     }
-    StoredFailure was = entry.failure().orElseThrow();
+    StoredFailure was = retries.failureOf(entry);
     StoredFailure later =
         Failures.changed(was, was.status(), was.attempts(), was.retries(), until, was.error());
     step.put(later);
@@ -247,9 +248,27 @@ public final class Reminders implements StepPart {
     return alarm.isPresent();
   }
 
+  /// Delivers the due reminders that were [postponed][#postpone] until a time.
+  public void ringPostponed(Instant until) {
+    alarms.values().stream()
+        .filter(it -> it.work.entry.failure().isPresent() && it.work.entry.time().equals(until))
+        .forEach(Alarm::ring);
+  }
+
+  /// Sets a reminder between two steps, unless the actor has one with this key.
+  public void addIfAbsent(String key, Instant due, Object message, Step step) {
+    String text = actor.translator().writeMessage(message);
+    var entry = new ReminderEntry(new StoredTimer(key, due, Optional.empty(), text), message);
+    if (!entries.containsKey(entry.slot())) {
+      replace(entry.slot(), entry);
+      endStep(entry.slot(), null, entry, step);
+    }
+    step.wake = wake();
+  }
+
   /// Lets a parked reminder come again.
   public void release(StoredFailure failure) {
-    Object message = actor.translator().readMessage(ScheduledMessages.message(failure.message()));
+    Object message = actor.translator().readMessage(ReminderTexts.message(failure.message()));
     ReminderEntry entry = ReminderEntry.released(failure, message);
     replace(entry.slot(), entry);
     arm(entry, false);

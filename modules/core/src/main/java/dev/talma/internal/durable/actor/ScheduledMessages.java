@@ -2,6 +2,7 @@ package dev.talma.internal.durable.actor;
 
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.support.ReminderTexts;
 import dev.talma.spi.Schedule;
 import java.util.List;
 import java.util.Optional;
@@ -11,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// The stored text of a calendar reminder: its schedule, around the text of its message. So each
 /// store can keep such a reminder, and code that knows no schedules cannot take it for a plain one.
 public final class ScheduledMessages {
-  private static final String BEGIN = "{\"on schedule\":\"";
-  private static final String MIDDLE = "\",\"message\":";
-
   /// Null until the first calendar reminder is read.
   private static volatile @Nullable List<Schedule.Reader> readers;
 
@@ -26,32 +24,18 @@ public final class ScheduledMessages {
           "The text of a schedule has no quotes, backslashes or control characters, unlike "
               + text);
     }
-    return BEGIN + text + MIDDLE + message + "}";
+    return ReminderTexts.join(text, message);
   }
 
   /// {@return the message of any reminder} Also reads its schedule, before that is needed.
   public static Object decode(String stored, Translator translator) {
     Optional<Schedule> _ = schedule(stored);
-    return translator.readMessage(message(stored));
-  }
-
-  /// {@return the text of the message of any reminder}
-  static String message(String stored) {
-    return stored.startsWith(BEGIN)
-        ? stored.substring(stored.indexOf(MIDDLE) + MIDDLE.length(), stored.length() - 1)
-        : stored;
-  }
-
-  /// {@return the text of the schedule; empty for a plain reminder}
-  static Optional<String> scheduleText(String stored) {
-    return stored.startsWith(BEGIN)
-        ? Optional.of(stored.substring(BEGIN.length(), stored.indexOf(MIDDLE)))
-        : Optional.empty();
+    return translator.readMessage(ReminderTexts.message(stored));
   }
 
   /// @throws UnreadableStateException if no module knows the schedule
   static Optional<Schedule> schedule(String stored) {
-    return scheduleText(stored).map(ScheduledMessages::read);
+    return ReminderTexts.scheduleText(stored).map(ScheduledMessages::read);
   }
 
   private static Schedule read(String text) {

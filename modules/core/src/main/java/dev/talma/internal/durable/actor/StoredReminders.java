@@ -5,6 +5,7 @@ import dev.talma.durable.StoredTimer;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.support.ReminderTexts;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.Schedule;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ record StoredReminders(LoadedActor actor, ReminderRetries retries) {
 
   private Object message(String key, String stored) {
     try {
-      return actor.translator().readMessage(ScheduledMessages.message(stored));
+      return actor.translator().readMessage(ReminderTexts.message(stored));
     } catch (RuntimeException unreadable) {
       return new Unreadable(explained(key, unreadable), false);
     }

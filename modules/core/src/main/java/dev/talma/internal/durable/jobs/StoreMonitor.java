@@ -1,8 +1,11 @@
 package dev.talma.internal.durable.jobs;
 
 import dev.talma.ActorType;
+import dev.talma.admin.JobMarks;
+import dev.talma.admin.JobType;
 import dev.talma.admin.Operable;
 import dev.talma.admin.Operation;
+import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreException;
@@ -38,6 +41,9 @@ final class StoreMonitor {
   private final SystemHost host;
   private final Admission admission;
   private final Set<String> types = ConcurrentHashMap.newKeySet();
+
+  /// The marks of the cron jobs at the last look.
+  private JobMarks jobMarks = new JobMarks(Map.of());
 
   private final Count parked =
       new Count(
@@ -131,6 +137,7 @@ final class StoreMonitor {
                 it -> own.contains(it.type()) || operable(it.type()).isPresent() || isRelease(it))
             .forEach(this::take);
       }
+      followJobs(own);
       StoreDatabase database = writer.adapter.database().orElse(null);
       if (database != null) {
         writer
@@ -144,6 +151,22 @@ final class StoreMonitor {
       // The search for due actors reports an outage. The numbers stay until the store is back.
       if (!(failure.getCause() instanceof StoreException)) {
         throw failure;
+      }
+    }
+  }
+
+  /// Wakes the jobs whose marks have changed. The process of the operator may not have reached them.
+  private void followJobs(Set<String> own) {
+    List<String> jobs = own.stream().filter(it -> JobType.isJob(host.type(it))).toList();
+    if (jobs.isEmpty() || host.isClosing()) {
+      return;
+    }
+    JobMarks before = jobMarks;
+    jobMarks = writer.<JobMarks>attempt(JobMarks::read).join();
+    for (String job : jobs) {
+      var actor = new ActorId(job, JobType.ACTOR);
+      if (!jobMarks.of(job).equals(before.of(job)) && host.isRunning(actor)) {
+        boolean _ = host.wake(actor);
       }
     }
   }

@@ -6,6 +6,7 @@ import dev.talma.ActorSystem;
 import dev.talma.Cancellable;
 import dev.talma.Context;
 import dev.talma.SystemClosedException;
+import dev.talma.admin.LogSubject;
 import dev.talma.admission.WorkGate;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.decide.Action;
@@ -25,6 +26,7 @@ import dev.talma.workflow.internal.run.RunStart;
 import dev.talma.workflow.internal.run.Runner;
 import dev.talma.workflow.internal.run.Uncommitted;
 import dev.talma.workflow.internal.type.Instruments;
+import dev.talma.workflow.internal.type.WorkflowLog;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.List;
@@ -58,6 +60,7 @@ final class Runners {
   private final WorkflowRef<?, ?> self;
   private final RunQueue queue;
   private final LocalRuns runs;
+  private final WorkflowLog log;
   private final Consumer<Event> answers;
   private final Map<Integer, Started> slots = new ConcurrentHashMap<>(2);
 
@@ -73,11 +76,13 @@ final class Runners {
       Context<Command> ctx,
       WorkflowRef<?, ?> self,
       WorkflowCompanion companion,
+      WorkflowLog log,
       Consumer<Event> answers) {
     this.ctx = ctx;
     this.self = self;
     this.queue = companion.queue;
     this.runs = companion.runs;
+    this.log = log;
     this.answers = answers;
     Cancellable _ = Cancellable.endingWithRun(this::end);
   }
@@ -221,10 +226,11 @@ final class Runners {
   private void start(int slot, Next next, Function<Run, Actor<Run.Signal>> work) {
     ActorSystem system = ctx.system();
     long number = NUMBERS.incrementAndGet();
-    var run = new Run(self, ctx.self(), next);
+    var run = new Run(self, log, ctx.self(), next);
     run.demand = demand;
     run.uncommitted = new Uncommitted.Slot(uncommitted, slot);
-    Actor<Run.Signal> code = work.apply(run).stopTimeout(self.type().stopTimeout());
+    Actor<Run.Signal> code =
+        new LogSubject.Loop<>(log, work.apply(run)).stopTimeout(self.type().stopTimeout());
     try {
       ActorRef<Run.Signal> runner =
           Instruments.untraced(system, () -> system.spawn(nameOf(number), code));
@@ -239,7 +245,7 @@ final class Runners {
     }
   }
 
-  /// {@return a name that shows the workflow in logs and in the observer}
+  /// {@return a name that shows the workflow in the observer}
   private String nameOf(long number) {
     String name = self.type().name() + "-" + self.name();
     String run = "-run-" + number;

@@ -16,6 +16,7 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.type.Definition;
+import dev.talma.workflow.internal.type.WorkflowLog;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,10 +38,12 @@ final class StoredWorkflow implements Rules.Values {
 
   private final Context<Command> ctx;
   private final WorkflowRef<?, ?> self;
+  private final WorkflowLog log;
 
-  StoredWorkflow(Context<Command> ctx, WorkflowRef<?, ?> self) {
+  StoredWorkflow(Context<Command> ctx, WorkflowRef<?, ?> self, WorkflowLog log) {
     this.ctx = ctx;
     this.self = self;
+    this.log = log;
   }
 
   /// {@return a machine that begins with the stored data}
@@ -64,6 +67,13 @@ final class StoredWorkflow implements Rules.Values {
     var history = new History(Math.toIntExact(ctx.journal().size()), this::read);
     return new WorkflowMachine(
         rules, ctx.saved(Progress.class).orElse(Progress.NONE), history, reminders);
+  }
+
+  /// {@return the input; empty if the workflow has no journal}
+  Optional<Encoded> input() {
+    return ctx.journal().size() == 0
+        ? Optional.empty()
+        : ctx.journal().read(0, 1).stream().findFirst().map(it -> Entry.of(it).value());
   }
 
   private List<Entry> read(int count) {
@@ -108,7 +118,10 @@ final class StoredWorkflow implements Rules.Values {
   }
 
   private void append(Entry entry) {
-    if (ctx.journal().append(entry.tag(), entry.value().json()).number() == WARN_AT) {
+    long number = ctx.journal().append(entry.tag(), entry.value().json()).number();
+    if (number == 1) {
+      log.identify(self, () -> Optional.of(entry.value()));
+    } else if (number == WARN_AT) {
       LOG.warn(
           "The journal of the workflow {} has {} entries, and each replay reads them all. Let an actor do endless work, and start a workflow for each part",
           self,

@@ -7,6 +7,7 @@ import dev.talma.Done;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.ReplyTo;
+import dev.talma.admin.LogSubject;
 import dev.talma.admission.RetryGate;
 import dev.talma.durable.StateNotStoredException;
 import dev.talma.durable.StoreException;
@@ -31,6 +32,7 @@ import dev.talma.workflow.internal.run.SqlMessages;
 import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.Instruments;
 import dev.talma.workflow.internal.type.Outcomes;
+import dev.talma.workflow.internal.type.WorkflowLog;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -45,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,38 +73,46 @@ public final class WorkflowActor {
   /// The events that the machine has not taken yet.
   private final Deque<Event> events = new ArrayDeque<>(2);
 
-  private WorkflowActor(Context<Command> ctx, WorkflowRef<?, ?> self) {
+  private WorkflowActor(Context<Command> ctx, WorkflowRef<?, ?> self, WorkflowLog log) {
     this.ctx = ctx;
     this.self = self;
     this.companion = (WorkflowCompanion) self.codecs().storage().companion(self.type().name());
-    this.stored = new StoredWorkflow(ctx, self);
-    this.runners = new Runners(ctx, self, companion, events::add);
+    this.stored = new StoredWorkflow(ctx, self, log);
+    log.identify(self, stored::input);
+    this.runners = new Runners(ctx, self, companion, log, events::add);
     this.machine = stored.machine();
     boolean isOverdue =
         ctx.reminder(Reminder.WAKE.key()).filter(it -> it.due().isBefore(ctx.now())).isPresent();
     this.sqlValues = new SqlValues<>(self, isOverdue ? SqlMessages.times(self) : Map.of());
   }
 
-  /// {@return the handler of a workflow's actor}
-  public static Handler<Command> handler(Definition<?, ?> type, String name) {
+  /// {@return the factory for the handlers of a workflow's actor}
+  public static Supplier<Handler<Command>> handlers(Definition<?, ?> type, String name) {
+    var log = new WorkflowLog(type.name(), name);
+    return new LogSubject.Handlers<>(log, () -> handler(type, name, log));
+  }
+
+  private static Handler<Command> handler(Definition<?, ?> type, String name, WorkflowLog log) {
     return new Handler<>() {
       private @Nullable WorkflowActor actor;
 
       @Override
       public void init(Context<Command> ctx) {
         BehaviourContext.of(ctx).managesMoves();
-        actor = new WorkflowActor(ctx, type.on(ctx.system(), name));
+        actor = new WorkflowActor(ctx, type.on(ctx.system(), name), log);
         actor.decide(new Event.Loaded());
         actor.endHalts();
       }
 
       @Override
       public void handle(Command message, Context<Command> ctx) {
+        log.enter();
         Objects.requireNonNull(actor).handle(message);
       }
 
       @Override
       public void terminate(ExitReason reason, Context<Command> ctx) {
+        log.enter();
         if (reason instanceof ExitReason.Crashed(StateNotStoredException rejected)
             && actor != null) {
           actor.companion.runs.rejections.add(name, actor.runners.uncommitted.attempts(), rejected);
@@ -131,6 +142,8 @@ public final class WorkflowActor {
       case Command.RunEnded(long number) -> runners.ended(number).ifPresent(this::decide);
       case Command.NeedsPermit question -> decide(runners.asked(question));
       case Command.Fetched fetched -> fetched(fetched);
+      case Command.Deliver signal when signal.isFromActor() -> signals().receive(signal);
+      case Command.Cancel cancel when cancel.isFromActor() -> signals().receive(cancel);
       case Command _ when SqlValues.isFromSql(message) -> fromSql(message);
       default -> decide(eventOf(message));
     }
@@ -202,6 +215,24 @@ public final class WorkflowActor {
     }
     decideWithoutAsker(checked);
     ctx.reply(request, Done.DONE);
+  }
+
+  private ActorSignals signals() {
+    return new ActorSignals(ctx, self, this::answer);
+  }
+
+  private Optional<Object> answer(Command request, Consumer<ActorRef<Command>> forward) {
+    List<Object> replies = new ArrayList<>(1);
+    decide(
+        new Event.Received(request),
+        action -> {
+          switch (action) {
+            case Action.Reply<?> reply -> replies.add(reply.value());
+            case Action.Forward(_, String fork) -> forward.accept(actorOf(fork));
+            default -> run(action);
+          }
+        });
+    return replies.stream().findFirst();
   }
 
   private void decideWithoutAsker(Command message) {

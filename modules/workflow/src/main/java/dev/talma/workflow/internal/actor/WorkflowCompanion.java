@@ -9,6 +9,7 @@ import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreException;
+import dev.talma.durable.UnreadableStateException;
 import dev.talma.durable.ValueType;
 import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Pinned;
@@ -263,6 +264,15 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
   public void rehearseMessage(Object message) {
     if (message instanceof Command.Launch launch) {
       Object _ = type.codecs(system).read(type.input(), launch.input());
+    } else if (message instanceof Command.Deliver signal && signal.isFromActor()) {
+      Class<?> declared =
+          type.messageClass(signal.messageClass())
+              .orElseThrow(
+                  () ->
+                      new UnreadableStateException(
+                          "The workflow type %s receives no %s. Name the class in withMessages"
+                              .formatted(type.name(), signal.messageClass())));
+      Object _ = type.codecs(system).read(ValueType.of(declared), signal.message());
     }
   }
 }

@@ -211,7 +211,8 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
               rerun.standing(),
               rerun.isPreview(),
               rerun.isOverride());
-      case ERASE, CHANGE_LIMIT, SKIP_EVENT, RELEASE_RETRIES -> throw operation.notFor(type);
+      case ERASE, CHANGE_LIMIT, SKIP_EVENT, RELEASE_RETRIES, PAUSE_JOB, RESUME_JOB, RUN_JOB ->
+          throw operation.notFor(type);
     };
   }
 

@@ -64,10 +64,23 @@ public sealed interface Command extends Pinned {
   ///
   /// @param messageClass the simple name of the declared class
   /// @param sent when a transaction has sent the message, which may have waited since
-  record Deliver(String id, String messageClass, Encoded message, Optional<Instant> sent)
-      implements Command, Request<Command, Answer> {}
+  /// @param isFromActor whether this is a stored message of a durable actor: see `ActorSignals`
+  record Deliver(
+      String id, String messageClass, Encoded message, Optional<Instant> sent, boolean isFromActor)
+      implements Command, Request<Command, Answer> {
+    public Deliver(String id, String messageClass, Encoded message, Optional<Instant> sent) {
+      this(id, messageClass, message, sent, false);
+    }
+  }
 
-  record Cancel() implements Command, Request<Command, Answer> {}
+  /// Cancels the workflow.
+  ///
+  /// @param isFromActor as for [Deliver]
+  record Cancel(boolean isFromActor) implements Command, Request<Command, Answer> {
+    public Cancel() {
+      this(false);
+    }
+  }
 
   record Abandon() implements Command, Request<Command, Answer> {}
 

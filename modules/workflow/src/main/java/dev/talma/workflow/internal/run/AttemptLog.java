@@ -13,7 +13,12 @@ import org.slf4j.LoggerFactory;
 record AttemptLog(Calls calls, Call call, RetryRule rule, StepRules<?> options) {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
+  /// After a timeout, the caller is not the thread of the attempt.
   void failed(Pending before, Pending after, Throwable thrown) {
+    calls.context.run.log.during(() -> write(before, after, thrown));
+  }
+
+  private void write(Pending before, Pending after, Throwable thrown) {
     if (after.attempts() == RetryRule.FINAL) {
       return;
     }

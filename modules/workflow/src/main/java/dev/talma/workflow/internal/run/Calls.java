@@ -153,6 +153,15 @@ final class Calls {
     return Thread.currentThread() == thread;
   }
 
+  /// Whether the caller's log lines would repeat those of another execution. A `finally` block that runs
+  /// because a long wait frees the thread runs again later. Any thread may call this.
+  boolean isLogSilent() {
+    return context.isDry()
+        || (isOwnThread()
+            && inside.isEmpty()
+            && (!replay.isAtEnd() || replay.made() < context.reached || context.isUnwinding()));
+  }
+
   static String checked(String name) {
     return Call.checked("The name of a step", Objects.requireNonNull(name, "name"));
   }

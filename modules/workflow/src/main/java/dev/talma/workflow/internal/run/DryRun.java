@@ -15,6 +15,7 @@ import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.type.Outcomes;
 import dev.talma.workflow.internal.type.StoredTypes;
+import dev.talma.workflow.internal.type.WorkflowLog;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,8 @@ public record DryRun<I, R>(WorkflowRef<I, R> self, LocalRuns runs) {
 
   private void replay(RunStart start) throws Exception {
     Frontier frontier = start.progress().frontierAt(Entry.callsIn(start.journal()));
-    var run = new Run(self, self.actorOf(self.id().toString()), frontier.next());
+    var log = new WorkflowLog(self.type().name(), self.name());
+    var run = new Run(self, log, self.actorOf(self.id().toString()), frontier.next());
     boolean isOverdue = start.journal().stream().anyMatch(it -> it.value().is(Encoded.OVERDUE));
     Cancels cancels =
         start.progress().isCancelled()

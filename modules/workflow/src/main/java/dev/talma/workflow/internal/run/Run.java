@@ -15,6 +15,7 @@ import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
 import dev.talma.workflow.internal.model.StepInProgress;
+import dev.talma.workflow.internal.type.WorkflowLog;
 import dev.talma.workflow.internal.type.WorkflowRef;
 import java.time.Duration;
 import java.util.List;
@@ -55,6 +56,7 @@ public final class Run {
   final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
   final WorkflowRef<?, ?> workflow;
+  final WorkflowLog log;
 
   @GuardedBy("this")
   private Phase phase = Phase.LIVE;
@@ -95,8 +97,9 @@ public final class Run {
   ///
   /// @param owner the workflow's actor
   /// @param next how far earlier runs have come with the next call
-  public Run(WorkflowRef<?, ?> workflow, ActorRef<Command> owner, Next next) {
+  public Run(WorkflowRef<?, ?> workflow, WorkflowLog log, ActorRef<Command> owner, Next next) {
     this.workflow = workflow;
+    this.log = log;
     this.owner = owner;
     this.unstored = new Unstored(next);
   }
@@ -314,10 +317,12 @@ public final class Run {
     cutOff();
     running.ifPresent(
         call ->
-            LOG.warn(
-                "The {} of the workflow {} has not finished within its stop timeout. It is interrupted, and runs again",
-                call,
-                workflow));
+            log.during(
+                () ->
+                    LOG.warn(
+                        "The {} of the workflow {} has not finished within its stop timeout. It is interrupted, and runs again",
+                        call,
+                        workflow)));
   }
 
   /// Cuts off an attempt that has passed its time limit, unless it has ended.

@@ -16,6 +16,7 @@ interface RunTask {
   /// Runs the function or a parallel step, as soon as the workflow's actor has stored the begin of the run.
   static void perform(RunStart start, RunContext context, Context<Run.Signal> ctx, RunTask task) {
     WorkflowRef<?, ?> self = start.self();
+    context.run.log.enter();
     try {
       context.awaitCommit();
       task.run(

@@ -1,0 +1,101 @@
+package dev.talma.internal.durable;
+
+import dev.talma.ActorStoppingException;
+import dev.talma.ActorType;
+import dev.talma.Done;
+import dev.talma.admin.JobMarks;
+import dev.talma.internal.durable.actor.Reminders;
+import dev.talma.internal.durable.commit.Step;
+import dev.talma.internal.work.Work;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+
+/// Applies the [JobMarks] to the reminders of a cron job. A requested run becomes a reminder. During a
+/// pause, a due reminder is postponed like a retry, and keeps its due time and its attempts.
+///
+/// For example, a nightly job is paused from Monday to Thursday. Tuesday's reminder is postponed, and
+/// comes at the resume. As after an outage, the next due time then is Friday.
+///
+/// *Threading*: only the actor.
+final class JobControl {
+  private final DurableSystem system;
+  private final ActorType<?> type;
+  private final Ownership ownership;
+  private final Reminders reminders;
+  private boolean isPaused;
+
+  JobControl(DurableSystem system, ActorType<?> type, Ownership ownership, Reminders reminders) {
+    this.system = system;
+    this.type = type;
+    this.ownership = ownership;
+    this.reminders = reminders;
+  }
+
+  /// Called at the start of the actor, and when the marks may have changed. Waits for the store.
+  void update() {
+    JobMarks marks = ownership.reader.read(JobMarks::read);
+    follow(marks);
+    marks.runs(type.name()).entrySet().stream()
+        .sorted(Map.Entry.comparingByValue())
+        .forEach(run -> take(run.getKey(), run.getValue()));
+  }
+
+  private void follow(JobMarks marks) {
+    isPaused = marks.isPaused(type.name());
+    if (!isPaused) {
+      reminders.ringPostponed(nextCheck());
+    }
+  }
+
+  /// {@return the time until which a paused run is postponed} It is bounded, so that the job continues
+  /// after a rollback to a release without pauses. It is a microsecond before the full hour, so that a
+  /// resume can tell this wait from the back-off of a failed run, also after a restart.
+  private Instant nextCheck() {
+    return system
+        .host
+        .time()
+        .now()
+        .plus(1, ChronoUnit.MICROS)
+        .truncatedTo(ChronoUnit.HOURS)
+        .plus(1, ChronoUnit.HOURS)
+        .minus(1, ChronoUnit.MICROS);
+  }
+
+  /// The mark is deleted after the commit of the reminder, and before the run. After a crash in between,
+  /// the next actor finds the reminder under the same key.
+  private void take(String run, Instant due) {
+    Step internal = new Step();
+    reminders.addIfAbsent(run, due, Done.DONE, internal);
+    ownership.committer.addInternal(internal);
+    Done _ =
+        ownership.reader.ownWrites(
+            store -> {
+              if (!ownership.committer.isOver()) {
+                JobMarks.delete(store.crashMarks().orElseThrow(), type.name(), run);
+              }
+              return Done.DONE;
+            });
+  }
+
+  /// {@return whether a due reminder may run now} If not, it stays in the store.
+  boolean admit(Work.Reminder work) {
+    if (JobMarks.isRun(work.id())) {
+      return true;
+    }
+    try {
+      follow(ownership.committer.answerTo(system.writer.<JobMarks>attempt(JobMarks::read)));
+    } catch (CompletionException _) {
+      // an outage of the store delays no job, so the last known marks count
+    } catch (ActorStoppingException _) {
+      return false;
+    }
+    if (isPaused) {
+      Step internal = new Step();
+      reminders.postpone(work, nextCheck(), internal);
+      ownership.committer.addInternal(internal);
+    }
+    return !isPaused;
+  }
+}

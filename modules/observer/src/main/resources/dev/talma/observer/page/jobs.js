@@ -1,0 +1,59 @@
+// @ts-check
+// The cron jobs.
+
+import { askReason, changeOne } from "./mend.js";
+import { card, duration, list, number, tag } from "./parts.js";
+
+const { button, code, div, span } = tag;
+
+/** @typedef {{ name: string, schedule: string, isPaused: boolean, left: number, requested: number }} Job */
+
+/** @param {Job} job */
+function nextRun({ isPaused, left }) {
+  if (isPaused) return left > 0 ? "none missed" : "at the resume";
+  return left > 0 ? `in ${duration(left)}` : `due ${duration(-left)} ago`;
+}
+
+/**
+ * @param {import("./store.js").State} state
+ * @param {import("./store.js").Act} act
+ * @param {Job[]} all
+ */
+export function jobs(state, act, all) {
+  /** @param {Job} job */
+  function buttons({ name, isPaused }) {
+    const offer = (/** @type {string} */ label, /** @type {string} */ type, /** @type {string} */ what, /** @type {string} */ note) => {
+      const onClick = () => {
+        const reason = askReason(`${what}? ${note}`);
+        return reason !== null && changeOne(act, what, () => act.mend(name, { type, job: name }, reason));
+      };
+      return button({ title: what, onClick }, label);
+    };
+    return div(
+      { class: "actions" },
+      isPaused
+        ? offer("Resume", "ResumeJob", `Resume the job ${name}`, "If it has missed runs, the first of them comes now.")
+        : offer("Pause", "PauseJob", `Pause the job ${name}`, "A run that has begun finishes."),
+      offer("Run now", "RunJob", `Run the job ${name} now`, "This is an additional run."),
+    );
+  }
+  if (all.length === 0) return null;
+  return card(
+    "Cron jobs",
+    null,
+    list(
+      [["Job", "words"], ["Schedule", "words minor"], ["Status", "whole"], ["Next run", "number"], ["Requested runs", "number minor"], ["", "whole"]],
+      all.map((job) => ({
+        key: job.name,
+        cells: [
+          job.name,
+          code(null, job.schedule),
+          job.isPaused ? span({ class: "caution" }, "paused") : "active",
+          nextRun(job),
+          number(job.requested),
+          state.control ? buttons(job) : "",
+        ],
+      })),
+    ),
+  );
+}
