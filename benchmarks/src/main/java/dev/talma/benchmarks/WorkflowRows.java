@@ -4,8 +4,10 @@ import static dev.talma.benchmarks.Side.DBOS;
 import static dev.talma.benchmarks.Side.DBOS_50;
 import static dev.talma.benchmarks.Side.EVENTS;
 
+import dev.talma.benchmarks.durable.ChildrenProbe;
 import dev.talma.benchmarks.durable.CpuProbe;
 import dev.talma.benchmarks.durable.DistanceProbe;
+import dev.talma.benchmarks.durable.FirstMinutesProbe;
 import dev.talma.benchmarks.durable.LimitProbe;
 import dev.talma.benchmarks.durable.ShopProbe;
 import dev.talma.benchmarks.durable.WorkflowProbe;
@@ -13,6 +15,7 @@ import dev.talma.benchmarks.durable.WorkflowQueueProbe;
 import dev.talma.benchmarks.durable.WorkflowSizeProbe;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The rows of the benchmark table that measure workflows.
@@ -20,7 +23,17 @@ final class WorkflowRows {
   private WorkflowRows() {}
 
   static Stream<Row> all() {
-    return Stream.of(rates(), shop(), cpu(), distance(), sizes(), queue(), limit(), backlog());
+    return Stream.of(
+        rates(),
+        firstMinutes(),
+        shop(),
+        cpu(),
+        distance(),
+        sizes(),
+        children(),
+        queue(),
+        limit(),
+        backlog());
   }
 
   private static Row rates() {
@@ -143,6 +156,45 @@ final class WorkflowRows {
             size(job, "heap", "  heap while they sleep", "MB")
                 .target(EVENTS, new Target.AtMost(128)),
             size(job, "woken", "  all due at once: ends", "1/s")));
+  }
+
+  private static Row firstMinutes() {
+    String name = "workflows-first-minutes";
+    var job =
+        new Job.Probe(
+            FirstMinutesProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(5));
+    return new Row(
+        name,
+        "workflows of 200 callers in the first two minutes of a JVM",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        IntStream.rangeClosed(1, FirstMinutesProbe.PERIODS)
+            .map(i -> i * FirstMinutesProbe.PERIOD)
+            .mapToObj(
+                end ->
+                    DurableRows.line(
+                        name,
+                        job,
+                        "until-" + end,
+                        "workflows in a new JVM, until second " + end,
+                        "1/s"))
+            .toList());
+  }
+
+  private static Row children() {
+    String name = "workflows-children";
+    var job =
+        new Job.Probe(ChildrenProbe.class.getName(), List.of(), List.of(), Duration.ofMinutes(15));
+    return new Row(
+        name,
+        "1,000 and 10,000 children that end one by one, on PostgreSQL",
+        Row.Group.WORKFLOWS,
+        Row.Processes.ONE,
+        List.of(
+            DurableRows.line(name, job, "small", "the end of one of 1,000 children", "ms"),
+            DurableRows.line(name, job, "large", "  of 10,000", "ms"),
+            DurableRows.line(name, job, "growth", "  with ten times the children", "x")
+                .target(EVENTS, new Target.AtMost(1.5))));
   }
 
   private static Row queue() {

@@ -10,6 +10,7 @@ import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Frontier;
 import dev.talma.workflow.internal.model.Frontier.Next;
+import dev.talma.workflow.internal.model.JoinCondition;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import java.time.Duration;
@@ -167,9 +168,27 @@ final class FunctionScheduler {
   void arrive(Entry arrival) {
     Entry entry = state.append(arrival);
     run().ifPresent(it -> it.arrived(entry));
-    if (state.phase() == Phase.WAITING && state.isAt(Kind.JOIN)) {
+    if (state.phase() == Phase.WAITING && state.isAt(Kind.JOIN) && mayEndWait(entry)) {
       resume();
+    } else if (entry.value().isRemainsOfChild()) {
+      joinCondition()
+          .map(JoinCondition::plusEntry)
+          .ifPresent(
+              more ->
+                  state.change(it -> it.withPending(it.pending().map(wait -> wait.with(more)))));
     }
+  }
+
+  /// Whether a waiting function has to see an arrival now.
+  boolean mayEndWait(Entry arrival) {
+    return joinCondition().map(it -> it.mayBeMetBy(arrival, state.history.size())).orElse(true);
+  }
+
+  /// Each arrival continues a function in a deadlock, because that removes the outdated advice.
+  private Optional<JoinCondition> joinCondition() {
+    return state.activity() instanceof Activity.Waiting && state.extras().deadlock().isEmpty()
+        ? state.progress().pending().flatMap(Pending::joinCondition)
+        : Optional.empty();
   }
 
   /// Called when a cancelled child has ended, or has passed a pivot.

@@ -4,6 +4,7 @@ import dev.talma.workflow.internal.model.Cancels;
 import dev.talma.workflow.internal.model.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// What the decisions know of the present run of the function.
 final class LiveRun {
@@ -27,6 +28,10 @@ final class LiveRun {
 
   boolean hasArrivals() {
     return !arrivals.isEmpty();
+  }
+
+  boolean hasArrival(Predicate<Entry> matches) {
+    return arrivals.stream().anyMatch(matches);
   }
 
   boolean knows(Cancels cancels) {

@@ -18,6 +18,7 @@ import dev.talma.workflow.internal.model.Permit;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
+import dev.talma.workflow.internal.model.StepFailures;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +46,7 @@ final class ParallelScheduler {
 
   private final Map<Integer, RunNews.StepCode> codes = new HashMap<>();
   private final Map<Call, Integer> occurrences = new HashMap<>();
+  private final StepFailures failures = new StepFailures();
 
   /// How many entries, and how many starts of parallel steps among them, this object has seen.
   private int seen;
@@ -128,12 +130,14 @@ final class ParallelScheduler {
   }
 
   private void readJournal() {
+    Map<String, Branch.Stored> stored = null;
     for (List<Entry> entries = state.history.entries(); seen < entries.size(); seen++) {
       Entry entry = entries.get(seen);
       Call call = entry.call();
       ParallelStep named = open.get(call.name());
       if (call.kind() == Kind.ASYNC) {
-        open(entry, occurrences.merge(call, 1, Integer::sum));
+        stored = stored == null ? StepFailures.restore(state.extras().branches()) : stored;
+        open(entry, occurrences.merge(call, 1, Integer::sum), stored);
       } else if (named != null && call.kind() == Kind.ENDED && !entry.isNote()) {
         open.remove(named.label);
       } else if (named != null && call.kind() == Kind.CANCEL) {
@@ -149,7 +153,7 @@ final class ParallelScheduler {
     }
   }
 
-  private void open(Entry start, int occurrence) {
+  private void open(Entry start, int occurrence, Map<String, Branch.Stored> stored) {
     if (!start.isAsync()) {
       return;
     }
@@ -164,8 +168,9 @@ final class ParallelScheduler {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
-    ParallelStep step = StoredSteps.read(state.extras().branches(), ++started, implied);
+    ParallelStep step = StoredSteps.read(stored, ++started, implied);
     open.put(step.label, step);
   }
 
@@ -198,8 +203,10 @@ final class ParallelScheduler {
 
   private void save() {
     List<ParallelStep> all = all();
+    var stored = StoredSteps.write(all);
+    failures.shorten(stored);
     state.changeParallel(
-        StoredSteps.write(all),
+        stored,
         all.stream().min(URGENCY).map(it -> it.activity.status()),
         all.stream().anyMatch(it -> it.isActive() && (it.hasRun || function.canReplay())));
     Optional<Instant> first =

@@ -164,7 +164,7 @@ final class Reports {
             && pending.until().filter(state.now().plus(SHORT_WAIT)::isBefore).isPresent();
     if (owesAttempt) {
       function.retry();
-    } else if (run.hasArrivals() || !run.knows(state.cancels())) {
+    } else if (run.hasArrival(function::mayEndWait) || !run.knows(state.cancels())) {
       function.resume();
     } else if (isLong || state.history.size() <= SHORT_JOURNAL) {
       function.freeThread();

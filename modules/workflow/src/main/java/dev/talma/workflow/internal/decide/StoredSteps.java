@@ -6,9 +6,11 @@ import dev.talma.workflow.internal.model.Frontier.Next;
 import dev.talma.workflow.internal.model.Permit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 
@@ -26,8 +28,8 @@ final class StoredSteps {
   /// {@return the values for the state, by their keys}
   ///
   /// @param open all open steps, in the order of their numbers
-  static Map<String, Branch.Stored> write(List<ParallelStep> open) {
-    Map<String, Branch.Stored> stored = new HashMap<>();
+  static SequencedMap<String, Branch.Stored> write(List<ParallelStep> open) {
+    SequencedMap<String, Branch.Stored> stored = new LinkedHashMap<>();
     Map<Queue, List<Integer>> queues = new HashMap<>();
     for (int i = 0; i < open.size(); i++) {
       ParallelStep step = open.get(i);
@@ -55,7 +57,8 @@ final class StoredSteps {
         step.isActive() ? Optional.empty() : Optional.of(step.activity.status()),
         step.finishing,
         step.wanted,
-        numbers);
+        numbers,
+        Optional.empty());
   }
 
   /// A range may include steps that have ended, so only an open step splits it.

@@ -18,13 +18,19 @@ public final class Branch {
   /// @param wanted the limit for which the step is queued
   /// @param numbers present if this value stands for all open steps with these numbers, such as
   ///   `4-250,253-900`. They are queued for one limit, and none has made an attempt
+  /// @param wholeFailure present if the failure is [shortened][StepFailures]: the hash of its whole trace
   public record Stored(
       Pending pending,
       Next next,
       Optional<WorkflowStatus> pause,
       Optional<Frontier.Finishing> finishing,
       Optional<Permit.Wanted> wanted,
-      Optional<String> numbers) {}
+      Optional<String> numbers,
+      Optional<Integer> wholeFailure) {
+    Stored with(Pending call, Optional<WorkflowStatus> status, Optional<Integer> hash) {
+      return new Stored(call, next, status, finishing, wanted, numbers, hash);
+    }
+  }
 
   /// {@return the name of a parallel step in the entries of its end and its cancellation} The name
   /// of a workflow's type has no space, so no workflow has this name.

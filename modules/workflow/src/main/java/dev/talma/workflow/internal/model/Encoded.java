@@ -70,6 +70,11 @@ public record Encoded(String type, String json) {
     return type.startsWith("!");
   }
 
+  /// Whether this mark only says more about the end of a child.
+  public boolean isRemainsOfChild() {
+    return type.startsWith("!child-");
+  }
+
   public boolean isFailure() {
     return type.equals(FAILED) || type.equals(REFUSED);
   }

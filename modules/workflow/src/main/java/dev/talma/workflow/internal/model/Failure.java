@@ -19,6 +19,12 @@ public record Failure(String exception, String message, Optional<String> trace, 
   private static final int MOST_CAUSES = 5;
   private static final int LONGEST = 2_000;
 
+  // A short form has to leave room for the 500 other characters of a stored parallel step.
+  private static final int MAX_SHORT_MESSAGE = 120;
+  private static final int MAX_SHORT_CAUSE = 110;
+  private static final String CAUSE = "\nCaused by: ";
+  private static final String FRAME = "\n\tat ";
+
   public Failure {
     message = cut(message);
   }
@@ -39,13 +45,54 @@ public record Failure(String exception, String message, Optional<String> trace, 
             each ->
                 Stream.of(each.getStackTrace())
                     .limit(MOST_FRAMES)
-                    .map(frame -> "\n\tat " + frame)
+                    .map(frame -> FRAME + frame)
                     .collect(Collectors.joining("", cut(each.toString()), "")))
-        .collect(Collectors.joining("\nCaused by: "));
+        .collect(Collectors.joining(CAUSE));
   }
 
   private static String cut(String text) {
     return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
+  }
+
+  /// {@return this failure with a short message, and only its root cause in place of the trace}
+  Failure shortened() {
+    return new Failure(
+        exception,
+        abbreviate(message, MAX_SHORT_MESSAGE),
+        trace.flatMap(Failure::rootCause),
+        isFinal);
+  }
+
+  private static Optional<String> rootCause(String trace) {
+    int begin = trace.lastIndexOf(CAUSE);
+    if (begin < 0) {
+      return Optional.empty();
+    }
+    int end = trace.indexOf(FRAME, begin);
+    return Optional.of(
+        abbreviate(trace.substring(begin, end < 0 ? trace.length() : end), MAX_SHORT_CAUSE));
+  }
+
+  /// Keeps both ends, because HTTP clients often put the reason behind a long URL.
+  private static String abbreviate(String text, int max) {
+    if (text.length() <= max) {
+      return text;
+    }
+    int head = max * 2 / 3;
+    int tail = text.length() - (max - head - 1);
+    head -= Character.isLowSurrogate(text.charAt(head)) ? 1 : 0;
+    tail += Character.isLowSurrogate(text.charAt(tail)) ? 1 : 0;
+    return text.substring(0, head) + "…" + text.substring(tail);
+  }
+
+  /// {@return a shortened failure whose trace begins with the exception again}
+  Failure withFirstLine() {
+    return new Failure(
+        exception, message, trace.map(it -> it.startsWith(CAUSE) ? this + it : it), isFinal);
+  }
+
+  boolean hasFrames() {
+    return trace.filter(it -> it.contains(FRAME)).isPresent();
   }
 
   /// Whether the last attempt has had no effect. Such a failure is final only if no earlier attempt

@@ -20,6 +20,7 @@ import java.util.Optional;
 /// @param since when the call has begun; empty if `95c412dd` has stored it
 /// @param halt read it with [#halted()]
 /// @param exhaustion read it with [#exhaustedSince()]
+/// @param join read it with [#joinCondition()]
 @KnownAs("dev.talma.workflow.Pending")
 public record Pending(
     StoredCall call,
@@ -30,7 +31,8 @@ public record Pending(
     Map<String, Integer> refusals,
     Optional<Instant> since,
     Optional<Halt> halt,
-    Optional<Exhaustion> exhaustion) {
+    Optional<Exhaustion> exhaustion,
+    Optional<JoinCondition> join) {
   /// Says when a step of a type that keeps trying has used up its attempts.
   ///
   /// @param key as in [Halt]
@@ -107,6 +109,7 @@ public record Pending(
         Map.of(),
         Optional.of(now),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -120,7 +123,8 @@ public record Pending(
         refusals,
         since,
         Optional.empty(),
-        exhaustion);
+        exhaustion,
+        join);
   }
 
   /// {@return the call after an attempt that does not count, and must not be repeated}
@@ -136,7 +140,8 @@ public record Pending(
         refusals,
         since,
         Optional.of(cause),
-        exhaustion);
+        exhaustion,
+        join);
   }
 
   /// {@return present while only an operator or a new start can cause the next attempt}
@@ -145,12 +150,12 @@ public record Pending(
   }
 
   public Pending with(Optional<Instant> time) {
-    return new Pending(call, key, time, attempts, failure, refusals, since, halt, exhaustion);
+    return new Pending(call, key, time, attempts, failure, refusals, since, halt, exhaustion, join);
   }
 
   public Pending begunAt(Instant time) {
     return new Pending(
-        call, key, until, attempts, failure, refusals, Optional.of(time), halt, exhaustion);
+        call, key, until, attempts, failure, refusals, Optional.of(time), halt, exhaustion, join);
   }
 
   public Optional<Instant> exhaustedSince() {
@@ -167,7 +172,33 @@ public record Pending(
         refusals,
         since,
         halt,
-        Optional.of(new Exhaustion(key, time)));
+        Optional.of(new Exhaustion(key, time)),
+        join);
+  }
+
+  /// {@return what a wait for promises needs; empty if any arrival may end the wait}
+  public Optional<JoinCondition> joinCondition() {
+    return join.filter(it -> it.key().equals(key) && it.since().equals(since));
+  }
+
+  public Pending with(JoinCondition condition) {
+    return new Pending(
+        call,
+        key,
+        until,
+        attempts,
+        failure,
+        refusals,
+        since,
+        halt,
+        exhaustion,
+        Optional.of(condition));
+  }
+
+  /// {@return this call, with a longer or shorter form of its failure}
+  public Pending with(Failure form) {
+    return new Pending(
+        call, key, until, attempts, Optional.of(form), refusals, since, halt, exhaustion, join);
   }
 
   /// Whether only an operator can cause the next attempt.
@@ -179,7 +210,7 @@ public record Pending(
     Map<String, Integer> more = new HashMap<>(refusals);
     more.merge(ask, 1, Integer::sum);
     return new Pending(
-        call, key, until, attempts, failure, Map.copyOf(more), since, halt, exhaustion);
+        call, key, until, attempts, failure, Map.copyOf(more), since, halt, exhaustion, join);
   }
 
   public boolean isDue(Instant now) {

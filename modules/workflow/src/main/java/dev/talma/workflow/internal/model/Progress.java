@@ -144,15 +144,20 @@ public record Progress(
 
   /// {@return the open calls whose last attempt has failed}
   public Stream<Pending> failingCalls() {
-    return Stream.concat(
-            pending.stream(), parts().branches().values().stream().map(Branch.Stored::pending))
+    return failingCalls(parts().branches());
+  }
+
+  private Stream<Pending> failingCalls(Map<String, Branch.Stored> branches) {
+    return Stream.concat(pending.stream(), branches.values().stream().map(Branch.Stored::pending))
         .filter(it -> it.failure().isPresent());
   }
 
   /// {@return the exceptions that keep the workflow from going on}
   public Stream<Failure> failures() {
     return Stream.concat(
-        parts().bug().stream(), failingCalls().flatMap(it -> it.failure().stream()));
+        parts().bug().stream(),
+        failingCalls(StepFailures.restore(parts().branches()))
+            .flatMap(it -> it.failure().stream()));
   }
 
   public End end() {

@@ -9,6 +9,7 @@ import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Inbox;
+import dev.talma.workflow.internal.model.JoinCondition;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Report;
 import dev.talma.workflow.internal.model.RunNews;
@@ -16,9 +17,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,6 +39,13 @@ final class Parallel {
   // The outcomes of a wait that name no promise.
   private static final int ALL_ENDED = -1;
   private static final int OVERDUE = -2;
+
+  /// What ends a wait.
+  private enum Join {
+    ANY,
+    ALL,
+    ALL_OR_FAILURE
+  }
 
   private final Calls calls;
   private final RunContext context;
@@ -311,7 +321,7 @@ final class Parallel {
               }
               return own(promises);
             });
-    int winner = join(all, " or ", () -> first(all, _ -> true));
+    int winner = join(all, Join.ANY, () -> first(all, _ -> true));
     resolve(List.of(all.get(winner)));
     return promises.get(winner);
   }
@@ -321,7 +331,10 @@ final class Parallel {
     int failed =
         all.isEmpty()
             ? ALL_ENDED
-            : join(all, " and ", () -> first(all, Base::hasFailed).or(() -> allEnded(all)));
+            : join(
+                all,
+                Join.ALL_OR_FAILURE,
+                () -> first(all, Base::hasFailed).or(() -> allEnded(all)));
     if (failed >= 0) {
       all.forEach(it -> it.isOfFailedAll = true);
       resolve(List.of(all.get(failed)));
@@ -367,25 +380,28 @@ final class Parallel {
 
   /// {@return the stored outcome of a wait}
   private int join(
-      List<? extends Base<?>> promises, String word, Supplier<Optional<Integer>> outcome) {
-    return join(promises, word, outcome, () -> true);
+      List<? extends Base<?>> promises, Join kind, Supplier<Optional<Integer>> outcome) {
+    return join(promises, kind, outcome, () -> true);
   }
 
   private int join(
       List<? extends Base<?>> promises,
-      String word,
+      Join kind,
       Supplier<Optional<Integer>> outcome,
       BooleanSupplier isCancellable) {
-    Call call = calls.call(Kind.JOIN, joinCall(promises, word).name());
+    Call call = calls.call(Kind.JOIN, joinCall(promises, kind).name());
     markAwaited(promises);
-    Encoded stored = calls.resultOf(call, () -> await(call, promises, outcome, isCancellable));
+    Encoded stored =
+        calls.resultOf(call, () -> await(call, promises, kind, outcome, isCancellable));
     markAwaited(List.of());
     return Integer.parseInt(stored.json());
   }
 
-  private static Call joinCall(List<? extends Base<?>> promises, String word) {
+  private static Call joinCall(List<? extends Base<?>> promises, Join kind) {
     return new Call(
-        Kind.JOIN, Call.nameOfJoin(promises.stream().map(it -> it.name).toList(), word));
+        Kind.JOIN,
+        Call.nameOfJoin(
+            promises.stream().map(it -> it.name).toList(), kind == Join.ANY ? " or " : " and "));
   }
 
   private void markAwaited(List<? extends Base<?>> promises) {
@@ -403,6 +419,7 @@ final class Parallel {
   private Encoded await(
       Call call,
       List<? extends Base<?>> promises,
+      Join kind,
       Supplier<Optional<Integer>> outcome,
       BooleanSupplier isCancellable) {
     Pending pending = calls.pending(call, Optional.empty());
@@ -422,12 +439,34 @@ final class Parallel {
       }
       Optional<Integer> known = outcome.get();
       if (known.isEmpty()) {
-        context.report(new Report.Waiting(pending.with(until), false));
+        context.report(
+            new Report.Waiting(
+                pending.with(until).with(condition(pending, promises, kind)), false));
       } else if (promises.stream().noneMatch(it -> it.isMessage() && it.place().isEmpty())
           || !SqlMessages.fetch(calls, pending)) {
         return Encoded.plain(known.get());
       }
     }
+  }
+
+  /// Timers do not count, because their reminder continues the function.
+  private JoinCondition condition(Pending wait, List<? extends Base<?>> promises, Join kind) {
+    Set<String> ends = new HashSet<>();
+    boolean needsMessage = false;
+    boolean needsAll = kind != Join.ANY;
+    for (Base<?> each : promises) {
+      if (each instanceof Task<?> task && task.place().isEmpty()) {
+        ends.add(task.end);
+        needsAll &= kind == Join.ALL || !task.isGivenUp(); // its result counts as a failure
+      }
+      needsMessage |= each.isMessage() && each.place().isEmpty();
+    }
+    return new JoinCondition(
+        wait.key(),
+        wait.since(),
+        context.journal().size() + (needsAll ? ends.size() : 1),
+        kind != Join.ALL,
+        ends.size() == 1 && !needsMessage ? ends.stream().findFirst() : Optional.empty());
   }
 
   /// Lets the awaited children finish their running steps, unless the function catches its
@@ -499,8 +538,8 @@ final class Parallel {
             .toList();
     Supplier<Optional<Integer>> outcome = () -> allEnded(cancelled);
     // An earlier run had no wait here if its code lacked this pivot.
-    if (!cancelled.isEmpty() && calls.replay.takes(joinCall(cancelled, " and "), () -> true)) {
-      int _ = join(cancelled, " and ", outcome, () -> !calls.hasReturned);
+    if (!cancelled.isEmpty() && calls.replay.takes(joinCall(cancelled, Join.ALL), () -> true)) {
+      int _ = join(cancelled, Join.ALL, outcome, () -> !calls.hasReturned);
     }
   }
 
@@ -547,7 +586,7 @@ final class Parallel {
         () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && context.cancel().isOverdue());
     return open.isEmpty()
         ? ALL_ENDED
-        : join(open, " and ", () -> allEnded(open).or(overdue), () -> !onlyCleansUp(open));
+        : join(open, Join.ALL, () -> allEnded(open).or(overdue), () -> !onlyCleansUp(open));
   }
 
   /// Whether a wait at the end of a strict function has only calls that the function has given up.

@@ -1,0 +1,90 @@
+package dev.talma.workflow.internal.model;
+
+import dev.talma.workflow.WorkflowStatus;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/// Keeps the failures of a workflow's parallel steps small, because each commit writes all of them.
+///
+/// Of the steps with an equal failure, only the first stores it whole. If more than 10 steps are
+/// failing, only the first failure of each exception class stays whole. Each other step stores a
+/// [short form][Failure#shortened()], which an older node reads as an ordinary failure.
+///
+/// *Threading*: one thread at a time.
+public final class StepFailures {
+  private static final int FEW_STEPS = 10;
+
+  /// The short forms in the last state. An event changes only few of the failures.
+  private IdentityHashMap<Failure, Failure> shortForms = new IdentityHashMap<>(0);
+
+  /// Replaces the failures that are not stored whole.
+  ///
+  /// @param steps by their keys, in the order of their starts
+  public void shorten(SequencedMap<String, Branch.Stored> steps) {
+    boolean areFew =
+        steps.values().stream().filter(it -> it.pending().failure().isPresent()).count()
+            <= FEW_STEPS;
+    IdentityHashMap<Failure, Failure> known = shortForms;
+    shortForms = new IdentityHashMap<>(known.size());
+    Set<Object> kinds = new HashSet<>();
+    steps.replaceAll(
+        (_, step) -> {
+          Failure whole = step.pending().failure().orElse(null);
+          if (whole == null
+              || (areFew
+                  ? kinds.add(whole)
+                  : (whole.hasFrames() && kinds.add(whole.exception())))) {
+            return step;
+          }
+          Failure form = known.computeIfAbsent(whole, Failure::shortened);
+          shortForms.put(whole, form);
+          return replaced(step, form, Optional.of(hashOf(whole)));
+        });
+  }
+
+  /// {@return stored steps, each with the longest form of its failure that the state has}
+  public static Map<String, Branch.Stored> restore(Map<String, Branch.Stored> stored) {
+    Map<Integer, Failure> byHash = new HashMap<>();
+    stored
+        .values()
+        .forEach(it -> it.pending().failure().ifPresent(why -> byHash.put(hashOf(why), why)));
+    Map<String, Branch.Stored> steps = new HashMap<>(stored);
+    steps.replaceAll(
+        (_, step) -> step.pending().failure().map(it -> restored(step, it, byHash)).orElse(step));
+    return steps;
+  }
+
+  /// An older node keeps the hash when it stores the failure of a later attempt, so the short forms
+  /// have to match, too.
+  private static Branch.Stored restored(
+      Branch.Stored step, Failure form, Map<Integer, Failure> byHash) {
+    Failure longest =
+        step.wholeFailure().map(byHash::get).filter(it -> it.shortened().equals(form)).orElse(form);
+    return replaced(step, longest.withFirstLine(), Optional.empty());
+  }
+
+  private static int hashOf(Failure failure) {
+    return failure.trace().orElse(failure.message()).hashCode();
+  }
+
+  /// The status of a pause repeats the failure. [ActivityReader] needs that text only for a stuck step.
+  private static Branch.Stored replaced(Branch.Stored step, Failure form, Optional<Integer> hash) {
+    String before = step.pending().failure().orElseThrow().toString();
+    Optional<WorkflowStatus> pause =
+        step.pause()
+            .map(
+                it ->
+                    new WorkflowStatus(
+                        it.phase(),
+                        it.phase() == WorkflowStatus.Phase.STUCK
+                            ? it.detail().replace(": " + before, ": " + form)
+                            : it.detail().replace(", after " + before, ""),
+                        it.until()));
+    return step.with(step.pending().with(form), pause, hash);
+  }
+}
