@@ -115,6 +115,16 @@ public final class Stores {
     return new JdbcStore(new Postgres(Objects.requireNonNull(source, "source")));
   }
 
+  /// As [#postgres(DataSource)], for a pooler that supports prepared statements, such as PgBouncer
+  /// 1.21 or newer with `max_prepared_statements`. Behind a pooler, that other method prepares no
+  /// statements, so the server has to parse and plan each statement again.
+  ///
+  /// @param source gives the connections
+  /// @return the store
+  public static Store postgresWithPreparedStatements(DataSource source) {
+    return new JdbcStore(new Postgres(Objects.requireNonNull(source, "source"), false, true));
+  }
+
   /// Opens the store in a file of SQLite for a tool, also while a system uses the file. Unlike
   /// [#sqlite(Path)], this method neither creates nor migrates anything.
   ///

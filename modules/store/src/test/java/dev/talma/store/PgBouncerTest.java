@@ -59,6 +59,23 @@ class PgBouncerTest extends StoreFixture {
     return values;
   }
 
+  /// With only one session of the server, this works also before PgBouncer 1.21.
+  @Test
+  @Tag("DU-36")
+  void storePreparesStatementsIfTheProgramSaysThatItsPoolerCan() throws SQLException {
+    store.close();
+    store = Stores.postgresWithPreparedStatements(pooled);
+    Loaded loaded = load(ANN);
+    for (int step = 1; step <= 10; step++) {
+      assertEquals(STORED, commit(Draft.after(ANN, loaded, step).state("" + step)));
+    }
+    assertEquals(
+        List.of("1"),
+        Sql.run(
+            pooled,
+            "select count(*) from pg_prepared_statements where statement like '%update talma_state%'"));
+  }
+
   @Test
   @Tag("DU-36")
   void eachCommitWaitsForDiskInAnySessionAndLeavesNothingBehind() throws SQLException {

@@ -145,15 +145,12 @@ final class EventWrites {
 
   /// @param last the number of each actor's last event to delete
   static void delete(Writes writes, Map<ActorId, Long> last) throws SQLException {
-    if (!last.isEmpty()) {
-      Rows rows = new Rows("type text", "name text", "number bigint");
-      last.forEach((actor, number) -> rows.add(actor.type(), Texts.write(actor.name()), number));
-      writes.write(DELETE_EARLIER, rows);
-      writes.write(
-          ERASE,
-          rows.plus("place bigint", _ -> 0L)
-              .plus("at timestamptz", _ -> Texts.write(Instant.EPOCH)));
-    }
+    Rows rows = new Rows("type text", "name text", "number bigint");
+    last.forEach((actor, number) -> rows.add(actor.type(), Texts.write(actor.name()), number));
+    writes.write(DELETE_EARLIER, rows);
+    writes.write(
+        ERASE,
+        rows.plus("place bigint", _ -> 0L).plus("at timestamptz", _ -> Texts.write(Instant.EPOCH)));
   }
 
   /// @param last gets the number of each actor's last event; 0 if it has none

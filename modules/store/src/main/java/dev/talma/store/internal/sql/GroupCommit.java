@@ -1,5 +1,7 @@
 package dev.talma.store.internal.sql;
 
+import dev.talma.store.internal.sql.CommitShapes.Place;
+import dev.talma.store.internal.sql.CommitShapes.Statement;
 import dev.talma.store.internal.sql.PostgresForms.Guard;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -42,14 +44,17 @@ final class GroupCommit implements Writes {
       """
           .formatted(PostgresForms.CHANGED, PostgresForms.ALL);
 
-  private record Part(String sql, Rows rows) {}
+  private record Part(Statement statement, Rows rows) {}
 
   private final PostgresSession session;
   private final int actors;
-  private final List<Part> before = new ArrayList<>();
-  private final List<Part> fences = new ArrayList<>();
-  private final List<Part> joined = new ArrayList<>();
-  private final List<Part> later = new ArrayList<>();
+
+  /// The statements that have rows.
+  private final List<Part> parts = new ArrayList<>();
+
+  /// All statements behind the fence in their order, also those without rows.
+  private final List<String> order = new ArrayList<>();
+
   private final Set<String> tables = new HashSet<>();
 
   /// @param actors the number of changes
@@ -60,25 +65,26 @@ final class GroupCommit implements Writes {
 
   /// Adds a statement that runs before the fence, for all changes.
   void beforeFence(String sql, Rows rows) {
-    add(before, sql, rows);
+    add(Place.BEFORE_FENCE, sql, rows);
   }
 
   /// Adds a statement that writes states, and returns `type` and `name` of the accepted changes.
   void fence(String sql, Rows rows) {
-    add(fences, sql, rows);
+    add(Place.FENCE, sql, rows);
   }
 
   @Override
   public void write(String sql, Rows rows) {
+    order.add(sql);
     if (!rows.values.isEmpty()) {
       boolean isFirstOfTable = tables.add(tableOf(sql));
-      add(isFirstOfTable && isInsert(sql) ? joined : later, sql, rows);
+      add(isFirstOfTable && isInsert(sql) ? Place.WITH_FENCE : Place.AFTER_FENCE, sql, rows);
     }
   }
 
-  private static void add(List<Part> parts, String sql, Rows rows) {
+  private void add(Place place, String sql, Rows rows) {
     if (!rows.values.isEmpty()) {
-      parts.add(new Part(sql, rows));
+      parts.add(new Part(new Statement(sql, place), rows));
     }
   }
 
@@ -99,19 +105,60 @@ final class GroupCommit implements Writes {
   ///
   /// @param accepted gets the type and the name of each accepted change
   void send(Session.RowReader accepted) throws SQLException {
+    CommitShapes shapes = session.shapes();
+    boolean hasOwnText = tables.isEmpty() || shapes.admit(shape(), actors);
+    List<Part> joined = hasOwnText ? at(Place.WITH_FENCE) : commonShapeAt(Place.WITH_FENCE);
+    List<Part> later = hasOwnText ? at(Place.AFTER_FENCE) : commonShapeAt(Place.AFTER_FENCE);
     session.together(
-        actors,
+        hasOwnText ? actors : Math.max(actors, 2), // the common shape always has arrays
         () -> {
-          for (Part part : before) {
+          for (Part part : at(Place.BEFORE_FENCE)) {
             run(part, Guard.NONE);
           }
           List<@Nullable Object> parameters = new ArrayList<>();
-          String sql = PostgresSession.BY_KEY + fenceWithInserts(parameters);
+          String sql = PostgresSession.BY_KEY + fenceWith(joined, later.isEmpty(), parameters);
           int _ = session.run(sql, parameters.toArray(), accepted);
           for (Part part : later) {
             run(part, Guard.AFTER_FENCE);
           }
         });
+    for (Part part : parts) {
+      shapes.succeeded(part.statement, part.rows);
+    }
+  }
+
+  /// The statements of one actor have a [second form][PostgresForms.Form] for a single row.
+  private List<Object> shape() {
+    List<Object> shape = new ArrayList<>();
+    for (Part part : parts) {
+      shape.add(part.statement.sql());
+      shape.add(actors == 1 && part.rows.values.size() == 1);
+    }
+    return shape;
+  }
+
+  private List<Part> at(Place place) {
+    List<Part> found = new ArrayList<>(parts);
+    found.removeIf(it -> it.statement.place() != place);
+    return found;
+  }
+
+  /// Each part keeps its place, so a large insert still needs no further round trip.
+  private List<Part> commonShapeAt(Place place) {
+    List<Part> own = at(place);
+    List<Part> all = new ArrayList<>();
+    for (String sql : order) {
+      var statement = new Statement(sql, place);
+      if (!own.isEmpty() && own.getFirst().statement.equals(statement)) {
+        all.add(own.removeFirst());
+      } else {
+        session
+            .shapes()
+            .inCommonShape(statement)
+            .ifPresent(empty -> all.add(new Part(statement, empty)));
+      }
+    }
+    return all;
   }
 
   private void run(Part part, Guard guard) throws SQLException {
@@ -121,8 +168,10 @@ final class GroupCommit implements Writes {
     int _ = session.run(planning + sql, parameters.toArray(), null);
   }
 
-  private String fenceWithInserts(List<@Nullable Object> parameters) throws SQLException {
-    if (fences.size() == 1 && joined.isEmpty() && later.isEmpty()) {
+  private String fenceWith(List<Part> joined, boolean isLast, List<@Nullable Object> parameters)
+      throws SQLException {
+    List<Part> fences = at(Place.FENCE);
+    if (fences.size() == 1 && joined.isEmpty() && isLast) {
       return expand(fences.getFirst(), Guard.NONE, parameters);
     }
     var sql = new StringJoiner(",\n", "with ", ACCEPTED);
@@ -135,7 +184,7 @@ final class GroupCommit implements Writes {
     for (int i = 0; i < joined.size(); i++) {
       sql.add("part" + i + " as (" + expand(joined.get(i), Guard.WITH_FENCE, parameters) + ")");
     }
-    if (later.isEmpty()) {
+    if (isLast) {
       return sql.toString();
     }
     parameters.add((long) actors);
@@ -144,6 +193,6 @@ final class GroupCommit implements Writes {
 
   private String expand(Part part, Guard guard, List<@Nullable Object> parameters)
       throws SQLException {
-    return session.expand(part.sql, List.of(part.rows), guard, parameters);
+    return session.expand(part.statement.sql(), List.of(part.rows), guard, parameters);
   }
 }

@@ -280,9 +280,6 @@ final class IndexRows implements IndexStore {
 
   /// Writes the keys of changes.
   static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
-    if (changes.stream().allMatch(each -> each.remarks().keys().isEmpty())) {
-      return;
-    }
     var replacement = new Replacement();
     for (ChangeRows.Entry each : changes) {
       Change change = each.change();

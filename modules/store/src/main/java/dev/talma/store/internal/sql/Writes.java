@@ -6,6 +6,7 @@ import java.sql.SQLException;
 /// [GroupCommit] collects them for one round trip. So the caller cannot use their results.
 interface Writes {
   /// Writes rows, after all earlier statements on the same table. Does nothing without rows.
+  /// Call this method without rows, too: the [common shape][CommitShapes] needs the order of all statements.
   ///
   /// @param sql names the table that it changes before any other table
   void write(String sql, Rows rows) throws SQLException;
