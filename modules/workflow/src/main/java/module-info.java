@@ -29,4 +29,7 @@ module dev.talma.workflow {
       dev.talma.codec;
   opens dev.talma.workflow.internal.model to
       dev.talma.codec;
+
+  provides dev.talma.jdbc.WarmUp.Work with
+      dev.talma.workflow.internal.actor.WarmUpWorkflow;
 }

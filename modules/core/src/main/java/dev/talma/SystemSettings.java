@@ -213,6 +213,21 @@ public final class SystemSettings {
     return with(copy -> copy.defaultRetryLanes = Optional.of(value));
   }
 
+  /// {@return the value of [#withWarmUp]; empty by default}
+  public Optional<Boolean> warmUp() {
+    return values.warmUp;
+  }
+
+  /// {@return these settings with or without a warm-up} In a warm-up, the start of a system with workflows
+  /// first runs a temporary workflow in memory, so that the first request need not load Talma's
+  /// classes. That happens once in each JVM, and delays the start by at most 10 s. By default, only a
+  /// cluster node that joins running nodes warms up.
+  ///
+  /// @param value true to warm up also a single instance or a first node; false for no warm-up
+  public SystemSettings withWarmUp(boolean value) {
+    return with(copy -> copy.warmUp = Optional.of(value));
+  }
+
   private static boolean retryLanesProperty() {
     String value = System.getProperty(DEFAULT_RETRY_LANES, "true");
     if (!value.matches("(?i)true|false")) {
@@ -244,6 +259,7 @@ public final class SystemSettings {
     private TimeSource timeSource = TimeSource.system();
     private boolean logContext;
     private Optional<Boolean> defaultRetryLanes = Optional.empty();
+    private Optional<Boolean> warmUp = Optional.empty();
     private List<ActorType<?>> types = List.of();
     private Optional<Store> store = Optional.empty();
     private Optional<OwnTransaction.Manager> transactionManager = Optional.empty();
@@ -260,6 +276,7 @@ public final class SystemSettings {
       timeSource = from.timeSource;
       logContext = from.logContext;
       defaultRetryLanes = from.defaultRetryLanes;
+      warmUp = from.warmUp;
       types = from.types;
       store = from.store;
       transactionManager = from.transactionManager;

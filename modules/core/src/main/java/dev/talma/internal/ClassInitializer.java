@@ -143,6 +143,7 @@ final class ClassInitializer implements Runnable {
       jdbc.SetupAdvice
       jdbc.Standby
       jdbc.StoreFeatures
+      jdbc.WarmUp
       jdbc.WriteLimit
       observation.ActorSnapshot$State
       observation.ActorSnapshot$Style

@@ -20,6 +20,7 @@ import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.SystemTime;
 import dev.talma.internal.support.Texts;
 import dev.talma.jdbc.SetupAdvice;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.DeadLetter;
@@ -104,6 +105,7 @@ public final class LocalSystem implements ActorSystem {
 
   /// {@return a new system without a cluster}
   public static LocalSystem start(String name, SystemSettings settings) {
+    WarmUp.before(settings, () -> false);
     LocalSystem system = create(name, settings);
     system.isWithoutCluster = true;
     try {

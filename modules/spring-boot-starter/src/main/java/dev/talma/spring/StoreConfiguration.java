@@ -76,14 +76,15 @@ class StoreConfiguration {
     if (properties.file() != null) {
       return Optional.of(sqlite.apply(properties.file()));
     }
-    return dataSource(properties, beans).map(source -> open(source, sqlite, turn));
+    return dataSource(properties, beans).map(source -> open(source, properties, sqlite, turn));
   }
 
   static Optional<DataSource> dataSource(StoreProperties properties, BeanFactory beans) {
     return DataSources.find(properties.dataSource(), DATA_SOURCE, "durable actors use", beans);
   }
 
-  private static Store open(DataSource source, Function<Path, Store> sqlite, StoreTurn turn) {
+  private static Store open(
+      DataSource source, StoreProperties properties, Function<Path, Store> sqlite, StoreTurn turn) {
     String product;
     try (Connection connection = source.getConnection()) {
       product = connection.getMetaData().getDatabaseProductName();
@@ -92,7 +93,9 @@ class StoreConfiguration {
       }
       if (product.equals("PostgreSQL")) {
         turn.take(connection.getMetaData().getURL() + " " + connection.getSchema());
-        return Stores.postgres(source);
+        return properties.preparedStatements()
+            ? Stores.postgresWithPreparedStatements(source)
+            : Stores.postgres(source);
       }
     } catch (SQLException e) {
       throw new IllegalStateException("The store of the actors cannot reach its database", e);

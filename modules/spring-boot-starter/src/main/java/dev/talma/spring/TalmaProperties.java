@@ -18,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /// @param requestRetention How long the store remembers the requests that actors have handled.
 /// @param defaultRetryLanes Whether types without their own retry lanes have the standard lanes.
 ///   Without a value, they do.
+/// @param warmUp Whether the start first runs a temporary workflow in memory. Without a value,
+///   only a node that joins running nodes does.
 /// @param store Where durable actors keep their state.
 @ConfigurationProperties("talma")
 record TalmaProperties(
@@ -28,6 +30,7 @@ record TalmaProperties(
     @DefaultValue("false") boolean logContext,
     @DefaultValue("30d") Duration requestRetention,
     @Nullable Boolean defaultRetryLanes,
+    @Nullable Boolean warmUp,
     @DefaultValue StoreProperties store) {
 
   TalmaProperties {
@@ -45,6 +48,9 @@ record TalmaProperties(
     changed = checks.apply(changed, "talma.stop-timeout", s -> s.withStopTimeout(stopTimeout));
     if (defaultRetryLanes != null) {
       changed = changed.withDefaultRetryLanes(defaultRetryLanes);
+    }
+    if (warmUp != null) {
+      changed = changed.withWarmUp(warmUp);
     }
     Duration shutdown = shutdownTimeout;
     if (shutdown != null) {
@@ -68,12 +74,14 @@ record TalmaProperties(
   /// @param flush Whether a cluster node on SQLite waits for the disk. All other stores always
   ///   wait.
   /// @param inMemory Whether the state stays in memory, and is lost at the end. For tests.
+  /// @param preparedStatements Whether a pooler such as PgBouncer supports prepared statements.
   record StoreProperties(
       @DefaultValue("true") boolean enabled,
       @Nullable String dataSource,
       @Nullable Path file,
       @DefaultValue("true") boolean flush,
-      @DefaultValue("false") boolean inMemory) {
+      @DefaultValue("false") boolean inMemory,
+      @DefaultValue("false") boolean preparedStatements) {
 
     StoreProperties {
       dataSource = valueOf(dataSource);

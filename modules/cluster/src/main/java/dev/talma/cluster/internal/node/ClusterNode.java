@@ -31,6 +31,7 @@ import dev.talma.cluster.internal.transport.Versions;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.ParkedWork;
 import dev.talma.jdbc.SetupAdvice;
+import dev.talma.jdbc.WarmUp;
 import dev.talma.observation.ActorSnapshot;
 import dev.talma.observation.Counters;
 import dev.talma.observation.Problems;
@@ -96,6 +97,9 @@ public final class ClusterNode implements Cluster, Extension {
   public static Cluster join(
       ClusterSettings given, @Nullable MemoryViews memory, Versions versions) {
     ClusterSettings settings = SystemMessages.withTypes(given);
+    WarmUp.before(
+        settings.system().withTypes(settings.types().toArray(ActorType<?>[]::new)),
+        () -> memory == null && !settings.isClient() && RunningNodes.exist(settings));
     ClusterNode[] made = new ClusterNode[1];
     Gateway opened =
         Gateway.open(
