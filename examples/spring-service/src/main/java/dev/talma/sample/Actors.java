@@ -3,12 +3,13 @@ package dev.talma.sample;
 import dev.talma.ActorType;
 import dev.talma.spring.ActorRefs;
 import dev.talma.streams.TopicType;
+import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/// Declares the types of the actors.
+/// Declares the types of the actors and workflows.
 @Configuration
 class Actors {
 
@@ -19,6 +20,13 @@ class Actors {
         .withState(Device.Status.class)
         .durable()
         .withIndex(Device.STATE);
+  }
+
+  @Bean
+  WorkflowType<Order, String> order() {
+    return WorkflowType.of("order", Order.class, String.class, Order::ship)
+        .strict()
+        .withIndex(Order.CUSTOMER);
   }
 
   @Bean

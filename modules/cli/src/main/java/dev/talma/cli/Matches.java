@@ -6,6 +6,7 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.inspect.WorkflowFilter;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -54,8 +55,16 @@ final class Matches {
       description = "A part of the error, or of what the workflow waits for.")
   private String cause = "";
 
+  @Option(
+      names = "--key",
+      paramLabel = "INDEX=KEY",
+      description =
+          "A key in an index of the type, such as tenant=acme. If repeated, a workflow needs all keys.")
+  private List<String> keys = new ArrayList<>();
+
   boolean selectsAll() {
     return cause.isEmpty()
+        && keys.isEmpty()
         && phase.isEmpty()
         && name.isEmpty()
         && since.isEmpty()
@@ -76,7 +85,8 @@ final class Matches {
             name,
             since.map(text -> Times.parse(text, now)),
             before.map(text -> Times.parse(text, now)),
-            Optional.of(cause).filter(it -> !it.isEmpty()));
+            Optional.of(cause).filter(it -> !it.isEmpty()),
+            keys);
     List<String> known = WorkflowFilter.types(store);
     if (type.isPresent() && !known.contains(type.get())) {
       throw CommandFailure.notFound(

@@ -365,7 +365,7 @@ final class WorkflowsCommand {
     }
     if (matches.selectsAll()) {
       throw CommandFailure.wrongUse(
-          "Select workflows with --phase, --name, --cause, --since or --before. --name '*' selects all");
+          "Select workflows with --phase, --name, --key, --cause, --since or --before. --name '*' selects all");
     }
   }
 

@@ -3,8 +3,11 @@ package dev.talma.admin;
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Index;
+import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.internal.Interventions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -56,6 +59,16 @@ public interface Operable {
   /// @param state a stored state, or its beginning
   default Optional<String> instanceIn(String state) {
     return Optional.empty();
+  }
+
+  /// {@return the [indexes over the input][InputIndexes]} Does not wait.
+  default List<Index<?>> indexes() {
+    return List.of();
+  }
+
+  /// {@return the value in the first entry of a journal, for the functions of the [#indexes()]}
+  default Object input(ActorSystem system, JournalEntry first) {
+    throw new UnsupportedOperationException("Only a workflow has an input");
   }
 
   /// Whether the JSON of a stored message is the start of a workflow. Does not wait.

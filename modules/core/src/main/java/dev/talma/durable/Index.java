@@ -16,6 +16,8 @@ import java.util.function.Function;
 /// Give the index to [dev.talma.ActorType#withIndex]. The keys are stored with the state, in one
 /// commit.
 ///
+/// A workflow type also accepts an index. There, the keys are computed from the input.
+///
 /// @param <S> the class of the state
 public final class Index<S> {
   private static final int LONGEST_KEY = 255;

@@ -60,6 +60,16 @@ public final class Queries {
         .find(type.name(), index.name(), key, checked(after), limit, system.time().now());
   }
 
+  /// See [dev.talma.admin.InputIndexes#prepareQuery].
+  public void prepare(ActorType<?> type, List<Index<?>> indexes) {
+    system.typedActors().require(type);
+    Dispatcher.aboutToBlock();
+    for (Index<?> index : indexes) {
+      storage.requireData("A query with a key");
+      awaitFilled(type, index);
+    }
+  }
+
   /// The filling does not depend on the system's clock, so this waits in real time.
   private void awaitFilled(ActorType<?> type, Index<?> index) {
     List<String> id = List.of(type.name(), index.name());

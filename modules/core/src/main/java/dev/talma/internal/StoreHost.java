@@ -4,9 +4,11 @@ import dev.talma.ActorRef;
 import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.TargetStoppedException;
+import dev.talma.admin.Operable;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
 import dev.talma.durable.Intervention;
+import dev.talma.durable.JournalEntry;
 import dev.talma.durable.References;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.dispatch.RetryQueue;
@@ -118,6 +120,11 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public void searchWithCompanion(ActorType<?> type, boolean hasNewActors) {
     system.companions.of(type).ifPresent(companion -> companion.search(hasNewActors));
+  }
+
+  @Override
+  public Object input(ActorType<?> type, JournalEntry first) {
+    return Operable.of(type).orElseThrow().input(system, first);
   }
 
   @Override

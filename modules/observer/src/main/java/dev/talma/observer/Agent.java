@@ -146,6 +146,11 @@ final class Agent implements Handler<Question> {
       case Question.Value ask ->
           askStore(ask, ctx, store -> WorkflowReader.value(store.admin(), ask));
       case Question.CountMatches ask -> askStore(ask, ctx, store -> store.count(ask));
+      case Question.WorkflowsByKey ask ->
+          askStore(ask, ctx, store -> store.workflows(ask.question()));
+      case Question.CountMatchesByKey ask ->
+          askStore(ask, ctx, store -> store.count(ask.question()));
+      case Question.SearchWorkflows ask -> askStore(ask, ctx, store -> store.search(ask.text()));
       case Question.ParkedIds ask -> askStore(ask, ctx, store -> store.parkedIds(ask));
       case Question.Mend ask ->
           askStore(ask, ctx, store -> store.mender(ask.by()).make(ask.change()));

@@ -42,6 +42,10 @@ sealed interface Change {
   /// but it refuses this class.
   record MatchesByCause(Matches matches) implements Change {}
 
+  /// As [MatchesByCause], for a filter with keys. The page itself sends this class, because a load
+  /// balancer may pass its request to a node of release 6.
+  record MatchesByKey(Matches matches) implements Change {}
+
   record RetryParked(String actorType, List<String> ids) implements Change {}
 
   record Bounds(String limit, Map<String, String> bounds) implements Change {}

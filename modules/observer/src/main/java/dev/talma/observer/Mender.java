@@ -51,6 +51,7 @@ record Mender(ActorSystem system, StoreAdmin store, String by) {
                   .toList(),
               Optional.empty());
       case Change.MatchesByCause it -> make(it.matches());
+      case Change.MatchesByKey it -> make(it.matches());
       case Change.Matches(WorkflowFilter filter, ActorId after, Remedy remedy) -> {
         WorkflowFilter.Page page = filter.page(store, after, BATCH);
         yield all(

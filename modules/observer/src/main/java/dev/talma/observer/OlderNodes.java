@@ -19,6 +19,9 @@ final class OlderNodes {
 
   /// {@return a change that an older node either makes as it is meant, or refuses}
   static Change guarded(Change change) {
+    if (change instanceof Change.Matches it && !it.filter().keys().isEmpty()) {
+      return new Change.MatchesByKey(it);
+    }
     return change instanceof Change.Matches it && it.filter().cause().isPresent()
         ? new Change.MatchesByCause(it)
         : change;
@@ -63,7 +66,8 @@ final class OlderNodes {
             false,
             Optional.empty(),
             WorkflowFilter.phases(),
-            Remedy.forPhase(filter.phase()));
+            Remedy.forPhase(filter.phase()),
+            List.of());
   }
 
   private static Reply.Stored stored(Reply.Stored old) {
@@ -83,7 +87,7 @@ final class OlderNodes {
         old.timeline().map(it -> Offers.guessed(status.phase(), it)).orElse(Offers.NONE);
     var facts =
         new Reply.Facts(
-            status.isOpen(), offers, Map.of(), 0, List.of(), 0, !old.stored().hasMore());
+            status.isOpen(), offers, Map.of(), 0, List.of(), 0, !old.stored().hasMore(), List.of());
     return new Reply.Workflow(
         old.actorType(), old.name(), old.stored(), old.timeline(), old.now(), Optional.of(facts));
   }

@@ -96,6 +96,15 @@ sealed interface Question {
   record CountMatches(WorkflowFilter filter, ActorId after, Remedy remedy)
       implements Question, Request<Question, Reply> {}
 
+  /// Has a filter with keys. A node of release 6 would ignore that field, but it rejects this class.
+  record WorkflowsByKey(Workflows question) implements Question, Request<Question, Reply> {}
+
+  /// As [WorkflowsByKey].
+  record CountMatchesByKey(CountMatches question) implements Question, Request<Question, Reply> {}
+
+  /// Asks for the stored workflows whose name or key matches the text of the search box.
+  record SearchWorkflows(String text) implements Question, Request<Question, Reply> {}
+
   /// Asks for a page of parked work, without its texts.
   ///
   /// @param after the id of the last item of the page before

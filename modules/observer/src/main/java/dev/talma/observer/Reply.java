@@ -293,6 +293,7 @@ sealed interface Reply {
   /// @param relatives the paths of the first related workflows, by `parent`, `child`, `origin` and `fork`
   /// @param leftOut how many steps the middle of the timeline lacks
   /// @param isWhole whether the timeline has its end
+  /// @param keys the keys in the indexes of the type, each as `index=key`
   record Facts(
       boolean isOpen,
       Offers offers,
@@ -300,12 +301,14 @@ sealed interface Reply {
       int children,
       List<Running> running,
       int leftOut,
-      boolean isWhole) {}
+      boolean isWhole,
+      List<String> keys) {}
 
   /// An attempt of a step.
   ///
   /// @param isSeen whether the node runs it; otherwise the store says that it runs or is due
-  record Running(String kind, String name, int attempt, long age, boolean isSeen) {}
+  record Running(
+      String kind, String name, int attempt, long age, boolean isSeen, Optional<String> key) {}
 
   /// A part of a long value.
   record Value(String part, boolean hasMore) implements Reply {}
@@ -318,6 +321,7 @@ sealed interface Reply {
   /// @param below as `next`, if the newest come first
   /// @param phases the choices of the filter; empty if a node of release 4 or earlier answers
   /// @param actions those that may fit the matches
+  /// @param keyedTypes for a filter with keys, the types that have these indexes
   record Workflows(
       List<StoreReader.Group> groups,
       List<StoreReader.Entry> entries,
@@ -326,7 +330,8 @@ sealed interface Reply {
       boolean isNewestFirst,
       Optional<NewestFirst.Place> below,
       List<String> phases,
-      List<String> actions)
+      List<String> actions,
+      List<String> keyedTypes)
       implements Reply {}
 
   /// A page of parked work; empty after the last page.

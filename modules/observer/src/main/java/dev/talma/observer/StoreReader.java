@@ -211,7 +211,13 @@ record StoreReader(ActorSystem system) {
         newest.isPresent(),
         newest.flatMap(NewestFirst::next),
         WorkflowFilter.phases(),
-        Remedy.forPhase(ask.filter().phase()));
+        Remedy.forPhase(ask.filter().phase()),
+        ask.filter().keys().isEmpty() ? List.of() : ask.filter().selectedTypes(admin()));
+  }
+
+  Reply search(String text) {
+    var found = new WorkflowLookup(admin(), text);
+    return new Reply.Entries(found.rows().stream().map(this::entry).toList(), found.hasMore());
   }
 
   Reply count(Question.CountMatches ask) {

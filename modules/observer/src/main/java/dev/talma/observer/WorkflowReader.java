@@ -3,8 +3,10 @@ package dev.talma.observer;
 import dev.talma.ActorSystem;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.workflow.inspect.Inspection;
+import dev.talma.workflow.inspect.KeyFilter;
 import dev.talma.workflow.inspect.LiveStep;
 import dev.talma.workflow.inspect.Step;
 import dev.talma.workflow.inspect.Timeline;
@@ -65,7 +67,13 @@ record WorkflowReader(ActorSystem system) {
             (here.isEmpty() ? workflow.running() : here)
                 .stream().limit(MOST_LISTED).map(this::running).toList(),
             whole.steps().size() - shown.steps().size(),
-            !workflow.hasMoreThan(Integer.MAX_VALUE));
+            !workflow.hasMoreThan(Integer.MAX_VALUE),
+            system
+                .settings()
+                .store()
+                .flatMap(Store::admin)
+                .map(it -> KeyFilter.keysOf(it, actor))
+                .orElse(List.of()));
     return new Reply.Workflow(
         actor.type(),
         actor.name(),
@@ -99,7 +107,12 @@ record WorkflowReader(ActorSystem system) {
   Reply.Running running(LiveStep step) {
     long age = Duration.between(step.since(), system.settings().timeSource().now()).toMillis();
     return new Reply.Running(
-        step.kind(), step.name(), step.attempt(), Math.max(0, age), !step.runner().isEmpty());
+        step.kind(),
+        step.name(),
+        step.attempt(),
+        Math.max(0, age),
+        !step.runner().isEmpty(),
+        step.key());
   }
 
   static Reply value(StoreAdmin store, Question.Value ask) {

@@ -58,6 +58,7 @@ class StartOverBrowserTest extends OperatorDesk {
 
       go("#workflows/shop/%2Forder:B");
       shows(".details", "order:B");
+      fill("//aside//summary[.='Fork or restart']");
       fill("//aside//button[.='Restart']");
       shows("dialog", "it is strict");
       fill("//dialog//input[@name='override']");

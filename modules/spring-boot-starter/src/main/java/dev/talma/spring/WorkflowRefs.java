@@ -3,6 +3,8 @@ package dev.talma.spring;
 import dev.talma.Context;
 import dev.talma.workflow.Outcome;
 import dev.talma.workflow.WorkflowHandle;
+import dev.talma.workflow.WorkflowPage;
+import dev.talma.workflow.WorkflowQuery;
 import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.util.List;
@@ -92,6 +94,13 @@ public final class WorkflowRefs<I, R> {
   /// @param limit the greatest number of names
   public List<String> list(Phase phase, String after, int limit) {
     return type().list(beans.system(), phase, after, limit);
+  }
+
+  /// {@return a page of the workflows that match a query, the newest first} See [WorkflowType#find].
+  ///
+  /// @param query selects the workflows
+  public WorkflowPage<I, R> find(WorkflowQuery query) {
+    return type().find(beans.system(), query);
   }
 
   /// {@return the type of these workflows, as for `flow.child`} See [ActorRefs#type()].

@@ -107,7 +107,7 @@ public final class MemoryStore implements Store {
   }
 
   private MemoryStore(String positionSuffix) {
-    this.admin = new MemoryAdmin(this, this::call, erasure, positionSuffix);
+    this.admin = new MemoryAdmin(this, indexes, erasure, positionSuffix);
   }
 
   /// {@return an empty store whose SQL projections have their own rows in `talma_projection`} So

@@ -77,7 +77,8 @@ public final class WorkflowType<I, R> {
     this.body = Objects.requireNonNull(body, "the function");
     this.options = options;
     ActorType<Command> anywhere =
-        ActorType.<Command>of(name, Command.class, new WorkflowOperations(name, this::actor))
+        ActorType.<Command>of(
+                name, Command.class, new WorkflowOperations(name, this::actor, this::definition))
             .withState(Progress.class)
             .withConstantInitialState()
             .withIdleTimeout(IDLE)
@@ -513,6 +514,20 @@ public final class WorkflowType<I, R> {
   /// @throws dev.talma.durable.StoreException if the store cannot be reached
   public List<String> list(ActorSystem system, Phase phase, String after, int limit) {
     return Storage.of(system).labelled(definition.actors(), phase.name(), after, limit);
+  }
+
+  /// {@return a page of the workflows that match a query, the newest first} No workflow wakes up. In
+  /// the function of a workflow, call this method inside a step, because the result changes.
+  ///
+  /// @param system the system, or a node of a cluster
+  /// @param query selects the workflows
+  /// @throws IllegalArgumentException if the type lacks an index of the query, if the query has a
+  ///   range of starts without a key, or if its cursor is not valid
+  /// @throws IllegalStateException if a custom store cannot run the query
+  /// @throws dev.talma.durable.StoreException if the store cannot be reached, or if a new index is
+  ///   not filled within the timeout of asks
+  public WorkflowPage<I, R> find(ActorSystem system, WorkflowQuery query) {
+    return new WorkflowSearch<>(definition, system, Objects.requireNonNull(query, "query")).page();
   }
 
   /// {@return the name of the type, and the types of the input and the result}

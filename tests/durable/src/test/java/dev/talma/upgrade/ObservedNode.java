@@ -35,6 +35,10 @@ final class ObservedNode {
   private ObservedNode() {}
 
   static Cluster join(String name, String url) {
+    return join(name, url, ORDERS);
+  }
+
+  static Cluster join(String name, String url, WorkflowType<String, String> orders) {
     var database = new PGSimpleDataSource();
     database.setUrl(url);
     database.setUser("postgres");
@@ -43,7 +47,7 @@ final class ObservedNode {
             c.withNode(name)
                 .withPostgres(database)
                 .withBind("127.0.0.1", 0)
-                .withTypes(ORDERS.actors())
+                .withTypes(orders.actors())
                 .withSystem(
                     s ->
                         s.withStore(Stores.postgres(database))

@@ -1,24 +1,32 @@
 package dev.talma.upgrade;
 
 import static dev.talma.upgrade.ReleasedCode.RELEASE_4;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.cluster.Cluster;
+import dev.talma.durable.Index;
 import dev.talma.observer.ObserverPage;
 import dev.talma.support.JavaProcess;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
+import dev.talma.workflow.WorkflowPage;
+import dev.talma.workflow.WorkflowQuery;
 import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,20 +85,72 @@ class ReleasedObserverTest {
     }
   }
 
+  /// The old node stores no keys, and would ignore them in a filter.
+  @Test
+  @Tag("WQ-3")
+  void keysWorkBesideANodeOfRelease6(@TempDir Path folder) throws Exception {
+    String url = TestPostgres.newDatabase("select 1").getUrl();
+    Index<String> item = Index.of("item", String.class, Set::of);
+    var orders = ObservedNode.ORDERS.withIndex(item);
+    WorkflowQuery tea = WorkflowQuery.all().withKey(item, "tea");
+    Process old =
+        JavaProcess.start(
+            ReleasedCode.classPath(ReleasedCode.COMMIT, folder),
+            ObservedNode.class,
+            ProcessBuilder.Redirect.INHERIT,
+            url);
+    try (Cluster node = ObservedNode.join("new", url, orders)) {
+      assertTrue(node.awaitMembers(2, PATIENCE));
+      assertEquals(List.of(), orders.find(node, tea).entries());
+      List<String> names = List.of(startOn("old", node, orders), startOn("new", node, orders));
+      Await.untilPasses(
+          PATIENCE,
+          () ->
+              assertEquals(
+                  names.reversed(),
+                  orders.find(node, tea).entries().stream()
+                      .map(WorkflowPage.Entry::name)
+                      .toList()));
+
+      ObserverPage page = ObserverPage.of(node);
+      String filter = "'filter':{'name':'','keys':['item=rice']}," + START;
+      String change = "{'type':'Matches'," + filter + "," + CANCEL + "}";
+      String guarded = "{'type':'Mend','change':{'type':'MatchesByKey','matches':" + change + "}}";
+      for (String question :
+          List.of(
+              guarded,
+              "{'type':'Mend','change':" + change + "}",
+              "{'type':'WorkflowsByKey','question':{'type':'Workflows'," + filter + "}}")) {
+        assertContains("'type':'Failed'", ObservedNode.ask(page, "old", question));
+      }
+      assertContains("MatchesByKey", ask(old, guarded));
+      assertContains("'type':'Mended','done':0", ObservedNode.ask(page, "new", guarded));
+      names.forEach(it -> assertEquals(Phase.STUCK, orders.on(node, it).status().phase()));
+      old.outputWriter().close();
+      assertTrue(old.waitFor(PATIENCE));
+    } finally {
+      old.destroyForcibly();
+    }
+  }
+
   private static String startOn(String owner, Cluster node) {
+    return startOn(owner, node, ObservedNode.ORDERS);
+  }
+
+  private static String startOn(String owner, Cluster node, WorkflowType<String, String> orders) {
     Supplier<Optional<String>> search =
         () ->
             IntStream.range(0, 100)
                 .mapToObj(it -> owner + it)
                 .filter(
                     it ->
-                        node.owner(ObservedNode.ORDERS.actors(), it)
+                        node.owner(orders.actors(), it)
                             .filter(member -> member.name().equals(owner))
                             .isPresent())
                 .findFirst();
     String name =
         Await.value("the node has names", PATIENCE, search::get, Optional::isPresent).orElseThrow();
-    var order = ObservedNode.ORDERS.on(node, name).start("tea");
+    var order = orders.on(node, name).start("tea");
     Await.until("the order is stuck", PATIENCE, () -> order.status().phase() == Phase.STUCK);
     return name;
   }

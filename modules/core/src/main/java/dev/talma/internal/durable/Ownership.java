@@ -7,6 +7,7 @@ import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.actor.ActorData;
 import dev.talma.internal.durable.actor.EmittedEvents;
 import dev.talma.internal.durable.actor.ForwardTexts;
+import dev.talma.internal.durable.actor.InputKeys;
 import dev.talma.internal.durable.actor.LoadedActor;
 import dev.talma.internal.durable.actor.ReminderRetries;
 import dev.talma.internal.durable.actor.Reminders;
@@ -89,7 +90,14 @@ final class Ownership implements Committer.Owner {
                 system.log,
                 handled),
             new Deduplicator(actor, handled, answer -> committer.addInternal(Step.of(answer))),
-            type.hasJournal() ? new StoredJournal(id, reader, data.journal()) : null,
+            type.hasJournal()
+                ? new StoredJournal(
+                    id,
+                    reader,
+                    data.journal(),
+                    new InputKeys(
+                        type, system.writer.adapter.inputIndexes(type), system.host, system.log))
+                : null,
             data.events()
                 .map(it -> new EmittedEvents(id, type.events().orElseThrow(), self.time(), it))
                 .orElse(null),

@@ -1,5 +1,6 @@
 // The tree of actors. The browser asks only for the opened parts of the tree.
 
+import { storedWorkflows } from "./lookup.js";
 import { actor, count, list, nothing, number, place, tag } from "./parts.js";
 
 const { button, div, span, table, tbody, td, th, thead, tr } = tag;
@@ -10,7 +11,7 @@ export const STEP = 100;
 const STATES = { IDLE: "idle", RUNNING: "running", STOPPING: "stopping", RESTARTING: "restarting", STOPPED: "stopped" };
 
 export function actors(state, act) {
-  return state.text === "" ? tree(state, act) : found(state);
+  return state.text === "" ? tree(state, act) : div(null, storedWorkflows(state), found(state));
 }
 
 const status = (row) =>

@@ -6,6 +6,7 @@ import { lookAtCauses } from "./causes.js";
 import { changes, cluster } from "./cluster.js";
 import { details } from "./details.js";
 import { failures } from "./failures.js";
+import { lookUpWorkflows } from "./lookup.js";
 import { askReason, changeOne, results } from "./mend.js";
 import { overview, troubles } from "./overview.js";
 import { shownPath, tag, ZONE } from "./parts.js";
@@ -172,7 +173,8 @@ function lookAtView() {
     const present = troubles(state.pulses()).filter(({ trouble }) => trouble.ended === null && trouble.problem !== null);
     return lookAtCauses(state, askOne, present.map(({ trouble }) => trouble.problem));
   }
-  return state.view === "actors" && state.text === "" ? lookAtTree() : OF_STORE[state.view]?.(state, askOne);
+  if (state.view === "actors") return state.text === "" ? lookAtTree() : lookUpWorkflows(state, askOne);
+  return OF_STORE[state.view]?.(state, askOne);
 }
 
 /** Asks everything that the page shows now. */
@@ -326,8 +328,8 @@ function page() {
       ),
       input({
         type: "search",
-        placeholder: "Search actors",
-        "aria-label": "Search actors",
+        placeholder: "Search names and keys",
+        "aria-label": "Search actors and workflows",
         title: "Press / to search",
         onInput: type,
       }),

@@ -7,19 +7,19 @@ import { actor, count, date, duration, stackTrace, tag } from "./parts.js";
 import { rerun, startOver } from "./rerun.js";
 import { value } from "./values.js";
 
-const { button, code, div, h3, li, ol, p, section, span, strong } = tag;
+const { a, button, code, details, div, h3, li, ol, p, section, span, strong, summary } = tag;
 
 /**
  * @typedef {{ number: number, kind: string, name: string, outcome: string, value: string, begin?: string | null,
- *   millis?: number | null, attempts?: number, trace?: string | null }} Step
+ *   millis?: number | null, attempts?: number, trace?: string | null, key?: string | null }} Step
  * @typedef {{ phase: string, detail: string, until: string | null, isCancelled: boolean }} Status
  * @typedef {{ status: Status, timeline: Step[], hasMore: boolean, result: string | null }} Stored
  * @typedef {{ steps: Step[], open: Step[], progress: string | null, origin: string | null, fork: string | null,
  *   trace: string | null }} Timeline
- * @typedef {{ kind: string, name: string, attempt: number, age: number, isSeen: boolean }} Running
+ * @typedef {{ kind: string, name: string, attempt: number, age: number, isSeen: boolean, key?: string | null }} Running
  * @typedef {{ action: string, step: string, suffix: string }} Remedy
  * @typedef {{ isOpen: boolean, offers: { remedies: Remedy[], forkPoints: number[], canStartOver?: boolean, needsOverride?: boolean }, relatives: Record<string, string[]>,
- *   children: number, running: Running[], leftOut: number, isWhole: boolean }} Facts
+ *   children: number, running: Running[], leftOut: number, isWhole: boolean, keys?: string[] }} Facts
  * @typedef {{ actorType: string, name: string, stored: Stored, timeline: Timeline | null, now: string | null, facts: Facts }} Workflow
  * @typedef {{ first: number, last: number, now: number }} Scale
  * @typedef {{ state: import("./store.js").State, act: import("./store.js").Act, node: string, shown: Workflow }} View
@@ -79,6 +79,9 @@ export function workflow(view, actions) {
   );
 }
 
+/** @param {Step | Running} step */
+const idempotencyKey = ({ key }) => (key ? div({ class: "idempotency" }, "Idempotency key ", code(null, key)) : null);
+
 // --- the head
 
 /** @param {Running} step */
@@ -107,9 +110,12 @@ function head({ state, node, shown: { stored, timeline, facts } }, now, last) {
       until === null ? null : span({ class: "note" }, `${phase === "STUCK" ? "next try" : "goes on"} within ${duration(Math.max(0, Date.parse(until) - now))}`),
     ),
     detail === "" ? null : p({ class: "cause" }, detail),
-    facts.running.map((step) => p(null, span({ class: "soft" }, "Now: "), strong({ class: "cause" }, attempt(step)))),
+    facts.running.map((step) => [p(null, span({ class: "soft" }, "Now: "), strong({ class: "cause" }, attempt(step))), idempotencyKey(step)]),
     stackTrace(timeline?.trace),
     last === undefined ? null : p({ class: "cause" }, span({ class: "soft" }, "Last action: "), `${last.verb}, by ${last.operator}`, last.reason && `: ${last.reason}`),
+    facts.keys?.length
+      ? p({ class: "relatives" }, span({ class: "soft" }, "Keys "), facts.keys.map((key) => [a({ class: "path", href: `#workflows?${new URLSearchParams({ key })}` }, key), " "]))
+      : null,
     relatives("Parent", "parent"),
     relatives("Children", "child"),
     relatives("Comes from", "origin", timeline?.origin),
@@ -140,7 +146,13 @@ function buttons(view, steps) {
     };
     return button({ key: action, class: action === "abandon" ? "danger" : "", title: effect, onClick }, title);
   };
-  return div({ class: "actions all" }, canStartOver ? offer({ action: "start-over", step: "", suffix: "" }) : null, remedies.map(offer));
+  const overrides = remedies.filter(({ action }) => needsOverride && ["fork", "restart"].includes(action));
+  return div(
+    { class: "actions all" },
+    canStartOver ? offer({ action: "start-over", step: "", suffix: "" }) : null,
+    remedies.filter((each) => !overrides.includes(each)).map(offer),
+    overrides.length === 0 ? null : details({ key: "menu", class: "menu" }, summary(null, "Fork or restart"), div({ class: "actions" }, overrides.map(offer))),
+  );
 }
 
 /**
@@ -216,6 +228,7 @@ function entry(view, step, scale) {
     kind === "input" ? null : strong({ class: "cause" }, name),
     outcome === "ok" ? null : span({ class: isWell ? "note" : "note error" }, outcome),
     step.begin ? bar(step, scale) : null,
+    idempotencyKey(step),
     step.value === "" ? null : value(view, number, step.value, outcome === "ok"),
     stackTrace(step.trace),
   );

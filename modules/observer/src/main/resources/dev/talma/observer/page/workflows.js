@@ -16,13 +16,14 @@ const { button, div, input, label, option, p, select, span } = tag;
  * @typedef {import("./store.js").Group} Group
  * @typedef {import("./mend.js").ActorId} ActorId
  * @typedef {{ type: "Workflows", groups: Group[], entries: import("./store.js").Entry[], next: ActorId | null,
- *   limits: import("./limits.js").Limit[], isNewestFirst: boolean, below: object | null, phases: string[], actions: string[] }} Found
- * @typedef {{ actorType: string, phase: string, name: string, cause: string, since: string, before: string, order: string }} Fields
+ *   limits: import("./limits.js").Limit[], isNewestFirst: boolean, below: object | null, phases: string[], actions: string[],
+ *   keyedTypes?: string[] }} Found
+ * @typedef {{ actorType: string, phase: string, name: string, key: string, cause: string, since: string, before: string, order: string }} Fields
  * @typedef {{ after: ActorId, below: object | null }} Place
  */
 
 /** @type {Fields} */
-const NONE = { actorType: "", phase: "", name: "", cause: "", since: "", before: "", order: "" };
+const NONE = { actorType: "", phase: "", name: "", key: "", cause: "", since: "", before: "", order: "" };
 const MOST_COUNTED_PAGES = 100;
 const START = { type: "", name: "" };
 
@@ -62,10 +63,18 @@ export function readFilter(query) {
 export const listed = () => (shown.found?.type === "Workflows" ? shown.found.entries.map(({ path }) => path) : []);
 
 /** @param {Fields} fields */
-function filter({ actorType, phase, name, cause, since, before }) {
+function filter({ actorType, phase, name, key, cause, since, before }) {
   const instant = (/** @type {string} */ local) => (local === "" ? null : new Date(local).toISOString());
-  return { actorType: actorType || null, phase: phase || null, name, cause: cause || null, since: instant(since), before: instant(before) };
+  return { actorType: actorType || null, phase: phase || null, name, cause: cause || null, since: instant(since), before: instant(before), keys: key ? [key] : [] };
 }
+
+/**
+ * An older node would ignore the key of a filter, but it rejects a question of this kind.
+ * @param {Fields} fields
+ * @param {{ type: string } & Record<string, unknown>} question
+ * @param {string} field
+ */
+const guarded = (fields, question, field = "question") => (fields.key === "" ? question : { type: `${question.type}ByKey`, [field]: question });
 
 /**
  * @param {State} state
@@ -80,7 +89,9 @@ export async function lookAtWorkflows(state, ask) {
   const found =
     node === undefined
       ? { type: "Failed", reason: "No node with a store answers." }
-      : await ask({ type: "Workflows", filter: filter(fields), ...after.at(-1), isNewestFirst: fields.order === "" }, node);
+      : fields.key !== "" && fields.key.indexOf("=") < 1
+        ? { type: "Failed", reason: "Write a key as index=key, such as tenant=acme." }
+        : await ask(guarded(fields, { type: "Workflows", filter: filter(fields), ...after.at(-1), isNewestFirst: fields.order === "" }), node);
   const took = Date.now() - begin;
   shown.restsUntil = took > SLOW ? begin + REST * took : 0;
   if (after === shown.after) Object.assign(shown, { node, found, outline: found.type === "Failed" ? shown.outline : found });
@@ -140,6 +151,7 @@ function filters(state, act) {
       label(null, "Type", select(field("actorType"), any(), types().map((type) => option({ value: type }, type)))),
       label(null, "Phase", select(field("phase"), any(), outline?.phases.map((phase) => option({ value: phase }, phase.toLowerCase())))),
       label(null, "Name begins with", input({ ...field("name"), placeholder: "* stands for any text" })),
+      label(null, "Key", input({ ...field("key"), placeholder: "tenant=acme" })),
       label(null, "Cause contains", input({ ...field("cause"), placeholder: "a part of the error" })),
       label(null, `Changed since (${ZONE})`, input({ ...field("since"), type: "datetime-local" })),
       label(null, `Changed before (${ZONE})`, input({ ...field("before"), type: "datetime-local" })),
@@ -156,7 +168,6 @@ function filters(state, act) {
 function matches(state, act, { entries, next, below, actions, isNewestFirst }) {
   const hasMore = next !== null || below !== null;
   const isFiltered = addressOf({ ...shown.fields, order: "" }) !== addressOf({});
-  const steps = Object.assign({}, ...Object.values(state.nodes).map((pulse) => pulse.steps));
   const turn = (/** @type {Place[]} */ after) => () => {
     Object.assign(shown, { after, found: null });
     return act.refresh();
@@ -170,21 +181,31 @@ function matches(state, act, { entries, next, below, actions, isNewestFirst }) {
     state.control && isFiltered && (entries.length > 0 || hasMore) ? div({ class: "actions all" }, span({ class: "soft" }, "All that match:"), all) : null,
     entries.length === 0
       ? nothing(hasMore ? "No match so far. The next page searches further." : none)
-      : list(
-          [["Workflow", "words"], ["Phase", ""], ["Where it stands", "words minor"], ["Changed", "number minor"]],
-          entries.map(({ path, label: phase, summary, age }) => ({
-            key: path,
-            cells: [
-              actor(state, shown.node, path),
-              span({ class: `state phase ${phase?.toLowerCase()}` }, phase?.toLowerCase()),
-              span({ class: "cause" }, path in steps ? attempt(steps[path]) : brief(summary)),
-              age === null || path in steps ? "" : `${duration(age)} ago`,
-            ],
-          })),
-        ),
+      : workflowList(state, shown.node, entries),
     shown.after.length > 1 ? button({ class: "plain", onClick: turn(shown.after.slice(0, -1)) }, "← Back") : null,
     hasMore ? button({ class: "plain", onClick: turn([...shown.after, { after: next ?? START, below }]) }, "Next →") : null,
   ];
+}
+
+/**
+ * @param {State} state
+ * @param {string} node
+ * @param {Found["entries"]} entries
+ */
+export function workflowList(state, node, entries) {
+  const steps = Object.assign({}, ...Object.values(state.nodes).map((pulse) => pulse.steps));
+  return list(
+    [["Workflow", "words"], ["Phase", ""], ["Where it stands", "words minor"], ["Changed", "number minor"]],
+    entries.map(({ path, label: phase, summary, age }) => ({
+      key: path,
+      cells: [
+        actor(state, node, path),
+        span({ class: `state phase ${phase?.toLowerCase()}` }, phase?.toLowerCase()),
+        span({ class: "cause" }, path in steps ? attempt(steps[path]) : brief(summary)),
+        age === null || path in steps ? "" : `${duration(age)} ago`,
+      ],
+    })),
+  );
 }
 
 /**
@@ -193,7 +214,7 @@ function matches(state, act, { entries, next, below, actions, isNewestFirst }) {
  */
 async function mendAll(act, action) {
   const { fields } = shown;
-  const { actorType, phase, name, cause, since, before } = fields;
+  const { actorType, phase, name, key, cause, since, before } = fields;
   const { title, effect, question } = ACTIONS[action];
   const step = question === undefined ? "" : prompt(question);
   const usual = { fork: "-fork", "start-over": "-again" }[action];
@@ -203,6 +224,7 @@ async function mendAll(act, action) {
     phase.toLowerCase(),
     `workflows of ${actorType ? `the type ${actorType}` : "all types"}`,
     name && `named ${name}*`,
+    key && `with the key ${key}`,
     cause && `whose cause contains "${cause}"`,
     since && `changed since ${since} ${ZONE}`,
     before && `changed before ${before} ${ZONE}`,
@@ -228,7 +250,7 @@ async function extent(act, fields, remedy) {
   for (let after = START, pages = 0; after; pages++) {
     if (pages === MOST_COUNTED_PAGES) return `This changes at least ${sums()}`;
     const reply = await act
-      .ask({ type: "CountMatches", filter: filter(fields), after, remedy }, shown.node)
+      .ask(guarded(fields, { type: "CountMatches", filter: filter(fields), after, remedy }), shown.node)
       .catch((failure) => ({ type: "Failed", reason: failure.message }));
     if (reply.type === "Failed") return `Their number is unknown: ${reply.reason}.`;
     total += reply.done;
@@ -246,9 +268,11 @@ async function extent(act, fields, remedy) {
  * @param {string} reason
  */
 async function* batches(act, fields, remedy, reason) {
-  for (const actorType of fields.actorType === "" ? types() : [fields.actorType]) {
+  const all = fields.key === "" ? types() : (shown.outline?.keyedTypes ?? []);
+  for (const actorType of fields.actorType === "" ? all : [fields.actorType]) {
     for (let after = START; after; ) {
-      const reply = await act.mend(actorType, { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy }, reason);
+      const change = { type: "Matches", filter: filter({ ...fields, actorType }), after, remedy };
+      const reply = await act.mend(actorType, guarded(fields, change, "matches"), reason);
       yield reply;
       after = reply.next;
     }

@@ -10,6 +10,7 @@ import dev.talma.workflow.internal.type.LiveType;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A step that runs now, or keeps failing.
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /// @param since when the running attempt began, or the last one failed
 /// @param error the exception of the last failed attempt; may be the empty text
 /// @param runner the path of the actor that runs it; the empty text if that is not known
+/// @param key see [Step#key()]; empty if it is not known
 public record LiveStep(
     ActorId workflow,
     String kind,
@@ -25,7 +27,8 @@ public record LiveStep(
     int attempt,
     Instant since,
     String error,
-    String runner) {
+    String runner,
+    Optional<String> key) {
   /// {@return the attempts whose code runs on this node, the oldest first} Does not wait.
   public static List<LiveStep> running(ActorSystem system) {
     return types(system)
@@ -60,6 +63,7 @@ public record LiveStep(
         attempt,
         live.since(),
         live.step().failure().map(Failure::toString).orElse(""),
-        live.runner());
+        live.runner(),
+        Step.keyOf(live.step()));
   }
 }

@@ -1,5 +1,7 @@
 package dev.talma.workflow.inspect;
 
+import dev.talma.admin.InputIndexes.Match;
+import dev.talma.admin.InputIndexes.Period;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
@@ -10,10 +12,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /// A page of matching workflows, sorted by their last change, and then by type, phase and name.
+/// With a key in the filter, they are sorted by their start.
 ///
 /// @param next the place after which the search goes on; empty at its end. Even an empty page may
 ///   have a next one
@@ -23,8 +27,34 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
 
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9 .:@+-]+");
 
+  /// Reads the candidates of several groups, in their order; empty if the store keeps no times.
+  public interface Source {
+    Optional<List<Row>> newest(List<StoreAdmin.Search> searches, int limit);
+
+    /// {@return a source that calls [StoreAdmin#newest] for each group}
+    static Source of(StoreAdmin store) {
+      return (searches, limit) -> {
+        List<Row> all = new ArrayList<>();
+        for (StoreAdmin.Search search : searches) {
+          Optional<List<Row>> rows = store.newest(search, limit);
+          if (rows.isEmpty()) {
+            return Optional.empty();
+          }
+          all.addAll(rows.get());
+        }
+        return Optional.of(all);
+      };
+    }
+  }
+
   /// The last row of the page before.
+  ///
+  /// @param changed the time by which the list is sorted
   public record Place(Instant changed, ActorId actor, String phase) {
+    public static Place of(Row row, Instant time) {
+      return new Place(time, row.actor(), row.label().orElseThrow());
+    }
+
     private int compareGroup(StoreAdmin.Group group) {
       int byType = actor.type().compareTo(group.type());
       return byType != 0 ? byType : phase.compareTo(group.label().orElseThrow());
@@ -40,21 +70,70 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
       WorkflowFilter filter,
       Optional<Place> after,
       int count) {
-    int most =
-        filter.cause().isEmpty() && filter.name().equals(filter.prefix()) ? count + 1 : CANDIDATES;
-    List<Row> candidates = new ArrayList<>();
-    for (StoreAdmin.Group group : groups) {
-      if (selects(filter, group)) {
-        Optional<List<Row>> rows = store.newest(search(filter, group, after), most);
-        if (rows.isEmpty()) {
-          return Optional.empty();
-        }
-        candidates.addAll(rows.get());
-      }
+    return filter.keys().isEmpty()
+        ? byChange(store, Source.of(store), groups, filter, after, count)
+        : Optional.of(byStart(store, filter, after, count));
+  }
+
+  private static int maxCandidates(WorkflowFilter filter, int count) {
+    return filter.cause().isEmpty() && filter.name().equals(filter.prefix())
+        ? count + 1
+        : CANDIDATES;
+  }
+
+  private static NewestFirst byStart(
+      StoreAdmin store, WorkflowFilter filter, Optional<Place> after, int count) {
+    List<Match> candidates = new ArrayList<>();
+    for (String type : filter.selectedTypes(store)) {
+      candidates.addAll(
+          KeyFilter.newest(
+              store,
+              KeyFilter.selection(filter, type),
+              Period.always(),
+              after,
+              maxCandidates(filter, count)));
     }
+    candidates.sort(Comparator.comparing(Match::started).reversed());
+    return first(
+        store,
+        filter,
+        count,
+        candidates.stream().map(Match::row).toList(),
+        it -> candidates.get(it).started());
+  }
+
+  /// As [#read], for a filter without keys.
+  public static Optional<NewestFirst> byChange(
+      StoreAdmin store,
+      Source source,
+      List<StoreAdmin.Group> groups,
+      WorkflowFilter filter,
+      Optional<Place> after,
+      int count) {
+    List<StoreAdmin.Search> searches =
+        groups.stream()
+            .filter(it -> selects(filter, it))
+            .map(it -> search(filter, it, after))
+            .toList();
+    Optional<List<Row>> rows = source.newest(searches, maxCandidates(filter, count));
+    if (rows.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Row> candidates = new ArrayList<>(rows.get());
     // The sort is stable, so it keeps the store's order of groups and names.
     candidates.sort(Comparator.comparing(NewestFirst::changed).reversed());
     filter.since().ifPresent(since -> candidates.removeIf(it -> changed(it).isBefore(since)));
+    return Optional.of(first(store, filter, count, candidates, it -> changed(candidates.get(it))));
+  }
+
+  /// @param times returns the time by which the candidate at an index is sorted
+  private static NewestFirst first(
+      StoreAdmin store,
+      WorkflowFilter filter,
+      int count,
+      List<Row> candidates,
+      IntFunction<Instant> times) {
+    int most = maxCandidates(filter, count);
     List<Row> found = new ArrayList<>();
     int read = 0;
     for (; read < Math.min(most, candidates.size()) && found.size() < count; read++) {
@@ -62,13 +141,12 @@ public record NewestFirst(List<Row> rows, Optional<Place> next) {
         found.add(candidates.get(read));
       }
     }
-    Optional<Row> last =
-        read < candidates.size() || read == most
-            ? Optional.of(candidates.get(read - 1))
-            : Optional.empty();
-    return Optional.of(
-        new NewestFirst(
-            found, last.map(it -> new Place(changed(it), it.actor(), it.label().orElseThrow()))));
+    boolean hasMore = read < candidates.size() || read == most;
+    return new NewestFirst(
+        found,
+        hasMore
+            ? Optional.of(Place.of(candidates.get(read - 1), times.apply(read - 1)))
+            : Optional.empty());
   }
 
   private static Instant changed(Row row) {

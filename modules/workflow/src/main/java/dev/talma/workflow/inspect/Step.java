@@ -11,6 +11,7 @@ import dev.talma.workflow.internal.model.Timing;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /// An entry of a workflow's journal, or a call without a result.
 ///
@@ -20,6 +21,7 @@ import java.util.Optional;
 /// @param value the result as JSON, or the exception; may be an empty text
 /// @param begin empty if `95c412dd` has stored it
 /// @param millis the time until the result; empty if there is none
+/// @param key the idempotency key that the code of a step, an ask or an undo gets
 @KnownAs("dev.talma.observer.stored.Step")
 public record Step(
     long number,
@@ -30,8 +32,25 @@ public record Step(
     Optional<Instant> begin,
     Optional<Long> millis,
     int attempts,
-    Optional<String> trace) {
+    Optional<String> trace,
+    Optional<String> key) {
+  private static final Set<Call.Kind> WITH_KEY =
+      Set.of(Call.Kind.STEP, Call.Kind.ASK, Call.Kind.ASYNC, Call.Kind.UNDO);
+
+  /// Whether code may have got the key of an entry. A stored time is a step without attempts.
+  static boolean hasKey(Entry entry) {
+    boolean isTime =
+        entry.call().kind() == Call.Kind.STEP
+            && !entry.value().isMark()
+            && entry.timing().filter(it -> it.attempts() == 0).isPresent();
+    return WITH_KEY.contains(entry.call().kind()) && !isTime;
+  }
+
   static Step of(long number, Entry entry) {
+    return of(number, entry, Optional.empty());
+  }
+
+  static Step of(long number, Entry entry, Optional<String> key) {
     Encoded value = entry.value();
     boolean isNote = entry.isNote() || Remains.isMark(value);
     boolean isOk =
@@ -50,7 +69,8 @@ public record Step(
         entry.timing().map(it -> Instant.ofEpochMilli(it.begin())),
         entry.timing().map(Timing::millis),
         entry.timing().filter(_ -> !isNote).map(Timing::attempts).orElse(0),
-        failure.flatMap(Failure::trace));
+        failure.flatMap(Failure::trace),
+        key);
   }
 
   /// @param isStuck whether the workflow is stuck
@@ -68,7 +88,13 @@ public record Step(
         call.since(),
         Optional.empty(),
         call.attempts(),
-        call.failure().flatMap(Failure::trace));
+        call.failure().flatMap(Failure::trace),
+        keyOf(call));
+  }
+
+  static Optional<String> keyOf(Pending call) {
+    return Optional.of(call.key())
+        .filter(it -> !it.isEmpty() && WITH_KEY.contains(call.toCall().kind()));
   }
 
   /// Whether the value is JSON, and not the text of an exception.
@@ -95,15 +121,25 @@ public record Step(
         end.begin.or(() -> begin),
         end.millis,
         end.attempts,
-        end.trace);
+        end.trace,
+        key);
   }
 
   Step withoutResult(String word) {
-    return new Step(number, kind, name, word, "", begin, Optional.empty(), 0, trace);
+    return new Step(number, kind, name, word, "", begin, Optional.empty(), 0, trace, key);
   }
 
   Step cut(int longest) {
     return new Step(
-        number, kind, name, outcome, Timeline.cut(value, longest), begin, millis, attempts, trace);
+        number,
+        kind,
+        name,
+        outcome,
+        Timeline.cut(value, longest),
+        begin,
+        millis,
+        attempts,
+        trace,
+        key);
   }
 }

@@ -3,6 +3,7 @@ package dev.talma.workflow.inspect;
 import dev.talma.codec.KnownAs;
 import dev.talma.workflow.WorkflowStatus;
 import dev.talma.workflow.internal.model.Branch;
+import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Encoded;
 import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Extras;
@@ -37,7 +38,7 @@ public record Timeline(
 
   /// @param isWhole whether the journal has no further entries
   static Timeline of(Progress state, List<Entry> journal, boolean isWhole) {
-    List<Step> steps = merged(journal, isWhole && state.isOpen() ? "open" : "unknown");
+    List<Step> steps = merged(state, journal, isWhole && state.isOpen() ? "open" : "unknown");
     List<Step> open = new ArrayList<>();
     boolean isStuck = state.phase() == WorkflowStatus.Phase.STUCK;
     // The state has no numbers, so only a unique name leads to the start.
@@ -94,12 +95,18 @@ public record Timeline(
   }
 
   /// @param unfinished the outcome of a parallel step whose end is not among the entries
-  private static List<Step> merged(List<Entry> journal, String unfinished) {
+  private static List<Step> merged(Progress state, List<Entry> journal, String unfinished) {
     List<Step> steps = new ArrayList<>();
     Map<String, Integer> starts = new HashMap<>();
+    Map<Call, Integer> occurrences = new HashMap<>();
     for (int place = 0; place < journal.size(); place++) {
       Entry stored = journal.get(place);
-      Step entry = Step.of(place + 1L, stored);
+      int occurrence = occurrences.merge(stored.call(), 1, Integer::sum);
+      Optional<String> key =
+          Optional.of(stored)
+              .filter(Step::hasKey)
+              .map(it -> state.parts().lineage().key(state.id(), it.call(), occurrence));
+      Step entry = Step.of(place + 1L, stored, key);
       Integer start = starts.get(entry.name());
       if (stored.isAsync()) {
         starts.put(Branch.label(starts.size() + 1, entry.name()), steps.size());

@@ -1,5 +1,6 @@
 package dev.talma.workflow.inspect;
 
+import dev.talma.admin.InputIndexes;
 import dev.talma.codec.KnownAs;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.StoreAdmin;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
 /// @param since the earliest time of the last change
 /// @param before the last change is before this time
 /// @param cause a part of the status or of a present exception, in any case. An older node ignores it
+/// @param keys a workflow needs all of these, each as `index=key`. A node of release 6 ignores them
 @KnownAs("dev.talma.observer.stored.WorkflowFilter")
 public record WorkflowFilter(
     Optional<String> actorType,
@@ -26,7 +28,8 @@ public record WorkflowFilter(
     String name,
     Optional<Instant> since,
     Optional<Instant> before,
-    Optional<String> cause) {
+    Optional<String> cause,
+    List<String> keys) {
   /// The place before all workflows.
   public static final ActorId START = new ActorId("", "");
 
@@ -41,8 +44,22 @@ public record WorkflowFilter(
   /// @param next the place after which the search goes on; empty at its end
   public record Page(List<StoreAdmin.Row> rows, Optional<ActorId> next) {}
 
-  /// Refuses times that select nothing.
+  /// Makes a filter without keys.
+  public WorkflowFilter(
+      Optional<String> actorType,
+      Optional<String> phase,
+      String name,
+      Optional<Instant> since,
+      Optional<Instant> before,
+      Optional<String> cause) {
+    this(actorType, phase, name, since, before, cause, List.of());
+  }
+
+  /// Rejects times that select nothing, and a key without its index.
   public WorkflowFilter {
+    if (keys.stream().anyMatch(it -> it.indexOf(InputIndexes.SEPARATOR) < 1)) {
+      throw new IllegalArgumentException("Write a key as INDEX=KEY, such as tenant=acme");
+    }
     if (since.isPresent() && before.isPresent() && !since.get().isBefore(before.get())) {
       throw new IllegalArgumentException(
           "No time is since %s and before %s".formatted(since.get(), before.get()));
@@ -76,16 +93,13 @@ public record WorkflowFilter(
     String prefix = prefix();
     ActorId last = after;
     int read = 0;
-    for (String type : actorType.map(List::of).orElseGet(() -> types(store))) {
+    for (String type : selectedTypes(store)) {
       boolean hasMore = type.compareTo(after.type()) >= 0;
       while (hasMore) {
         String from =
             Collections.max(
                 List.of(justBefore(prefix), type.equals(last.type()) ? last.name() : ""));
-        List<StoreAdmin.Row> rows =
-            since.isPresent()
-                ? store.recent(type, phase, since.get(), from, CHUNK)
-                : store.actors(type, phase, from, CHUNK);
+        List<StoreAdmin.Row> rows = chunk(store, type, from);
         for (StoreAdmin.Row row : rows) {
           boolean isMatch = matches(store, row);
           read += cause.isPresent() && isOpen(row) ? ROWS_FOR_STATE : 1;
@@ -103,6 +117,20 @@ public record WorkflowFilter(
       }
     }
     return new Page(found, Optional.empty());
+  }
+
+  /// {@return the types that can have a match}
+  public List<String> selectedTypes(StoreAdmin store) {
+    return KeyFilter.typesWith(store, actorType.map(List::of).orElseGet(() -> types(store)), keys);
+  }
+
+  private List<StoreAdmin.Row> chunk(StoreAdmin store, String type, String after) {
+    if (!keys.isEmpty()) {
+      return KeyFilter.indexesOf(store).byName(KeyFilter.selection(this, type), after, CHUNK);
+    }
+    return since.isPresent()
+        ? store.recent(type, phase, since.get(), after, CHUNK)
+        : store.actors(type, phase, after, CHUNK);
   }
 
   /// All stores sort these characters alike, and escape none of them.

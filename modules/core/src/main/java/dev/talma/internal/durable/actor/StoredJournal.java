@@ -10,8 +10,10 @@ import dev.talma.spi.PlainText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The journal of a durable actor. Only the entries of the present step are in memory.
@@ -23,6 +25,7 @@ public final class StoredJournal implements Journal, StepPart {
 
   private final ActorId id;
   private final StoreReader reader;
+  private final InputKeys inputKeys;
 
   /// The head after the last step.
   private JournalHead head;
@@ -30,11 +33,13 @@ public final class StoredJournal implements Journal, StepPart {
   // The present step.
   private final List<JournalEntry> appended = new ArrayList<>(2);
   private boolean clears;
+  private Map<String, Set<String>> keys = Map.of();
   private Optional<String> label;
   private boolean hasWork;
   private Optional<Instant> ended = Optional.empty();
 
-  public StoredJournal(ActorId id, StoreReader reader, JournalHead loaded) {
+  public StoredJournal(ActorId id, StoreReader reader, JournalHead loaded, InputKeys inputKeys) {
+    this.inputKeys = inputKeys;
     this.id = id;
     this.reader = reader;
     this.head = loaded;
@@ -46,6 +51,9 @@ public final class StoredJournal implements Journal, StepPart {
   public JournalEntry append(String tag, String json) {
     checkLength("tag", tag, LONGEST_TAG);
     var entry = new JournalEntry(size() + 1, tag, Objects.requireNonNull(json, "json"));
+    if (entry.number() == 1) {
+      keys = inputKeys.of(id, Optional.of(entry));
+    }
     appended.add(entry);
     return entry;
   }
@@ -89,6 +97,7 @@ public final class StoredJournal implements Journal, StepPart {
   public void clear() {
     appended.clear();
     clears = head.size() > 0;
+    keys = clears ? inputKeys.of(id, Optional.empty()) : Map.of();
   }
 
   @Override
@@ -123,6 +132,7 @@ public final class StoredJournal implements Journal, StepPart {
             || !label.equals(head.label());
     if (changes) {
       end.step().journal = new JournalChange(clears, List.copyOf(appended), label, hasWork);
+      end.step().inputKeys = keys;
       end.step().ended = ended.orElse(null);
       head = new JournalHead(size(), label, hasWork);
       discardStep();
@@ -133,6 +143,7 @@ public final class StoredJournal implements Journal, StepPart {
   public void discardStep() {
     appended.clear();
     clears = false;
+    keys = Map.of();
     label = head.label();
     hasWork = head.hasWork();
     ended = Optional.empty();

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,9 @@ public final class Step {
 
   /// The change of the journal; null if the journal stays.
   public @Nullable JournalChange journal;
+
+  /// The keys of the first entry that `journal` adds or deletes, as in `Remarks.keys()`.
+  public Map<String, Set<String>> inputKeys = Map.of();
 
   /// When the actor has ended with the label of `journal`; null if this step marks no end.
   public @Nullable Instant ended;
@@ -124,6 +128,7 @@ public final class Step {
     if (later.journal != null) {
       boolean keepsLabel = journal != null && journal.label().equals(later.journal.label());
       ended = later.ended == null && keepsLabel ? ended : later.ended;
+      inputKeys = later.inputKeys.isEmpty() ? inputKeys : later.inputKeys;
       journal = journal == null ? later.journal : merged(journal, later.journal);
     }
     if (later.events != null) {

@@ -1,6 +1,8 @@
 package dev.talma.internal.durable.io;
 
 import dev.talma.ActorType;
+import dev.talma.admin.InputIndexes;
+import dev.talma.durable.Index;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
 import dev.talma.jdbc.DirectReads;
@@ -8,6 +10,7 @@ import dev.talma.jdbc.SqlCatalog;
 import dev.talma.jdbc.StoreDatabase;
 import dev.talma.jdbc.StoreFeatures;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /// Resolves the [format][Store#format()] and the [features][Store#feature] of a store. No other class
@@ -107,6 +110,15 @@ public final class StoreAdapter {
 
   public boolean hasInbox() {
     return format >= WITH_DATA;
+  }
+
+  /// {@return the indexes over the input of a workflow type; none if the store cannot keep them}
+  public List<Index<?>> inputIndexes(ActorType<?> type) {
+    List<Index<?>> declared = InputIndexes.declaredBy(type);
+    return declared.isEmpty()
+            || (format >= WITH_DATA && store.admin().flatMap(InputIndexes::of).isPresent())
+        ? declared
+        : List.of();
   }
 
   /// Whether a load can leave messages in the store, for later pages.

@@ -108,10 +108,11 @@ record StoredHead(
   }
 
   private Remarks remarks(Step batch, Map<String, Set<String>> nextKeys) {
-    Map<String, Set<String>> changedKeys = Map.of();
+    Map<String, Set<String>> changedKeys = batch.inputKeys;
     if (!nextKeys.equals(keys)) {
       changedKeys = new HashMap<>(nextKeys);
       changedKeys.entrySet().removeAll(keys.entrySet());
+      changedKeys.putAll(batch.inputKeys);
     }
     if (batch.failures.isEmpty()
         && batch.receipts.isEmpty()

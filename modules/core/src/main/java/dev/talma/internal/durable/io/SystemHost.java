@@ -4,6 +4,7 @@ import dev.talma.ActorType;
 import dev.talma.SystemSettings;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
+import dev.talma.durable.JournalEntry;
 import dev.talma.durable.References;
 import dev.talma.jdbc.SetupAdvice;
 import dev.talma.observation.Problems;
@@ -46,6 +47,9 @@ public interface SystemHost {
 
   /// Calls [dev.talma.durable.Companion#search], if the type has a companion. May block.
   void searchWithCompanion(ActorType<?> type, boolean hasNewActors);
+
+  /// See [dev.talma.admin.Operable#input]. May block.
+  Object input(ActorType<?> type, JournalEntry first);
 
   /// {@return how long the actors of a type stay after their end; empty for ever}
   Optional<Duration> retention(ActorType<?> type);

@@ -1,8 +1,11 @@
 package dev.talma.internal.durable.jobs;
 
 import dev.talma.ActorType;
+import dev.talma.admin.InputIndexes;
 import dev.talma.durable.Index;
 import dev.talma.durable.IndexStore;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
 import dev.talma.durable.Translator;
 import dev.talma.internal.durable.io.DurableLog;
 import dev.talma.internal.durable.io.StoreWriter;
@@ -19,6 +22,8 @@ import java.util.function.Function;
 /// Gives their keys to the states of a type that were stored without an index: before the index
 /// existed, or by a node that runs older code. An edit by hand leaves no trace in a row, so this
 /// class also compares all states with their stored keys, a few pages at a time.
+///
+/// For a workflow type, the inputs take the place of the states.
 ///
 /// *Threading*: one background thread at a time, because the keys come from code of the program.
 final class IndexFiller {
@@ -38,6 +43,8 @@ final class IndexFiller {
   private static final int REST = 50;
 
   private final ActorType<?> type;
+  private final List<Index<?>> indexes;
+  private final boolean isOverInputs;
   private final StoreWriter writer;
   private final SystemHost host;
   private final DurableLog log;
@@ -53,6 +60,8 @@ final class IndexFiller {
 
   IndexFiller(ActorType<?> type, StoreWriter writer, SystemHost host, DurableLog log) {
     this.type = type;
+    this.isOverInputs = type.indexes().isEmpty();
+    this.indexes = isOverInputs ? writer.adapter.inputIndexes(type) : type.indexes();
     this.writer = writer;
     this.host = host;
     this.log = log;
@@ -66,8 +75,7 @@ final class IndexFiller {
     Instant now = host.time().now();
     boolean isDue = changes != knownChanges || !now.isBefore(next);
     if (isDue) {
-      if (type.indexes().stream()
-          .anyMatch(it -> call(store -> store.needsScan(type.name(), it.name())))) {
+      if (indexes.stream().anyMatch(it -> call(store -> store.needsScan(type.name(), it.name())))) {
         scansUntil = now.plus(DEPLOY);
       }
       boolean areFilled = !now.isBefore(scansUntil) || fillAll();
@@ -84,7 +92,7 @@ final class IndexFiller {
 
   /// Compares the next pages. A wrong key is seldom alone, so all further states follow it at once.
   private void compare() {
-    Translator reads = writer.translator(type).join();
+    Function<String, Object> reads = reader();
     boolean hasWrong = false;
     for (int pages = 0; (pages < PAGES || hasWrong) && !host.isClosing(); pages++) {
       String after = compared;
@@ -104,11 +112,11 @@ final class IndexFiller {
   /// @param wrong gets the right keys, by the names of their indexes
   private void addWrongKeys(
       IndexStore.Indexed stored,
-      Translator reads,
+      Function<String, Object> reads,
       Map<String, Map<IndexStore.Stale, Set<String>>> wrong) {
     try {
-      Object state = reads.readState(stored.state().state());
-      for (Index<?> index : type.indexes()) {
+      Object state = reads.apply(stored.state().state());
+      for (Index<?> index : indexes) {
         Set<String> keys = index.keysOf(state);
         if (!keys.equals(stored.keys().getOrDefault(index.name(), Set.of()))) {
           wrong.computeIfAbsent(index.name(), _ -> new HashMap<>()).put(stored.state(), keys);
@@ -122,7 +130,7 @@ final class IndexFiller {
 
   private boolean fillAll() {
     boolean areFilled = true;
-    for (Index<?> index : type.indexes()) {
+    for (Index<?> index : indexes) {
       areFilled &= fill(index);
     }
     return areFilled;
@@ -130,7 +138,7 @@ final class IndexFiller {
 
   /// {@return whether the index was complete at some time}
   private boolean fill(Index<?> index) {
-    Translator reads = writer.translator(type).join();
+    Function<String, Object> reads = reader();
     boolean isComplete = true;
     int tries = 0;
     for (Optional<String> at = Optional.of(""); at.isPresent(); ) {
@@ -158,16 +166,30 @@ final class IndexFiller {
         });
   }
 
-  private Set<String> keysOf(IndexStore.Stale stale, Index<?> index, Translator reads) {
+  private Set<String> keysOf(
+      IndexStore.Stale stale, Index<?> index, Function<String, Object> reads) {
     try {
-      return index.keysOf(reads.readState(stale.state()));
+      return index.keysOf(reads.apply(stale.state()));
+    } catch (StoreException outage) {
+      throw outage; // the codec of an input needs the store, and the next pass tries again
     } catch (RuntimeException failure) {
       log.notIndexed(stale.actor(), index, failure);
       return Set.of();
     }
   }
 
+  private Function<String, Object> reader() {
+    Translator states = writer.translator(type).join();
+    return isOverInputs ? text -> host.input(type, InputIndexes.inputIn(text)) : states::readState;
+  }
+
+  private IndexStore keysIn(Store store) {
+    return isOverInputs
+        ? store.admin().flatMap(InputIndexes::of).orElseThrow().forFilling()
+        : store.indexes();
+  }
+
   private <T> T call(Function<IndexStore, T> call) {
-    return writer.insist(null, store -> call.apply(store.indexes())).join();
+    return writer.insist(null, store -> call.apply(keysIn(store))).join();
   }
 }

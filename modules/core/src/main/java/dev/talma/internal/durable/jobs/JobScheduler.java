@@ -160,7 +160,7 @@ public final class JobScheduler {
                 host.searchWithCompanion(type, known.getAndSet(count) != count);
               }));
     }
-    if (!type.indexes().isEmpty()) {
+    if (!type.indexes().isEmpty() || !writer.adapter.inputIndexes(type).isEmpty()) {
       var filler = new IndexFiller(type, writer, host, log);
       fillers.putIfAbsent(type.name(), new Job("talma-index", () -> filler.run(crashes.get())));
     }

@@ -3,6 +3,7 @@ package dev.talma.store.internal.memory;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.talma.admin.InputIndexes;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Intervention;
@@ -24,21 +25,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// The [StoreAdmin] of a [MemoryStore], whose lock guards all data.
-public final class MemoryAdmin implements StoreAdmin {
+public final class MemoryAdmin implements StoreAdmin, InputIndexes.Source {
   /// Ends the keys of this store's projections in `talma_projection`.
   public final String positionSuffix;
 
   private final MemoryStore store;
   private final MemoryCalls calls;
+  private final MemoryIndexes indexes;
   private final MemoryErasure erasure;
   private final Map<ActorId, MemoryRows> actors;
   private final List<Intervention> requested = new ArrayList<>();
   private final Map<Intervention, String> answers = new HashMap<>();
 
   public MemoryAdmin(
-      MemoryStore store, MemoryCalls calls, MemoryErasure erasure, String positionSuffix) {
+      MemoryStore store, MemoryIndexes indexes, MemoryErasure erasure, String positionSuffix) {
     this.store = store;
-    this.calls = calls;
+    this.calls = indexes.calls();
+    this.indexes = indexes;
     this.erasure = erasure;
     this.actors = erasure.entries();
     this.positionSuffix = positionSuffix;
@@ -62,7 +65,7 @@ public final class MemoryAdmin implements StoreAdmin {
     return calls.call(() -> erasure.hasData(actor));
   }
 
-  private static Row row(ActorId actor, MemoryRows rows) {
+  static Row row(ActorId actor, MemoryRows rows) {
     Optional<String> state =
         Optional.ofNullable(rows.state)
             .map(text -> text.substring(0, Math.min(text.length(), AdminRows.LONGEST_STATE)));
@@ -201,6 +204,11 @@ public final class MemoryAdmin implements StoreAdmin {
   @Override
   public Optional<String> takeAnswer(Intervention intervention) {
     return calls.call(() -> Optional.ofNullable(answers.remove(intervention)));
+  }
+
+  @Override
+  public InputIndexes inputIndexes() {
+    return new MemoryWorkflows(indexes);
   }
 
   @Override

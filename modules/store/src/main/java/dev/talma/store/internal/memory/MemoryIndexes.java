@@ -57,7 +57,7 @@ public record MemoryIndexes(
                 .toList());
   }
 
-  private Stream<Map.Entry<ActorId, MemoryRows>> following(String type, String after) {
+  Stream<Map.Entry<ActorId, MemoryRows>> following(String type, String after) {
     return entries.entrySet().stream()
         .filter(
             each -> each.getKey().type().equals(type) && each.getKey().name().compareTo(after) > 0);

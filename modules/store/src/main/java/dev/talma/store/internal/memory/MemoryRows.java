@@ -1,5 +1,6 @@
 package dev.talma.store.internal.memory;
 
+import dev.talma.admin.InputIndexes;
 import dev.talma.durable.Change;
 import dev.talma.durable.Change.StateChange;
 import dev.talma.durable.JournalChange;
@@ -42,7 +43,7 @@ public final class MemoryRows {
   public final List<JournalEntry> journal = new ArrayList<>();
   public Optional<String> label = Optional.empty();
   private boolean hasWork;
-  private Optional<Instant> ended = Optional.empty();
+  Optional<Instant> ended = Optional.empty();
   final Map<String, MemoryIndexes.Keys> keys = new HashMap<>();
 
   Optional<MemoryIndexes.Keys> keys(String index) {
@@ -178,6 +179,9 @@ public final class MemoryRows {
 
   private void apply(JournalChange change) {
     if (change.clears()) {
+      if (!journal.stream().findFirst().equals(change.entries().stream().findFirst())) {
+        keys.keySet().removeIf(index -> index.endsWith(InputIndexes.SEPARATOR));
+      }
       journal.clear();
     }
     journal.addAll(change.entries());

@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.ActorType;
+import dev.talma.admin.InputIndexes;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Change;
 import dev.talma.durable.IndexStore;
@@ -25,7 +26,7 @@ final class IndexRows implements IndexStore {
   /// How many rows one step of a scan reads, and how many of them one repair locks.
   private static final int SCANNED = 2_000;
 
-  private static final int REPAIRED = 200;
+  static final int REPAIRED = 200;
 
   // The values of Marks.INDEX.
   private static final long FILLED = 1;
@@ -60,7 +61,7 @@ final class IndexRows implements IndexStore {
       select type, name, epoch, revision, body from talma_state
       where type = ? and name > ? and body is not null order by name limit ?""";
 
-  private static final String KEYS =
+  static final String KEYS =
       "select name, index_name, key from talma_index where type = ? and name > ? and name <= ?";
 
   private static final String ROWS =
@@ -192,11 +193,22 @@ final class IndexRows implements IndexStore {
         Objects.requireNonNullElse(row.getString(5), ""));
   }
 
-  /// The row of a busy actor is nearly always locked. A transaction waits for such a row only while
-  /// it holds no other row, so it delays no other actor.
   @Override
   public boolean repair(String index, Map<Stale, Set<String>> keys) {
-    var locked = sessions.write("fill an index", session -> repair(session, index, keys));
+    return repairWith((session, some) -> repair(session, index, some), keys);
+  }
+
+  /// Writes keys, and waits for no lock.
+  interface Repair {
+    /// {@return the actors whose rows are locked, or deleted}
+    Map<Stale, Set<String>> attempt(Session session, Map<Stale, Set<String>> keys)
+        throws SQLException;
+  }
+
+  /// The row of a busy actor is nearly always locked. A transaction waits for such a row only while
+  /// it holds no other row, so it delays no other actor.
+  boolean repairWith(Repair repair, Map<Stale, Set<String>> keys) {
+    var locked = sessions.write("fill an index", session -> repair.attempt(session, keys));
     try {
       locked.forEach(
           (stale, its) ->
@@ -204,7 +216,7 @@ final class IndexRows implements IndexStore {
                   "fill an index",
                   session -> {
                     session.write(LOCK, ActorRows.names(List.of(stale.actor())));
-                    return repair(session, index, Map.of(stale, its));
+                    return repair.attempt(session, Map.of(stale, its));
                   }));
       return true;
     } catch (Sessions.FailedException e) {
@@ -271,6 +283,7 @@ final class IndexRows implements IndexStore {
   static void noteUnknown(Session session, ActorType<?> type) throws SQLException {
     Map<String, Long> unknown = Marks.INDEX.all(session, type.name());
     type.indexes().forEach(index -> unknown.remove(index.name()));
+    InputIndexes.declaredBy(type).forEach(index -> unknown.remove(index.name()));
     for (var each : unknown.entrySet()) {
       if (each.getValue() == FILLED) {
         int _ = Marks.INDEX.write(session, type.name(), each.getKey(), BYPASSED);
@@ -282,13 +295,14 @@ final class IndexRows implements IndexStore {
   static void write(Writes writes, List<ChangeRows.Entry> changes) throws SQLException {
     var replacement = new Replacement();
     for (ChangeRows.Entry each : changes) {
-      Change change = each.change();
-      each.remarks()
-          .keys()
-          .forEach(
-              (index, keys) -> replacement.add(change.actor(), index, keys, change.epoch(), null));
+      each.remarks().keys().forEach((index, keys) -> replacement.addOfChange(each, index, keys));
     }
     replacement.write(writes);
+  }
+
+  /// Whether a type has or had an index.
+  static boolean hasAny(Session session, String type) throws SQLException {
+    return session.finds("select 1 from talma_indexed where type = ? limit 1", type);
   }
 
   /// Deletes the keys of those actors whose rows are deleted.
@@ -298,11 +312,37 @@ final class IndexRows implements IndexStore {
   }
 
   /// New keys for actors whose rows the transaction has locked.
-  private static final class Replacement {
+  static final class Replacement {
     private final Rows former = new Rows("type text", "name text", "index_name text");
     private final Rows keys = new Rows("type text", "name text", "index_name text", "key text");
     private final Rows marks =
         new Rows("type text", "name text", "index_name text", "epoch bigint", "revision bigint");
+
+    void addOfChange(ChangeRows.Entry entry, String index, Set<String> its) {
+      Change change = entry.change();
+      if (index.endsWith(InputIndexes.SEPARATOR)) {
+        Instant start =
+            entry.remarks().journal().orElseThrow().entries().stream()
+                .findFirst()
+                .map(JournalRows::beginOf)
+                .orElse(Instant.EPOCH);
+        addOfInput(change.actor(), index.replace(InputIndexes.SEPARATOR, ""), its, start);
+      } else {
+        add(change.actor(), index, its, change.epoch(), null);
+      }
+    }
+
+    /// See [InputIndexRows].
+    void addOfInput(ActorId workflow, String index, Set<String> its, Instant start) {
+      add(workflow, index, its, 0, start.toEpochMilli());
+      for (String key : its) {
+        keys.add(
+            workflow.type(),
+            Texts.write(workflow.name()),
+            index + InputIndexes.SEPARATOR + Texts.write(key),
+            Texts.write(start));
+      }
+    }
 
     /// @param revision null if the keys are current for the whole epoch
     void add(ActorId actor, String index, Set<String> its, long epoch, @Nullable Long revision) {

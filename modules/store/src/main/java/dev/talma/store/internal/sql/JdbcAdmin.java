@@ -1,7 +1,9 @@
 package dev.talma.store.internal.sql;
 
+import dev.talma.admin.InputIndexes;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.IndexStore;
 import dev.talma.durable.Intervention;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Loaded;
@@ -17,29 +19,33 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// The [StoreAdmin] of an SQL database: of a system's store, or of a tool with its own connections.
-public final class JdbcAdmin implements StoreAdmin {
+public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source {
   private final Sessions reads;
   private final Sessions writes;
   private final BooleanSupplier hasTables;
   private final OldSnapshots snapshots;
   private final Runnable closing;
+  private final InputIndexes inputIndexes;
 
   private JdbcAdmin(
       Sessions reads,
       Sessions writes,
       BooleanSupplier hasTables,
       OldSnapshots snapshots,
+      Optional<IndexStore> filling,
       Runnable closing) {
     this.reads = reads;
     this.writes = writes;
     this.hasTables = hasTables;
     this.snapshots = snapshots;
     this.closing = closing;
+    this.inputIndexes = new KeyedWorkflows(reads, hasTables, filling);
   }
 
   /// {@return the admin of a system's store, which uses the connections of that store}
-  static StoreAdmin ofStore(Sessions sessions, BooleanSupplier hasTables, OldSnapshots snapshots) {
-    return new JdbcAdmin(sessions, sessions, hasTables, snapshots, () -> {});
+  static StoreAdmin ofStore(
+      Sessions sessions, BooleanSupplier hasTables, OldSnapshots snapshots, IndexStore filling) {
+    return new JdbcAdmin(sessions, sessions, hasTables, snapshots, Optional.of(filling), () -> {});
   }
 
   /// {@return the admin for a tool} It never creates or migrates tables.
@@ -57,7 +63,7 @@ public final class JdbcAdmin implements StoreAdmin {
       closing.run();
       throw refused;
     }
-    return new JdbcAdmin(reads, writes, () -> true, new OldSnapshots(), closing);
+    return new JdbcAdmin(reads, writes, () -> true, new OldSnapshots(), Optional.empty(), closing);
   }
 
   private static void requireTables(Sessions sessions, Database database) {
@@ -106,6 +112,11 @@ public final class JdbcAdmin implements StoreAdmin {
   public Optional<List<Row>> newest(Search search, int limit) {
     return Optional.of(
         show("list workflows", List.of(), session -> NewestWorkflows.page(session, search, limit)));
+  }
+
+  @Override
+  public InputIndexes inputIndexes() {
+    return inputIndexes;
   }
 
   @Override

@@ -6,8 +6,11 @@ import dev.talma.durable.StoreAdmin.Search;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Implements [dev.talma.durable.StoreAdmin#newest]. An index of the last change would slow down
 /// each commit, so the database sorts the selected rows. Only many ended workflows follow the index
@@ -50,12 +53,37 @@ final class NewestWorkflows {
 
   private NewestWorkflows() {}
 
+  /// Reads all open phases in one statement, and the ended phases afterwards. In the order DONE,
+  /// RUNNING, a workflow that ends between the two statements would be in neither result.
+  static List<Row> pages(Session session, List<Search> searches, int limit) throws SQLException {
+    List<Search> open =
+        searches.stream().filter(it -> RecentWorkflows.OPEN_LABELS.contains(it.label())).toList();
+    List<Row> openRows = new ArrayList<>();
+    if (!open.isEmpty()) {
+      session.read(
+          String.join(
+              " union all ",
+              Collections.nCopies(open.size(), SORTED.formatted(STATE, SELECTED, ""))),
+          row -> openRows.add(AdminRows.row(session, row)),
+          open.stream().flatMap(it -> parametersOfSorted(it, limit)).toArray());
+    }
+    List<Row> rows = new ArrayList<>();
+    for (Search search : searches) {
+      Optional<String> label = Optional.of(search.label());
+      rows.addAll(
+          open.contains(search)
+              ? sorted(openRows.stream().filter(it -> it.label().equals(label)).toList(), limit)
+              : page(session, search, limit));
+    }
+    return rows;
+  }
+
   static List<Row> page(Session session, Search search, int limit) throws SQLException {
     String type = Texts.write(search.type());
     String label = Texts.write(search.label());
     String first = search.prefix();
-    String end = first + Character.toString(Character.MAX_CODE_POINT);
-    String name = first + "%" + search.inName() + "%";
+    String end = endOfNames(search);
+    String name = namePattern(search);
     String state = "%" + search.inState() + "%";
     Instant until = search.until();
     String after = Texts.write(search.after());
@@ -82,18 +110,35 @@ final class NewestWorkflows {
       session.read(
           SORTED.formatted(STATE, SELECTED, usesMarks ? UNMARKED : ""),
           reader,
-          type,
-          label,
-          first,
-          end,
-          name,
-          search.inState(),
-          state,
-          until,
-          until,
-          after,
-          limit);
+          parametersOfSorted(search, limit).toArray());
     }
+    return sorted(rows, limit);
+  }
+
+  private static Stream<Object> parametersOfSorted(Search search, int limit) {
+    return Stream.of(
+        Texts.write(search.type()),
+        Texts.write(search.label()),
+        search.prefix(),
+        endOfNames(search),
+        namePattern(search),
+        search.inState(),
+        "%" + search.inState() + "%",
+        search.until(),
+        search.until(),
+        Texts.write(search.after()),
+        limit);
+  }
+
+  private static String endOfNames(Search search) {
+    return search.prefix() + Character.toString(Character.MAX_CODE_POINT);
+  }
+
+  private static String namePattern(Search search) {
+    return search.prefix() + "%" + search.inName() + "%";
+  }
+
+  private static List<Row> sorted(List<Row> rows, int limit) {
     return rows.stream()
         .sorted(
             Comparator.comparing((Row it) -> it.changed().orElseThrow())

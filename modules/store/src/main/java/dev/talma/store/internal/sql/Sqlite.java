@@ -117,7 +117,10 @@ public final class Sqlite implements Database {
       case "rowsEpoch" -> "alter table talma_state add column rows_epoch bigint " + MapMarks.CHECK;
       case "type" -> "r.type";
       case "batch" -> "r.id";
-      case "oldKeys" -> "$keys";
+      case "oldKeys" ->
+          "type = ? and name = ? and substr(index_name, 1, instr(index_name || '=', '=') - 1) = ?";
+      case "startMillis" -> "coalesce(cast(e.times as integer), 0)";
+      case "startText" -> "strftime('%Y-%m-%dT%H:%M:%f000Z', $startMillis / 1000.0, 'unixepoch')";
       case "earlierEvents" -> "where type = ? and name = ? and number < ?";
       case "own" -> "instr(?, ',' || type || ',') > 0";
       case "lock", "impatient", "brief", "statesFirst", "writable" ->

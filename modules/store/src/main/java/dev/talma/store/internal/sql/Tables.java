@@ -286,15 +286,16 @@ public final class Tables {
   private static final String LACKS_IDENTITY =
       "select 1 from pg_class where oid = to_regclass('talma_version') and relreplident = 'd' and not relhasindex and pg_has_role(relowner, 'usage')";
 
-  /// Creates the view `talma_all_workflows`.
-  private static final String VIEW = "$workflows";
+  // The name of a view is also the placeholder for the statement that creates it.
+  private static final String ALL_WORKFLOWS = "talma_all_workflows";
+  static final String WORKFLOW_KEYS = "talma_workflow_keys";
 
   private static final String LACKS_VIEW =
       """
       select 1 from pg_class as states where oid = to_regclass('talma_state')
         and pg_has_role(relowner, 'usage') and has_schema_privilege(relnamespace, 'create')
         and not exists (select from pg_class
-          where relnamespace = states.relnamespace and relname = 'talma_all_workflows')\
+          where relnamespace = states.relnamespace and relname = ?)\
       """;
 
   private Tables() {}
@@ -311,7 +312,8 @@ public final class Tables {
                 BEGIN,
                 after(0),
                 IDENTITY,
-                VIEW,
+                "$" + ALL_WORKFLOWS,
+                "$" + WORKFLOW_KEYS,
                 RecordTable.STEP.postgresScript(),
                 RecordTable.PROJECTION.postgresScript(),
                 "commit;\n"));
@@ -342,7 +344,7 @@ public final class Tables {
     }
     if (database instanceof Postgres) {
       addIdentity(sessions);
-      addView(sessions);
+      addView(sessions, ALL_WORKFLOWS);
     }
   }
 
@@ -360,18 +362,18 @@ public final class Tables {
 
   /// This is no migration either, so a role that may not create the view starts without it. The lock
   /// orders nodes that start together.
-  private static void addView(Sessions sessions) {
-    if (sessions.read("read its tables", session -> session.finds(LACKS_VIEW))) {
+  static void addView(Sessions sessions, String view) {
+    if (sessions.read("read its tables", session -> session.finds(LACKS_VIEW, view))) {
       try {
         boolean _ =
             sessions.write(
                 "create a view",
                 session -> {
-                  execute(session, "$impatient;\n$lock;\n" + VIEW);
+                  execute(session, "$impatient;\n$lock;\n$" + view);
                   return true;
                 });
       } catch (Sessions.FailedException e) {
-        LOG.info("The view talma_all_workflows is missing until a later start: {}", e.getMessage());
+        LOG.info("The view {} is missing until a later start: {}", view, e.getMessage());
       }
     }
   }

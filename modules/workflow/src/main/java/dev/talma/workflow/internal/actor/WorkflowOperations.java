@@ -10,6 +10,8 @@ import dev.talma.admin.Operation;
 import dev.talma.admin.Operation.Verb;
 import dev.talma.admin.Rerun;
 import dev.talma.durable.ActorId;
+import dev.talma.durable.Index;
+import dev.talma.durable.JournalEntry;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
@@ -20,10 +22,12 @@ import dev.talma.workflow.inspect.WorkflowFilter;
 import dev.talma.workflow.inspect.WorkflowJson;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Command;
+import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Phases;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.StepInProgress;
 import dev.talma.workflow.internal.model.StoredId;
+import dev.talma.workflow.internal.type.Definition;
 import dev.talma.workflow.internal.type.LiveType;
 import dev.talma.workflow.internal.type.OpenChildren;
 import java.time.Duration;
@@ -37,11 +41,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The factory of a workflow type. It turns the changes of operators into commands.
-public record WorkflowOperations(String type, Function<String, Actor<Command>> actors)
+public record WorkflowOperations(
+    String type, Function<String, Actor<Command>> actors, Supplier<Definition<?, ?>> definition)
     implements Function<String, Actor<Command>>, Operable, LiveType {
   // These bounds keep the record from delaying the cancellation of a large family.
   private static final int MOST_READ = 500;
@@ -55,6 +61,17 @@ public record WorkflowOperations(String type, Function<String, Actor<Command>> a
   @Override
   public Actor<Command> apply(String name) {
     return actors.apply(name);
+  }
+
+  @Override
+  public List<Index<?>> indexes() {
+    return List.copyOf(definition.get().indexes());
+  }
+
+  @Override
+  public Object input(ActorSystem system, JournalEntry first) {
+    Definition<?, ?> declared = definition.get();
+    return declared.codecs(system).read(declared.input(), Entry.of(first).value());
   }
 
   @Override
