@@ -6,7 +6,7 @@
 module dev.talma.workflow {
   requires transitive dev.talma;
   requires transitive java.sql;
-  requires org.slf4j;
+  requires transitive org.slf4j;
   requires static dev.talma.codec;
   requires static org.jspecify;
   requires static spring.beans;

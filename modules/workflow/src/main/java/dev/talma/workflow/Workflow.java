@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The calls of a workflow's function. Talma stores the result of each call in the workflow's
 /// *journal*. After a crash or a long wait, the function runs again from its beginning, and each
@@ -49,6 +51,16 @@ public interface Workflow {
 
   /// {@return the system in which the function runs now} Use it inside steps and undos.
   ActorSystem system();
+
+  /// {@return a logger that is silent while the function is replayed} Its name is `workflow.` and the
+  /// name of the type. Inside a step or an undo, it logs in each attempt.
+  ///
+  /// Log lines are not stored. So a line can appear again if the process ends, or the function throws,
+  /// before the function's next call is stored. Do not keep the logger in a field, and do not let a
+  /// call of the workflow depend on a method such as `isInfoEnabled()`.
+  default Logger logger() {
+    return LoggerFactory.getLogger("workflow");
+  }
 
   /// Runs a step, unless the journal has its result. The earlier steps are stored before the code
   /// begins. The code can run again until its result is stored, so pass its key to other services.
