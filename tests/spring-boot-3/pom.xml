@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
+      <artifactId>talma-cron</artifactId>
+      <version>${talma.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>dev.talma</groupId>
       <artifactId>talma-workflow</artifactId>
       <version>${talma.version}</version>
     </dependency>

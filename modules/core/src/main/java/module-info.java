@@ -17,6 +17,7 @@ module dev.talma {
       dev.talma.codec; // for the messages of the runtime to other nodes
 
   exports dev.talma.admin to
+      dev.talma.cron,
       dev.talma.observer,
       dev.talma.spring,
       dev.talma.store,

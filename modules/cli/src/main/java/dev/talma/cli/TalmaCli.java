@@ -34,6 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       WorkflowsCommand.class,
       LimitsCommand.class,
       RetriesCommand.class,
+      JobsCommand.class,
       ActionsCommand.class,
       ProjectionsCommand.class,
       MessagesCommand.class,
@@ -45,7 +46,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "0:success",
       "1:the command has failed",
       "2:the command line is wrong",
-      "3:there is no such actor, workflow, limit or parked work"
+      "3:there is no such actor, workflow, limit, job or parked work"
     })
 public final class TalmaCli {
   private TalmaCli() {}

@@ -14,13 +14,15 @@ import java.util.stream.Collectors;
 /// because the actor of a job takes no message during a run. See docs/adr/0342.
 ///
 /// @param marks times in microseconds. `report/paused` has the time of the pause, or the negative time of
-///   the resume. `report/run/ID` has the time of a request that the job's actor has not taken yet
+///   the resume. `report/run now/ID` has the time of a request that the job's actor has not taken yet
 public record JobMarks(Map<String, Long> marks) {
   /// No actor type has this name.
   private static final String TYPE = "/jobs";
 
   private static final String PAUSED = "paused";
-  private static final String RUN = "run/";
+
+  /// The name of a job has no space, so the key of its calendar reminder never begins like this.
+  private static final String RUN = "run now/";
 
   /// A [dev.talma.durable.StoreAdmin] that can read marks, for a tool that has no [Store].
   public interface Source {

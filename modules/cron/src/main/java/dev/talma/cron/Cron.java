@@ -1,10 +1,15 @@
 package dev.talma.cron;
 
 import dev.talma.Actor;
+import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Context;
 import dev.talma.Done;
+import dev.talma.admin.JobType;
+import dev.talma.admin.Operable;
+import dev.talma.spi.PlainText;
 import dev.talma.spi.Schedule;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -13,7 +18,6 @@ import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 
 /// A cron expression in a time zone, for [dev.talma.Context#remindOn].
 ///
@@ -29,8 +33,6 @@ import java.util.function.Function;
 ///
 /// *Threading*: immutable.
 public final class Cron implements Schedule {
-
-  private static final String JOB = "job";
 
   private final String expression;
   private final ZoneId zone;
@@ -115,7 +117,7 @@ public final class Cron implements Schedule {
   /// {@return the type of a job that runs at these times, on one node of a cluster} Give it to
   /// `withTypes`, or make it a bean. The job is a durable actor without a state, so it needs a
   /// store. A failed run is retried, and then parked. After an outage, only the first missed run
-  /// comes.
+  /// comes. An operator can [pause][dev.talma.durable.Intervention#pauseJob] the job.
   ///
   /// @param name the name of the type, as for an [ActorType]
   /// @param code the job
@@ -128,19 +130,35 @@ public final class Cron implements Schedule {
             code.run(ctx.dueTime().orElseGet(ctx::now), ctx);
           }
         };
-    Function<String, Actor<Done>> onlyOne =
-        actorName -> {
-          if (!actorName.equals(JOB)) { // a second actor would run the job a second time
-            throw new IllegalArgumentException(
-                "The only actor of the job " + name + " has the name " + JOB);
-          }
-          return actor;
-        };
-    return ActorType.of(name, Done.class, onlyOne)
+    return ActorType.of(name, Done.class, new JobType(name, actor))
         .withState(Done.class)
         .durable()
         .withConstantInitialState()
-        .withAlwaysRunning(JOB);
+        .withAlwaysRunning(JobType.ACTOR);
+  }
+
+  /// {@return the type of a job whose attempts have a time limit} See [#job(String, Job)]. At the limit,
+  /// the thread of the job is interrupted, and the attempt fails with a
+  /// [java.util.concurrent.TimeoutException], whatever the code then returns or throws. Runs never
+  /// overlap, so code that ignores the interrupt delays the next attempt.
+  ///
+  /// @param name the name of the type
+  /// @param timeout the time limit of each attempt; positive
+  /// @param code the job
+  public ActorType<?> job(String name, Duration timeout, Job code) {
+    return job(name, new TimeLimit(name, timeout, code));
+  }
+
+  /// {@return whether a job is [paused][dev.talma.durable.Intervention#pauseJob]} Reads the store.
+  ///
+  /// @param system a system that knows the job
+  /// @param job the name of the job
+  /// @throws IllegalArgumentException if the system has no such job
+  public static boolean isPaused(ActorSystem system, String job) {
+    if (Operable.in(system).get(job) instanceof JobType type) {
+      return type.isPaused(system);
+    }
+    throw new IllegalArgumentException("The system has no cron job \"" + PlainText.of(job) + "\"");
   }
 
   /// {@return the word `cron`, the zone and the expression}

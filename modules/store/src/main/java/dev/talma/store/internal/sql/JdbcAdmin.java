@@ -1,6 +1,7 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.admin.InputIndexes;
+import dev.talma.admin.JobMarks;
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.IndexStore;
@@ -19,7 +20,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /// The [StoreAdmin] of an SQL database: of a system's store, or of a tool with its own connections.
-public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source {
+public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source, JobMarks.Source {
   private final Sessions reads;
   private final Sessions writes;
   private final BooleanSupplier hasTables;
@@ -220,6 +221,11 @@ public final class JdbcAdmin implements StoreAdmin, InputIndexes.Source {
               "remove an answer", session -> InterventionRows.removeAnswer(session, intervention));
     }
     return answer;
+  }
+
+  @Override
+  public Map<String, Long> marks(String type) {
+    return read("read its marks", Map.of(), session -> Marks.CRASH.all(session, type));
   }
 
   @Override
