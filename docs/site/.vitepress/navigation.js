@@ -33,6 +33,7 @@ const PARTS = {
     'Compensation (sagas)': 'docs/manual/compensation.md',
     'Signals and parallel steps': 'docs/manual/signals.md',
     'Child workflows': 'docs/manual/children.md',
+    'An actor with a workflow': 'docs/manual/actor-and-workflow.md',
     'Concurrency and rate limits': 'docs/manual/limits.md',
   },
   Test: {
