@@ -35,6 +35,7 @@ const PARTS = {
     'Child workflows': 'docs/manual/children.md',
     'An actor with a workflow': 'docs/manual/actor-and-workflow.md',
     'Concurrency and rate limits': 'docs/manual/limits.md',
+    'Find workflows': 'docs/manual/find-workflows.md',
   },
   Test: {
     'Test actors': 'docs/manual/testing.md',
@@ -69,6 +70,7 @@ const PARTS = {
     'Stored data': {
       'Durable actors': 'docs/reference/durable.md',
       Workflows: 'docs/reference/workflows.md',
+      'Workflow queries': 'docs/reference/workflow-queries.md',
       'Workflows that are not strict': 'docs/reference/non-strict-workflows.md',
       'Indexes, transactions, projections': 'docs/reference/data.md',
       'SQL functions and views': 'docs/reference/sql.md',
@@ -122,6 +124,7 @@ const PARTS = {
       'Threads and wrong calls': 'docs/reference/promises/threads.md',
       'Durable actors': 'docs/reference/promises/durable.md',
       Workflows: 'docs/reference/promises/workflows.md',
+      'Workflow queries': 'docs/reference/promises/workflow-queries.md',
       Data: 'docs/reference/promises/data.md',
       'SQL functions': 'docs/reference/promises/sql.md',
       Overload: 'docs/reference/promises/overload.md',
