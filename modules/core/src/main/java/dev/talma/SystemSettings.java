@@ -220,7 +220,7 @@ public final class SystemSettings {
 
   /// {@return these settings with or without a warm-up} In a warm-up, the start of a system with workflows
   /// first runs a temporary workflow in memory, so that the first request need not load Talma's
-  /// classes. That happens once in each JVM, and delays the start by at most 10 s. By default, only a
+  /// classes. That happens once in each JVM, and takes at most 10 s. By default, only a
   /// cluster node that joins running nodes warms up.
   ///
   /// @param value true to warm up also a single instance or a first node; false for no warm-up

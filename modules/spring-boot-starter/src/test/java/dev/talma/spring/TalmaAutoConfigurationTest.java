@@ -60,6 +60,7 @@ class TalmaAutoConfigurationTest {
             "talma.shutdown-timeout=3s",
             "talma.log-context=true",
             "talma.default-retry-lanes=false",
+            "talma.warm-up=false",
             "talma.request-retention=4h")
         .withBean(TimeSource.class, () -> clock)
         .withUserConfiguration(Clock.class)
@@ -73,6 +74,7 @@ class TalmaAutoConfigurationTest {
                       SystemSettings.defaults()
                           .withTransactionManager(
                               system.settings().transactionManager().orElseThrow())
+                          .withWarmUp(false)
                           .withAskTimeout(Duration.ofSeconds(1))
                           .withStopTimeout(Duration.ofSeconds(2))
                           .withShutdownTimeout(Duration.ofSeconds(3))

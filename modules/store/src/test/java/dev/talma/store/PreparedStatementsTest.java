@@ -9,12 +9,14 @@ import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
 import dev.talma.support.TestPostgres;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
@@ -70,6 +72,23 @@ class PreparedStatementsTest extends StoreFixture {
     assertTrue(beforeLastMixes > 0);
     assertEquals(beforeLastMixes, prepared());
     assertEquals(MIXES, load(ANN).outbox().size());
+  }
+
+  @Test
+  void lockedTableStopsNoCommitThatDoesNotUseIt() throws SQLException {
+    Loaded loaded = load(ANN);
+    int step = 0;
+    for (int mix = MIXES - 1; mix >= 27; mix--) {
+      assertEquals(
+          List.of(STORED), store.commit(List.of(change(Draft.after(ANN, loaded, ++step), mix))));
+    }
+    int before = prepared();
+    try (Connection other = DriverManager.getConnection(url, "postgres", "")) {
+      Sql.run(other, "begin");
+      Sql.run(other, "lock table talma_timer in share mode");
+      assertEquals(STORED, commit(Draft.after(ANN, loaded, ++step).sent(message(1, BOB))));
+    }
+    assertEquals(before, prepared());
   }
 
   private static Change change(Draft draft, int mix) {

@@ -247,6 +247,15 @@ class LargeWorkflowsTest extends Office {
   }
 
   @Test
+  void shortMessagesOfManyStepsStayWhole() {
+    String path = "/customers".repeat(20);
+    failAll(12, Retry.upTo(1).thenWaitForHelp(), i -> path + i);
+    crashAndRestart();
+    assertContains("LargeWorkflowsTest.price", job().cause().orElseThrow().trace());
+    failing().forEach(it -> assertContains(path, it.value()));
+  }
+
+  @Test
   void fewDifferentFailuresStayWhole() {
     failAll(10, Retry.upTo(1).thenWaitForHelp(), i -> "item " + i);
     failing().forEach(it -> assertContains("LargeWorkflowsTest.price", it.trace()));

@@ -95,7 +95,7 @@ class WarmUpTest {
                 .withSystem(s -> settings.apply(s.withStore(Stores.postgres(source)))));
   }
 
-  static void main(String[] args) throws SQLException {
+  static void main(String[] args) throws SQLException, InterruptedException {
     var source = new PGSimpleDataSource();
     source.setUrl(args[2]);
     source.setUser("postgres");
@@ -109,5 +109,10 @@ class WarmUpTest {
                 s -> settings.apply(s.withStore(Stores.postgres(source)).withTypes(ORDER.actors())))
             : node("new", source, settings);
     system.close();
+    for (Thread each : Thread.getAllStackTraces().keySet()) {
+      if (each.getName().equals("talma-warm-up")) {
+        each.join(); // the start waits only for 10 s
+      }
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.talma.store.internal.sql;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,13 @@ final class CommitShapes {
 
   private static final int MAX_FOR_GROUPS = 8;
 
+  private static final Duration PAUSE = Duration.ofSeconds(10);
+
+  /// Says that a commit in the common shape is rolled back, and has to run again.
+  static final class PausedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
   /// Where a statement stands in a commit.
   enum Place {
     BEFORE_FENCE,
@@ -33,6 +41,19 @@ final class CommitShapes {
   private final Set<List<?>> ofOneActor = ConcurrentHashMap.newKeySet();
   private final Set<List<?>> ofGroups = ConcurrentHashMap.newKeySet();
   private final Map<Statement, Rows> common = new ConcurrentHashMap<>();
+
+  private volatile long pausedUntil = System.nanoTime();
+
+  /// Lets commits run unprepared for 10 s, instead of in the common shape. A statement without rows still
+  /// locks its table, so `create index on talma_event` would stop the commits without events, too.
+  PausedException pause() {
+    pausedUntil = System.nanoTime() + PAUSE.toNanos();
+    return new PausedException();
+  }
+
+  boolean isPaused() {
+    return pausedUntil - System.nanoTime() > 0;
+  }
 
   /// {@return whether a shape has a text of its own}
   boolean admit(List<?> shape, int actors) {

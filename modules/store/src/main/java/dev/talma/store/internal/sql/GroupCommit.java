@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// the fence may wait for the lock of a state, so a delete with the fence's snapshot would miss the
 /// rows that the holder of that lock has written.
 final class GroupCommit implements Writes {
+  private static final String NO_PRIVILEGE = "42501";
   private static final String ACCEPTED = " select type, name from changed";
 
   /// Runs once, also if no change is accepted, and adds no row. Its parameter is the number of changes.
@@ -106,7 +107,25 @@ final class GroupCommit implements Writes {
   /// @param accepted gets the type and the name of each accepted change
   void send(Session.RowReader accepted) throws SQLException {
     CommitShapes shapes = session.shapes();
-    boolean hasOwnText = tables.isEmpty() || shapes.admit(shape(), actors);
+    if (tables.isEmpty() || shapes.admit(shape(), actors)) {
+      send(true, accepted);
+    } else if (shapes.isPaused()) {
+      session.unprepared(() -> send(true, accepted));
+    } else {
+      try {
+        send(false, accepted);
+      } catch (SQLException failure) {
+        if (session.database.trouble(failure) == Database.Trouble.LOCKED
+            || NO_PRIVILEGE.equals(failure.getSQLState())) {
+          throw shapes.pause();
+        }
+        throw failure;
+      }
+    }
+    parts.forEach(part -> shapes.succeeded(part.statement, part.rows));
+  }
+
+  private void send(boolean hasOwnText, Session.RowReader accepted) throws SQLException {
     List<Part> joined = hasOwnText ? at(Place.WITH_FENCE) : commonShapeAt(Place.WITH_FENCE);
     List<Part> later = hasOwnText ? at(Place.AFTER_FENCE) : commonShapeAt(Place.AFTER_FENCE);
     session.together(
@@ -122,9 +141,6 @@ final class GroupCommit implements Writes {
             run(part, Guard.AFTER_FENCE);
           }
         });
-    for (Part part : parts) {
-      shapes.succeeded(part.statement, part.rows);
-    }
   }
 
   /// The statements of one actor have a [second form][PostgresForms.Form] for a single row.

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Decides when parallel steps run. Each attempt is a run of its own, so the function needs no
@@ -204,6 +205,9 @@ final class ParallelScheduler {
   private void save() {
     List<ParallelStep> all = all();
     var stored = StoredSteps.write(all);
+    failing()
+        .map(Pending::key)
+        .ifPresent(key -> stored.putFirst(key, Objects.requireNonNull(stored.get(key))));
     failures.shorten(stored);
     state.changeParallel(
         stored,

@@ -54,13 +54,13 @@ public record Failure(String exception, String message, Optional<String> trace, 
     return text.length() > LONGEST ? text.substring(0, LONGEST) : text;
   }
 
-  /// {@return this failure with a short message, and only its root cause in place of the trace}
-  Failure shortened() {
-    return new Failure(
-        exception,
-        abbreviate(message, MAX_SHORT_MESSAGE),
-        trace.flatMap(Failure::rootCause),
-        isFinal);
+  /// {@return this failure, with only its root cause in place of the trace}
+  Failure withoutFrames() {
+    return new Failure(exception, message, trace.flatMap(Failure::rootCause), isFinal);
+  }
+
+  Failure withShortMessage() {
+    return new Failure(exception, abbreviate(message, MAX_SHORT_MESSAGE), trace, isFinal);
   }
 
   private static Optional<String> rootCause(String trace) {

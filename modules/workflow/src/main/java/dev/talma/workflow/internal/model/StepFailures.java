@@ -13,22 +13,28 @@ import java.util.Set;
 ///
 /// Of the steps with an equal failure, only the first stores it whole. If more than 10 steps are
 /// failing, only the first failure of each exception class stays whole. Each other step stores a
-/// [short form][Failure#shortened()], which an older node reads as an ordinary failure.
+/// *short form* without frames, which an older node reads as an ordinary failure. A short form also cuts
+/// its message if all messages together have more than 20,000 characters.
 ///
 /// *Threading*: one thread at a time.
 public final class StepFailures {
   private static final int FEW_STEPS = 10;
+  private static final int MAX_MESSAGES = 20_000;
 
   /// The short forms in the last state. An event changes only few of the failures.
   private IdentityHashMap<Failure, Failure> shortForms = new IdentityHashMap<>(0);
 
   /// Replaces the failures that are not stored whole.
   ///
-  /// @param steps by their keys, in the order of their starts
+  /// @param steps by their keys, the step that callers see first
   public void shorten(SequencedMap<String, Branch.Stored> steps) {
-    boolean areFew =
-        steps.values().stream().filter(it -> it.pending().failure().isPresent()).count()
-            <= FEW_STEPS;
+    var messages =
+        steps.values().stream()
+            .flatMap(it -> it.pending().failure().stream())
+            .mapToInt(it -> it.message().length())
+            .summaryStatistics();
+    boolean areFew = messages.getCount() <= FEW_STEPS;
+    boolean areLong = messages.getSum() > MAX_MESSAGES;
     IdentityHashMap<Failure, Failure> known = shortForms;
     shortForms = new IdentityHashMap<>(known.size());
     Set<Object> kinds = new HashSet<>();
@@ -41,10 +47,19 @@ public final class StepFailures {
                   : (whole.hasFrames() && kinds.add(whole.exception())))) {
             return step;
           }
-          Failure form = known.computeIfAbsent(whole, Failure::shortened);
+          Failure form = known.computeIfAbsent(whole, Failure::withoutFrames);
           shortForms.put(whole, form);
-          return replaced(step, form, Optional.of(hashOf(whole)));
+          return replaced(
+              step,
+              areLong && !isAdvice(step.pending()) ? form.withShortMessage() : form,
+              Optional.of(hashOf(whole)));
         });
+  }
+
+  /// Talma's own message may warn an operator that a retry can pay twice.
+  private static boolean isAdvice(Pending step) {
+    return step.halted().isPresent()
+        || step.failure().orElseThrow().exception().startsWith("dev.talma.workflow.");
   }
 
   /// {@return stored steps, each with the longest form of its failure that the state has}
@@ -64,7 +79,10 @@ public final class StepFailures {
   private static Branch.Stored restored(
       Branch.Stored step, Failure form, Map<Integer, Failure> byHash) {
     Failure longest =
-        step.wholeFailure().map(byHash::get).filter(it -> it.shortened().equals(form)).orElse(form);
+        step.wholeFailure()
+            .map(byHash::get)
+            .filter(it -> it.withoutFrames().withShortMessage().equals(form.withShortMessage()))
+            .orElse(form);
     return replaced(step, longest.withFirstLine(), Optional.empty());
   }
 
