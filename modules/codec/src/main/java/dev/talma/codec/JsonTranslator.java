@@ -2,9 +2,9 @@ package dev.talma.codec;
 
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.codec.format.History;
 import dev.talma.codec.format.Json;
 import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.SchemaHistory;
 import dev.talma.codec.format.UnwritableException;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator;
@@ -37,7 +37,7 @@ public final class JsonTranslator implements Translator {
   private final String type;
   private final Json json;
 
-  private final @Nullable History history;
+  private final @Nullable SchemaHistory history;
   private final boolean refusesMerges;
 
   /// Why the present classes must not run on the data of a store.
@@ -46,7 +46,8 @@ public final class JsonTranslator implements Translator {
   /// @param reason names the class and the field, and says what to do
   public record Refusal(int schema, String reason) {}
 
-  private JsonTranslator(String type, Json json, @Nullable History history, boolean refusesMerges) {
+  private JsonTranslator(
+      String type, Json json, @Nullable SchemaHistory history, boolean refusesMerges) {
     this.refusesMerges = refusesMerges;
     this.type = type;
     this.json = json;
@@ -159,7 +160,7 @@ public final class JsonTranslator implements Translator {
   /// refused because of later schemas, so a rollback starts.
   public Optional<Refusal> refusal() {
     return Optional.ofNullable(history)
-        .flatMap(History::problem)
+        .flatMap(SchemaHistory::problem)
         .map(problem -> new Refusal(problem.schema(), problem.sentence()));
   }
 

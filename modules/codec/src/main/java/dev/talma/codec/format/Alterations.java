@@ -93,7 +93,7 @@ final class Alterations {
     for (LocalRecord.Component each : record.components()) {
       if (!(each.type() instanceof JavaType.PlainType)) {
         MethodHandle getter = getters.computeIfAbsent(each, RecordCopier::getter);
-        visit(each.type(), JsonRecord.get(getter, value), owner + "." + each.name());
+        visit(each.type(), Reflection.get(getter, value), owner + "." + each.name());
       }
     }
   }

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// default value: empty, zero or false. If each node has a field that the other node lacks, the
 /// field may have been renamed, so one of the records must declare its removal.
 final class Compatibility {
-  private final Table writer;
-  private final Table reader;
+  private final TypeTable writer;
+  private final TypeTable reader;
   private final String writerName;
   private final String readerName;
   private final @Nullable String[] problems;
@@ -43,7 +43,7 @@ final class Compatibility {
   /// @param reader the types of the node that reads
   /// @param writerName the name of the writing node, for error messages
   /// @param readerName the name of the reading node, for error messages
-  Compatibility(Table writer, Table reader, String writerName, String readerName) {
+  Compatibility(TypeTable writer, TypeTable reader, String writerName, String readerName) {
     this.writer = writer;
     this.reader = reader;
     this.writerName = writerName;
@@ -254,7 +254,7 @@ final class Compatibility {
 
   /// {@return whether the version of the protocol allows null in a field}
   boolean hasNulls() {
-    return writer.version >= Table.VERSION_WITH_NULLS;
+    return writer.version >= TypeTable.VERSION_WITH_NULLS;
   }
 
   /// {@return why the reader cannot read null in a field of a record; null if it can}

@@ -21,7 +21,7 @@ public final class Conversion {
   final boolean isJson;
 
   /// Whether one value has had two substitutes, as with an encryption that has a random IV.
-  volatile boolean isRandom;
+  private volatile boolean isRandom;
 
   private final Function<Object, ? extends @Nullable Object> write;
   private final Function<Object, ? extends @Nullable Object> read;
@@ -176,5 +176,13 @@ public final class Conversion {
         + " "
         + what
         + ". Correct the value or the converter";
+  }
+
+  boolean isRandom() {
+    return isRandom;
+  }
+
+  void markRandom() {
+    isRandom = true;
   }
 }

@@ -118,7 +118,7 @@ final class Copiers {
 
     @Override
     public boolean hasSameParts(Object value, Object copy) {
-      if ((conversion.isJson || conversion.isRandom) && SameFields.test(value, copy, 0)) {
+      if ((conversion.isJson || conversion.isRandom()) && SameFields.test(value, copy, 0)) {
         return true;
       }
       Object present = conversion.toSubstitute(value);
@@ -129,7 +129,7 @@ final class Copiers {
       if (conversion.isJson || substitute.isSame(conversion.toSubstitute(copy), former)) {
         return false;
       }
-      conversion.isRandom = true;
+      conversion.markRandom();
       // The way back drops what is not stored, such as a cached hash.
       return SameFields.test(
           conversion.fromSubstitute(present), conversion.fromSubstitute(former), 0);

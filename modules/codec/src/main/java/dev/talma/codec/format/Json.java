@@ -135,9 +135,9 @@ public final class Json {
   ///
   /// @param storedSchemas former results of [#schema()], oldest first
   /// @throws MalformedException if one of them is no result of [#schema()]
-  public History history(List<String> storedSchemas) {
+  public SchemaHistory history(List<String> storedSchemas) {
     try {
-      return new History(
+      return new SchemaHistory(
           storedSchemas.stream().map(JsonText::parse).toList(), state, messages, recordsOfState);
     } catch (MalformedException e) {
       throw unreadableSchema(e);
@@ -303,7 +303,7 @@ public final class Json {
     /// @param text as for [#read(String)]
     /// @param history says which fields are removed, and so are not kept
     /// @throws MalformedException as for [#read(String)]
-    public LoadedState load(String text, History history) {
+    public LoadedState load(String text, SchemaHistory history) {
       UnknownFields.Found found = new UnknownFields.Found(history);
       Object value = read(text, new JsonConverter.From(found));
       return new LoadedState(

@@ -52,7 +52,7 @@ record JsonMap(
   private static boolean areNames(Map<?, ?> entries, TextConverter converter) {
     if (converter.isFree()) {
       for (Object each : entries.keySet()) {
-        if (each != null && JsonText.hasHalfPair(converter.text().apply(each))) {
+        if (each != null && Surrogates.hasHalfPair(converter.text().apply(each))) {
           return false;
         }
       }

@@ -115,7 +115,7 @@ final class JsonRecord implements JsonConverter {
     }
     for (Part each : parts) {
       String key = each.key(type != null);
-      Object field = get(each.accessor, value);
+      Object field = Reflection.get(each.accessor, value);
       if (field == null) {
         to.out.writeNullProperty(each.isOptional ? each.name + IS_NULL : key);
       } else {
@@ -133,16 +133,6 @@ final class JsonRecord implements JsonConverter {
     }
     to.out.writeEndObject();
     to.leave();
-  }
-
-  static @Nullable Object get(MethodHandle accessor, Object value) {
-    try {
-      return accessor.invokeExact(value);
-    } catch (RuntimeException | Error e) {
-      throw e;
-    } catch (Throwable e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   @Override
@@ -217,11 +207,12 @@ final class JsonRecord implements JsonConverter {
   }
 
   @Nullable Object component(Object value, int place) {
-    return get(parts.get(place).accessor, value);
+    return Reflection.get(parts.get(place).accessor, value);
   }
 
   /// A slip in an edit by hand must not turn a balance into the default of a new field.
-  private void refuseMisspelt(Map<String, JsonNode> fields, boolean inUnion, History history) {
+  private void refuseMisspelt(
+      Map<String, JsonNode> fields, boolean inUnion, SchemaHistory history) {
     for (Part each : parts) {
       if (!each.isIn(fields, inUnion)) {
         Set<String> strange = unknown(fields, inUnion, history.known(record)).keySet();

@@ -114,13 +114,13 @@ final class JsonText {
   /// Escapes single halves of surrogate pairs, because UTF-8 cannot represent them. Single halves
   /// of surrogate pairs appear only within strings, where JSON allows an escape.
   private static String withoutHalfPairs(String text) {
-    int half = halfPair(text, 0);
+    int half = Surrogates.halfPair(text, 0);
     if (half < 0) {
       return text;
     }
     StringBuilder escaped = new StringBuilder();
     int copied = 0;
-    for (; half >= 0; half = halfPair(text, copied)) {
+    for (; half >= 0; half = Surrogates.halfPair(text, copied)) {
       escaped
           .append(text, copied, half)
           .append("\\u")
@@ -128,26 +128,6 @@ final class JsonText {
       copied = half + 1;
     }
     return escaped.append(text, copied, text.length()).toString();
-  }
-
-  static boolean hasHalfPair(String text) {
-    return halfPair(text, 0) >= 0;
-  }
-
-  /// {@return the index of the next half of a surrogate pair whose other half is missing; -1 if
-  /// there is none}
-  private static int halfPair(String text, int start) {
-    for (int i = start; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isHighSurrogate(c)
-          && i + 1 < text.length()
-          && Character.isLowSurrogate(text.charAt(i + 1))) {
-        i++;
-      } else if (Character.isSurrogate(c)) {
-        return i;
-      }
-    }
-    return -1;
   }
 
   /// {@return the parsed JSON}

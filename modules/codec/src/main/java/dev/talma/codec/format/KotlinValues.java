@@ -46,7 +46,7 @@ final class KotlinValues {
         kotlin.type,
         only.type(Map.of()),
         false,
-        value -> JsonRecord.get(getter, value),
+        value -> Reflection.get(getter, value),
         value -> constructor.create(new Object[] {value}));
   }
 

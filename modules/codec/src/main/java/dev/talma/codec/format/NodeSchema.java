@@ -17,18 +17,18 @@ import java.util.Optional;
 /// @param protocol the name of the class of the messages
 /// @param state the name of the class of the state that moves between nodes, or `none`
 /// @param table the types within the messages, the replies and the state
-record NodeSchema(String protocol, String state, Table table) {
+record NodeSchema(String protocol, String state, TypeTable table) {
   private static final String PRESENT = "a new node";
   private static final String OLDER = "an old node";
 
   static NodeSchema of(ActorType<?> type) {
     List<Type> roots = new ArrayList<>(List.of(type.protocol()));
     type.stateType().ifPresent(roots::add);
-    Table table = Schema.of(roots).shapes(Table.VERSION_WITH_NULLS);
+    TypeTable table = Schema.of(roots).shapes(TypeTable.VERSION_WITH_NULLS);
     return new NodeSchema(
         Schema.nameOf(type.protocol()),
         type.state().filter(_ -> !type.isDurable()).map(Schema::nameOf).orElse("none"),
-        new Table(table.shapes().stream().map(NodeSchema::sorted).toList(), table.version));
+        new TypeTable(table.shapes().stream().map(NodeSchema::sorted).toList(), table.version));
   }
 
   /// Reflection lists constructors in no fixed order, and the file must not change with it.
@@ -94,7 +94,8 @@ record NodeSchema(String protocol, String state, Table table) {
         .formatted(what, was, is);
   }
 
-  private static Optional<String> misfit(Table writer, Table reader, String from, String to) {
+  private static Optional<String> misfit(
+      TypeTable writer, TypeTable reader, String from, String to) {
     Compatibility compatibility = new Compatibility(writer, reader, from, to);
     for (int i = 0; i < writer.size(); i++) {
       Shape partner = compatibility.partner(i);

@@ -144,7 +144,7 @@ public final class Output {
   /// @param text the text
   public void text(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    boolean utf16 = holdsQuestionMark(bytes) && JsonText.hasHalfPair(text);
+    boolean utf16 = holdsQuestionMark(bytes) && Surrogates.hasHalfPair(text);
     if (utf16) {
       bytes = text.getBytes(StandardCharsets.UTF_16BE);
       // Write each char separately: String.getBytes replaces a single half of a surrogate pair,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// *Threading*: immutable; every thread may call every method.
 public final class Peer {
   private final Schema schema;
-  private final Table theirs;
+  private final TypeTable theirs;
   private final Compatibility outgoing;
   private final Compatibility incoming;
   private final Readers readers;
@@ -25,10 +25,10 @@ public final class Peer {
   private final @Nullable String[] problems;
   private final @Nullable String[][] constants;
 
-  Peer(Schema schema, Table theirs, String name) {
+  Peer(Schema schema, TypeTable theirs, String name) {
     this.schema = schema;
     this.theirs = theirs;
-    Table ours = schema.shapes(theirs.version);
+    TypeTable ours = schema.shapes(theirs.version);
     this.outgoing = new Compatibility(ours, theirs, "this node", name);
     this.incoming = new Compatibility(theirs, ours, name, "this node");
     this.readers = new Readers(schema.byName(), theirs, incoming, name);

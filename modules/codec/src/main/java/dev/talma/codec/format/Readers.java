@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// type of this node. So the peer cannot choose the class of a value, and each field gets only
 /// values of its declared type.
 final class Readers {
-  private final Table theirs;
+  private final TypeTable theirs;
   private final Compatibility compatibility;
   private final Map<String, LocalShape> ours;
   private final Skipping skipping;
@@ -40,7 +40,8 @@ final class Readers {
 
   private final Map<LocalUnion, ValueReader> unions = new HashMap<>();
 
-  Readers(Map<String, LocalShape> ours, Table theirs, Compatibility compatibility, String peer) {
+  Readers(
+      Map<String, LocalShape> ours, TypeTable theirs, Compatibility compatibility, String peer) {
     this.ours = ours;
     this.theirs = theirs;
     this.compatibility = compatibility;

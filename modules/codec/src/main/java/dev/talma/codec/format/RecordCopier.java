@@ -27,7 +27,7 @@ final class RecordCopier implements Copier {
   /// @param getter has the type (Object)Object
   private record Part(MethodHandle getter, Copier copier) {
     @Nullable Object of(Object value) {
-      return JsonRecord.get(getter, value);
+      return Reflection.get(getter, value);
     }
 
     /// {@return how many more elements the copy has in this part}
@@ -101,7 +101,7 @@ final class RecordCopier implements Copier {
     }
     Object copy = pass.earlier().get(value);
     if (copy == null || !hasSameParts(value, copy)) {
-      copy = Objects.requireNonNull(JsonRecord.get(constructor, arguments));
+      copy = Objects.requireNonNull(Reflection.get(constructor, arguments));
       if (!keepSizes(value, copy, pass)) {
         return value;
       }
@@ -148,7 +148,7 @@ final class RecordCopier implements Copier {
   private boolean growsAgain(Part part, Object copy) {
     @Nullable Object[] arguments =
         parts.stream().map(it -> it.copier.copy(it.of(copy), null, new Pass())).toArray();
-    return part.growth(copy, Objects.requireNonNull(JsonRecord.get(constructor, arguments))) > 0;
+    return part.growth(copy, Objects.requireNonNull(Reflection.get(constructor, arguments))) > 0;
   }
 
   @SuppressWarnings("unchecked") // both are values of the same component

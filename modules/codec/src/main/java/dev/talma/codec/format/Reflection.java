@@ -1,6 +1,7 @@
 package dev.talma.codec.format;
 
 import java.lang.annotation.Annotation;
+import java.lang.invoke.MethodHandle;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -101,5 +102,16 @@ final class Reflection {
         "The parts of %s cannot be reached: %s. If it is in a module, open its package to dev.talma.codec"
             .formatted(type.getName(), cause.getMessage()),
         cause);
+  }
+
+  /// Calls a handle that takes and returns an `Object`.
+  static @Nullable Object get(MethodHandle accessor, Object value) {
+    try {
+      return accessor.invokeExact(value);
+    } catch (RuntimeException | Error e) {
+      throw e;
+    } catch (Throwable e) {
+      throw new IllegalStateException(e);
+    }
   }
 }

@@ -166,8 +166,8 @@ enum Scalar {
   EXIT_REASON(
       26,
       "ExitReason",
-      (o, v) -> Reasons.write(o, (ExitReason) v),
-      Reasons::read,
+      (o, v) -> ExitReasons.write(o, (ExitReason) v),
+      ExitReasons::read,
       ExitReason.class);
 
   private static final Map<Class<?>, Scalar> BY_CLASS = new HashMap<>();

@@ -25,8 +25,8 @@ public final class Schema {
   private final Map<Class<?>, LocalShape> byClass = new HashMap<>();
   private final Map<String, LocalShape> byName = new HashMap<>();
   private final LocalShape[] shapes;
-  private final Table table;
-  private final Table tableWithoutNulls;
+  private final TypeTable table;
+  private final TypeTable tableWithoutNulls;
 
   private Schema(TypeWalk walk) {
     this.byType = Map.copyOf(walk.shapes());
@@ -38,12 +38,12 @@ public final class Schema {
       }
     }
     this.table =
-        new Table(
+        new TypeTable(
             walk.shapes().values().stream().map(LocalShape::shape).toList(),
-            Table.VERSION_WITH_NULLS);
-    byte[] _ = table(Table.VERSION_WITH_NULLS); // refuses a table that is too large
+            TypeTable.VERSION_WITH_NULLS);
+    byte[] _ = table(TypeTable.VERSION_WITH_NULLS); // refuses a table that is too large
     this.tableWithoutNulls =
-        TableFormat.read(table(Table.VERSION_WITH_NULLS - 1), Table.VERSION_WITH_NULLS - 1);
+        TableFormat.read(table(TypeTable.VERSION_WITH_NULLS - 1), TypeTable.VERSION_WITH_NULLS - 1);
   }
 
   /// {@return a schema with the given roots and all types within them}
@@ -99,7 +99,7 @@ public final class Schema {
 
   /// {@return the table of types in the newest version of the protocol}
   public byte[] table() {
-    return table(Table.VERSION_WITH_NULLS);
+    return table(TypeTable.VERSION_WITH_NULLS);
   }
 
   /// {@return whether [Peer#write(Object, Output, RefCodec)] can write values of a class}
@@ -121,7 +121,7 @@ public final class Schema {
   /// @param peerTable the table of types that the peer has sent
   /// @param peerName the name of the peer, for error messages
   public Peer peer(byte[] peerTable, String peerName) {
-    return peer(peerTable, peerName, Table.VERSION_WITH_NULLS);
+    return peer(peerTable, peerName, TypeTable.VERSION_WITH_NULLS);
   }
 
   /// {@return the object that writes values for a peer, and reads the values that the peer sends}
@@ -159,8 +159,8 @@ public final class Schema {
   }
 
   /// {@return the table as a peer with this version of the protocol gets it}
-  Table shapes(int version) {
-    return version >= Table.VERSION_WITH_NULLS ? table : tableWithoutNulls;
+  TypeTable shapes(int version) {
+    return version >= TypeTable.VERSION_WITH_NULLS ? table : tableWithoutNulls;
   }
 
   Map<String, LocalShape> byName() {

@@ -10,9 +10,9 @@ import dev.talma.codec.format.WireType.Sequence;
 /// Skips the values of fields that the [peer][Peer] has and this node does not have. The peer's
 /// table of types says how long the values of such fields are.
 final class Skipping {
-  private final Table theirs;
+  private final TypeTable theirs;
 
-  Skipping(Table theirs) {
+  Skipping(TypeTable theirs) {
     this.theirs = theirs;
   }
 

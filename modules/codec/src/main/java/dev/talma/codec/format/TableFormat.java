@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /// Converts tables of types to bytes and back. The format depends on the version of the protocol:
-/// see [Table#VERSION_WITH_NULLS]. A received table can be wrong, or an attacker can have made it.
+/// see [TypeTable#VERSION_WITH_NULLS]. A received table can be wrong, or an attacker can have made it.
 /// So the reader checks each number before it uses the number, and allocates memory only for data
 /// that have arrived.
 final class TableFormat {
@@ -35,14 +35,14 @@ final class TableFormat {
   private static final int NAMED = 105;
   private static final int CONVERTED = 106;
 
-  /// Whether the format has the additions of [Table#VERSION_WITH_NULLS].
+  /// Whether the format has the additions of [TypeTable#VERSION_WITH_NULLS].
   private final boolean isExtended;
 
   private TableFormat(int version) {
-    this.isExtended = version >= Table.VERSION_WITH_NULLS;
+    this.isExtended = version >= TypeTable.VERSION_WITH_NULLS;
   }
 
-  static byte[] write(Table table, int version) {
+  static byte[] write(TypeTable table, int version) {
     TableFormat format = new TableFormat(version);
     Output out = new Output(LIMIT);
     out.varint(table.size());
@@ -145,7 +145,7 @@ final class TableFormat {
     }
   }
 
-  static Table read(byte[] bytes, int version) {
+  static TypeTable read(byte[] bytes, int version) {
     if (bytes.length > LIMIT) {
       throw new MalformedException(
           "A table of types takes " + bytes.length + " bytes, and " + LIMIT + " is the most");
@@ -160,7 +160,7 @@ final class TableFormat {
     if (in.remaining() > 0) {
       throw new MalformedException("A table of types has bytes after its end");
     }
-    return new Table(shapes, version);
+    return new TypeTable(shapes, version);
   }
 
   private Shape shape(Input in, int count) {

@@ -25,14 +25,14 @@ final class UnknownFields implements StateWriter {
 
   /// Collects the unknown fields while a state is read.
   static final class Found {
-    final History history;
+    final SchemaHistory history;
 
     /// Whether a Kotlin class has computed a default value.
     boolean hasDefaults;
 
     private final IdentityHashMap<Object, Entry> entries = new IdentityHashMap<>();
 
-    Found(History history) {
+    Found(SchemaHistory history) {
       this.history = history;
     }
 

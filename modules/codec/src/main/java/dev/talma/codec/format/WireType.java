@@ -52,7 +52,7 @@ sealed interface WireType {
   }
 
   /// {@return the type in words}
-  default String text(Table table) {
+  default String text(TypeTable table) {
     return switch (this) {
       case Plain(Scalar kind) -> kind.text;
       case Sequence(WireType element) -> "List of " + element.text(table);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /// Tests peers that send wrong tables or wrong lengths.
 class HostileTest {
-  private static final int VERSION = Table.VERSION_WITH_NULLS;
+  private static final int VERSION = TypeTable.VERSION_WITH_NULLS;
 
   record Open(List<Nothing> list) {}
 
@@ -72,7 +72,7 @@ class HostileTest {
     shapes.addFirst(
         new Shape.OfRecord(
             Nothing.class.getName(), fields, List.of(), List.of(), List.of(), Optional.empty()));
-    return schema.peer(TableFormat.write(new Table(shapes, VERSION), VERSION), "node-2");
+    return schema.peer(TableFormat.write(new TypeTable(shapes, VERSION), VERSION), "node-2");
   }
 
   @Test
@@ -135,11 +135,11 @@ class HostileTest {
     assertThrows(MalformedException.class, () -> schema.peer(new byte[0], "node-2"));
     assertThrows(MalformedException.class, () -> schema.peer(new byte[3 << 20], "node-2"));
     Shape itself = new Shape.OfUnion("Itself", List.of(0));
-    assertThrows(MalformedException.class, () -> new Table(List.of(itself), VERSION));
+    assertThrows(MalformedException.class, () -> new TypeTable(List.of(itself), VERSION));
     Shape value = new Shape.OfValue("Value", new WireType.Maybe(new WireType.Named(0)));
-    assertThrows(MalformedException.class, () -> new Table(List.of(value), VERSION));
+    assertThrows(MalformedException.class, () -> new TypeTable(List.of(value), VERSION));
     Shape twice = new Shape.OfEnum("Color", List.of());
-    assertThrows(MalformedException.class, () -> new Table(List.of(twice, twice), VERSION));
+    assertThrows(MalformedException.class, () -> new TypeTable(List.of(twice, twice), VERSION));
   }
 
   @Test

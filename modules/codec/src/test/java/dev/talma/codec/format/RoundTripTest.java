@@ -218,10 +218,10 @@ class RoundTripTest {
     List<Type> roots = new ArrayList<>(List.of(Counter.class));
     roots.addAll(List.of(All.class, Samples.Arrays.class));
     Schema second = Schema.of(roots);
-    for (int i = 0; i < first.shapes(Table.VERSION_WITH_NULLS).size(); i++) {
+    for (int i = 0; i < first.shapes(TypeTable.VERSION_WITH_NULLS).size(); i++) {
       assertEquals(
-          first.shapes(Table.VERSION_WITH_NULLS).shape(i),
-          second.shapes(Table.VERSION_WITH_NULLS).shape(i));
+          first.shapes(TypeTable.VERSION_WITH_NULLS).shape(i),
+          second.shapes(TypeTable.VERSION_WITH_NULLS).shape(i));
     }
     assertTrue(first.knows(Counter.Increment.class));
     assertFalse(first.knows(All.Empty.class));

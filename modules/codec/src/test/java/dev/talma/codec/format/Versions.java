@@ -40,7 +40,7 @@ final class Versions {
   }
 
   static Object sent(Object value, Class<?> other) {
-    return sent(value, other, Table.VERSION_WITH_NULLS);
+    return sent(value, other, TypeTable.VERSION_WITH_NULLS);
   }
 
   /// {@return a value as a node with another class reads it}

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The table of types of one node. The number of a type on the wire is its index in the table.
-final class Table {
+final class TypeTable {
   /// The first version of the protocol between nodes in which a field can be null. From this
   /// version on, the table of types also names converted classes, removed fields and guessed
   /// constructors.
@@ -20,7 +20,7 @@ final class Table {
 
   /// Throws an exception if two types have the same name, or if a type refers to a number that is
   /// not in the table.
-  Table(List<Shape> shapes, int version) {
+  TypeTable(List<Shape> shapes, int version) {
     this.version = version;
     this.shapes = List.copyOf(shapes);
     for (int i = 0; i < shapes.size(); i++) {

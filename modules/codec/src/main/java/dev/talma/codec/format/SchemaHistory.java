@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///   belong to newer classes, and do not keep the present classes from starting.
 /// - A record whose fields the store has seen before has been accepted, too.
 /// - Any other record is a new change, which must not be ambiguous.
-public final class History {
+public final class SchemaHistory {
   /// For each present record, the stored records that it reads, oldest first.
   private final Map<LocalRecord, List<Version>> versions = new LinkedHashMap<>();
 
@@ -39,7 +39,7 @@ public final class History {
   private record Loss(int schema, LocalRecord record, String field) {}
 
   /// @param records the records within the present state
-  History(
+  SchemaHistory(
       List<JsonNode> schemas,
       Optional<JavaType> state,
       JavaType messages,

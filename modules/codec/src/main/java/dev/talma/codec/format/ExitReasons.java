@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// Writes and reads exit reasons. An `ExitReason.Shutdown` can contain any object as its detail, so
 /// the detail is sent as text.
-final class Reasons {
+final class ExitReasons {
   private static final int NORMAL = 0;
   private static final int SHUTDOWN = 1;
   private static final int SHUTDOWN_WITH_DETAIL = 2;
@@ -14,7 +14,7 @@ final class Reasons {
   private static final int NO_PROCESS = 5;
   private static final int NO_CONNECTION = 6;
 
-  private Reasons() {}
+  private ExitReasons() {}
 
   static void write(Output out, ExitReason reason) {
     switch (reason) {
