@@ -5,9 +5,9 @@ import dev.talma.ActorType
 import dev.talma.Request
 import dev.talma.codec.JsonTranslator
 import dev.talma.codec.KnownAs
-import dev.talma.codec.format.Input
-import dev.talma.codec.format.Output
-import dev.talma.codec.format.Schema
+import dev.talma.codec.format.types.Input
+import dev.talma.codec.format.types.Output
+import dev.talma.codec.format.wire.Schema
 import java.lang.reflect.Proxy
 import java.util.UUID
 import kotlin.properties.Delegates

@@ -7,10 +7,13 @@ module dev.talma.codec {
   requires static org.jspecify;
 
   exports dev.talma.codec;
-  exports dev.talma.codec.format to
-      dev.talma.cluster,
+  exports dev.talma.codec.format.json to
       dev.talma.store;
+  exports dev.talma.codec.format.types to
+      dev.talma.cluster;
+  exports dev.talma.codec.format.wire to
+      dev.talma.cluster;
 
   provides dev.talma.spi.ClassCheck with
-      dev.talma.codec.format.CodecCheck;
+      dev.talma.codec.format.json.CodecCheck;
 }

@@ -1,7 +1,7 @@
 package dev.talma.codec;
 
-import dev.talma.codec.format.Conversion;
-import dev.talma.codec.format.Jackson;
+import dev.talma.codec.format.types.Conversion;
+import dev.talma.codec.format.types.Jackson;
 import java.util.Objects;
 import java.util.function.Function;
 

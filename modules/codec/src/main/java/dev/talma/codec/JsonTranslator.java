@@ -2,10 +2,10 @@ package dev.talma.codec;
 
 import dev.talma.ActorType;
 import dev.talma.Request;
-import dev.talma.codec.format.Json;
-import dev.talma.codec.format.MalformedException;
-import dev.talma.codec.format.SchemaHistory;
-import dev.talma.codec.format.UnwritableException;
+import dev.talma.codec.format.json.Json;
+import dev.talma.codec.format.json.SchemaHistory;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.References;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;

@@ -1,8 +1,8 @@
 package dev.talma.codec;
 
 import dev.talma.ActorType;
-import dev.talma.codec.format.KnownSchemas;
-import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.json.KnownSchemas;
+import dev.talma.codec.format.types.MalformedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

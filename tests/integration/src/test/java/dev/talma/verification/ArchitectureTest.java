@@ -154,6 +154,21 @@ class ArchitectureTest {
   }
 
   @Test
+  void packagesOfCodecHaveNoReferenceUpward() {
+    checkLayers("dev.talma.codec.format.", "types", "copy", "wire", "json");
+    checkLayers("dev.talma.codec.format.", "kotlin", "copy", "wire", "json");
+    noClasses()
+        .that()
+        .resideOutsideOfPackage("dev.talma.codec.format.kotlin")
+        .and()
+        .doNotHaveSimpleName("TypeWalk")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("dev.talma.codec.format.kotlin")
+        .check(MAIN);
+  }
+
+  @Test
   void packagesOfWorkflowsHaveNoReferenceUpward() {
     checkLayers(
         "dev.talma.workflow.internal.", "model", "decide", "type", "limit", "tx", "run", "actor");

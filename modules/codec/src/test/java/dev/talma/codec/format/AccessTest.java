@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.talma.codec.format.types.Access;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.wire.Peer;
+import dev.talma.codec.format.wire.Schema;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.attribute.ModuleAttribute;

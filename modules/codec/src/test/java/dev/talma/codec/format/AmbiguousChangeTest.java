@@ -15,6 +15,7 @@ import dev.talma.codec.FromFields;
 import dev.talma.codec.JsonTranslator;
 import dev.talma.codec.KnownAs;
 import dev.talma.codec.Removed;
+import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.UnreadableStateException;
 import java.util.ArrayList;
 import java.util.List;

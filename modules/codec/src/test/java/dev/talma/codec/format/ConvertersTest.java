@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.codec.Converters;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.UnreadableStateException;
 import java.math.MathContext;
 import java.net.InetAddress;

@@ -5,6 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.codec.format.wire.Peer;
+import dev.talma.codec.format.wire.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,6 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.Shape;
+import dev.talma.codec.format.types.TypeTable;
+import dev.talma.codec.format.types.WireType;
+import dev.talma.codec.format.wire.Peer;
+import dev.talma.codec.format.wire.Schema;
+import dev.talma.codec.format.wire.TableFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

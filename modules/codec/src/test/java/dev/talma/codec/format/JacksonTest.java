@@ -17,6 +17,10 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.talma.ActorType;
 import dev.talma.Request;
 import dev.talma.codec.Converters;
+import dev.talma.codec.format.json.CodecCheck;
+import dev.talma.codec.format.json.Json;
+import dev.talma.codec.format.types.JacksonSwitch;
+import dev.talma.codec.format.types.MalformedException;
 import java.math.BigDecimal;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -112,7 +116,7 @@ class JacksonTest {
 
   @AfterEach
   void turnOff() {
-    Jackson.chosen = null;
+    JacksonSwitch.turnOff();
   }
 
   private static Cart cart() {

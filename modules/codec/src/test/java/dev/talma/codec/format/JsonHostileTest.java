@@ -9,6 +9,7 @@ import dev.talma.codec.format.Samples.All;
 import dev.talma.codec.format.Samples.Counter;
 import dev.talma.codec.format.Samples.Pair;
 import dev.talma.codec.format.Samples.Tree;
+import dev.talma.codec.format.wire.Schema;
 import dev.talma.durable.UnreadableStateException;
 import java.util.ArrayList;
 import java.util.List;

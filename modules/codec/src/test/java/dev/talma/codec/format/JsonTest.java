@@ -13,6 +13,7 @@ import dev.talma.codec.format.Samples.All;
 import dev.talma.codec.format.Samples.Color;
 import dev.talma.codec.format.Samples.Counter;
 import dev.talma.codec.format.Samples.Pair;
+import dev.talma.codec.format.wire.Schema;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.codec.KnownAs;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.wire.Peer;
+import dev.talma.codec.format.wire.Schema;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

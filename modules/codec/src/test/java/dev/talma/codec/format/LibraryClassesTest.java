@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.talma.codec.Converters;
+import dev.talma.codec.format.types.JacksonSwitch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +45,7 @@ class LibraryClassesTest {
 
   @AfterEach
   void turnJacksonOff() {
-    Jackson.chosen = null;
+    JacksonSwitch.turnOff();
   }
 
   /// With Jackson, the error can come as late as at the first value.

@@ -1,6 +1,9 @@
 package dev.talma.codec.format;
 
 import dev.talma.ActorRef;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.RefCodec;
 import java.lang.reflect.Proxy;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;

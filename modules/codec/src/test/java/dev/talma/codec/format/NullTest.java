@@ -8,6 +8,11 @@ import static dev.talma.codec.format.Versions.upgraded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.talma.codec.JsonTranslator;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.codec.format.wire.Peer;
+import dev.talma.codec.format.wire.Schema;
 import dev.talma.durable.UnreadableStateException;
 import java.util.Collections;
 import java.util.Currency;

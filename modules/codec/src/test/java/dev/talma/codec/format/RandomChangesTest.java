@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.codec.JsonTranslator;
 import dev.talma.codec.KnownAs;
+import dev.talma.codec.format.types.UnwritableException;
 import dev.talma.durable.Translator.LoadedState;
 import dev.talma.durable.UnreadableStateException;
 import java.net.URL;

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.talma.codec.JsonTranslator;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.TypeNames;
+import dev.talma.codec.format.types.TypeTable;
+import dev.talma.codec.format.wire.Schema;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

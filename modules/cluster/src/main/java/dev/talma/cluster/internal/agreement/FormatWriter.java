@@ -3,7 +3,7 @@ package dev.talma.cluster.internal.agreement;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Versions;
-import dev.talma.codec.format.Output;
+import dev.talma.codec.format.types.Output;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

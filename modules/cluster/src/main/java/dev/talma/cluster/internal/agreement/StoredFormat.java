@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.agreement;
 
-import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.types.MalformedException;
 
 /// Converts views and reports to the bytes that a database keeps. The first byte is the version of
 /// the format.

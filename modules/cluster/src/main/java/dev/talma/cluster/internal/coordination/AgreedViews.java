@@ -15,7 +15,7 @@ import dev.talma.cluster.internal.link.Worker;
 import dev.talma.cluster.internal.raft.SeedAgreement;
 import dev.talma.cluster.internal.transport.ControlFrame;
 import dev.talma.cluster.internal.transport.Session;
-import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.types.MalformedException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.util.HashSet;

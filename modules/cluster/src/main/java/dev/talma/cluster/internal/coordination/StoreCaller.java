@@ -5,7 +5,7 @@ import dev.talma.cluster.internal.agreement.Command;
 import dev.talma.cluster.internal.agreement.StoreAgreement;
 import dev.talma.cluster.internal.agreement.Table;
 import dev.talma.cluster.internal.agreement.ViewStore;
-import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.types.MalformedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

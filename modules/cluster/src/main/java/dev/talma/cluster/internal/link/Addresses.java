@@ -35,7 +35,7 @@ public interface Addresses {
   /// @param target the type and the name of the actor
   /// @param role the role of the nodes on which actors of the type may live, if the reference
   ///   contains it
-  /// @throws dev.talma.codec.format.MalformedException if the type or the name is invalid
+  /// @throws dev.talma.codec.format.types.MalformedException if the type or the name is invalid
   ActorRef<?> named(Target.Named target, Optional<String> role);
 
   /// {@return the reference to an actor that is not named}

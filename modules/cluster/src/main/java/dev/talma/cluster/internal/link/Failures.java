@@ -2,9 +2,9 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ExitReason;
 import dev.talma.cluster.ClusterUnavailableException;
-import dev.talma.codec.format.Input;
-import dev.talma.codec.format.MalformedException;
-import dev.talma.codec.format.Output;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
 import dev.talma.remote.AskFailure;
 import java.util.List;
 

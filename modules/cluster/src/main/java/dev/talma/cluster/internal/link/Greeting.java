@@ -2,10 +2,10 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
-import dev.talma.codec.format.Input;
-import dev.talma.codec.format.MalformedException;
-import dev.talma.codec.format.Output;
-import dev.talma.codec.format.Schema;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.wire.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

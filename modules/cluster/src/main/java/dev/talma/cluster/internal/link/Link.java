@@ -1,7 +1,7 @@
 package dev.talma.cluster.internal.link;
 
 import dev.talma.cluster.NodeId;
-import dev.talma.codec.format.Peer;
+import dev.talma.codec.format.wire.Peer;
 import dev.talma.spi.SystemMessage;
 import java.lang.reflect.Type;
 import java.util.Set;

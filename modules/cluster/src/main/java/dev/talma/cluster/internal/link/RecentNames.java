@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.link;
 
-import dev.talma.codec.format.Input;
+import dev.talma.codec.format.types.Input;
 import org.jspecify.annotations.Nullable;
 
 /// Caches the types and names of the actors that got the last messages over a link. The next

@@ -2,10 +2,10 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
-import dev.talma.codec.format.Input;
-import dev.talma.codec.format.MalformedException;
-import dev.talma.codec.format.Output;
-import dev.talma.codec.format.RefCodec;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.RefCodec;
 import java.util.Optional;
 
 /// Writes and reads the actor references in the messages of one link. For actors of the two nodes

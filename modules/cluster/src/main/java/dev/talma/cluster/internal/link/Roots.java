@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorType;
 import dev.talma.cluster.ClusterSettings;
-import dev.talma.codec.format.Schema;
+import dev.talma.codec.format.wire.Schema;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.cluster.NotSendableException;
 import dev.talma.codec.KnownAs;
-import dev.talma.codec.format.Input;
-import dev.talma.codec.format.MalformedException;
-import dev.talma.codec.format.Output;
-import dev.talma.codec.format.Peer;
-import dev.talma.codec.format.Schema;
-import dev.talma.codec.format.UnwritableException;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.codec.format.wire.Peer;
+import dev.talma.codec.format.wire.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.talma.cluster.internal.link;
 
-import dev.talma.codec.format.Output;
+import dev.talma.codec.format.types.Output;
 import dev.talma.remote.Gateway;
 import org.jspecify.annotations.Nullable;
 

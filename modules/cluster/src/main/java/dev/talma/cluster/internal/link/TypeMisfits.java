@@ -2,7 +2,7 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorType;
 import dev.talma.cluster.NodeId;
-import dev.talma.codec.format.Peer;
+import dev.talma.codec.format.wire.Peer;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;

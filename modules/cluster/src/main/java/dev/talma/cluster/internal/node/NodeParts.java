@@ -38,7 +38,7 @@ import dev.talma.cluster.internal.sharding.NamedActors;
 import dev.talma.cluster.internal.transport.NettyNetwork;
 import dev.talma.cluster.internal.transport.Network;
 import dev.talma.cluster.internal.transport.Versions;
-import dev.talma.codec.format.Schema;
+import dev.talma.codec.format.wire.Schema;
 import dev.talma.durable.Store;
 import dev.talma.jdbc.StoreDatabase;
 import dev.talma.jdbc.StoreFeatures;

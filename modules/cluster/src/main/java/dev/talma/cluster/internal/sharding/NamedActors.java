@@ -22,7 +22,7 @@ import dev.talma.cluster.internal.placement.Routing;
 import dev.talma.cluster.internal.remoting.Outgoing;
 import dev.talma.cluster.internal.remoting.Post;
 import dev.talma.cluster.internal.remoting.SendWait;
-import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.types.MalformedException;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;

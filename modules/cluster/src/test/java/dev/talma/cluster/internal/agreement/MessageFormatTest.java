@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.talma.cluster.NodeId;
 import dev.talma.cluster.internal.transport.Versions;
-import dev.talma.codec.format.MalformedException;
+import dev.talma.codec.format.types.MalformedException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.talma.codec.format.Input;
-import dev.talma.codec.format.MalformedException;
-import dev.talma.codec.format.Output;
+import dev.talma.codec.format.types.Input;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Output;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -17,7 +17,7 @@ import dev.talma.cluster.internal.link.Letter;
 import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.Wire;
 import dev.talma.cluster.internal.transport.Session;
-import dev.talma.codec.format.Input;
+import dev.talma.codec.format.types.Input;
 import dev.talma.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;

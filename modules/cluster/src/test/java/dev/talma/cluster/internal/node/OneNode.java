@@ -24,7 +24,7 @@ import dev.talma.cluster.internal.remoting.Processes;
 import dev.talma.cluster.internal.sharding.Desk;
 import dev.talma.cluster.internal.sharding.Mover;
 import dev.talma.cluster.internal.sharding.NamedActors;
-import dev.talma.codec.format.Schema;
+import dev.talma.codec.format.wire.Schema;
 import dev.talma.remote.Gateway;
 import dev.talma.remote.Handle;
 import dev.talma.remote.Parcel;

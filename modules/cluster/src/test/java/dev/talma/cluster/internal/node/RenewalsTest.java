@@ -14,7 +14,7 @@ import dev.talma.cluster.internal.link.Note;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.Wire;
 import dev.talma.cluster.internal.transport.Session;
-import dev.talma.codec.format.Input;
+import dev.talma.codec.format.types.Input;
 import dev.talma.remote.Handle;
 import java.time.Duration;
 import java.util.List;

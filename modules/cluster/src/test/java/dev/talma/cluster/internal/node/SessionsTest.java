@@ -24,7 +24,7 @@ import dev.talma.cluster.internal.link.Wire;
 import dev.talma.cluster.internal.transport.NetworkSettings.Room;
 import dev.talma.cluster.internal.transport.Session;
 import dev.talma.cluster.internal.transport.SessionListener;
-import dev.talma.codec.format.Schema;
+import dev.talma.codec.format.wire.Schema;
 import dev.talma.remote.Parcel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -19,7 +19,7 @@ import dev.talma.cluster.internal.link.Note;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.link.Wire;
 import dev.talma.cluster.internal.placement.PlacementMessage;
-import dev.talma.codec.format.Input;
+import dev.talma.codec.format.types.Input;
 import dev.talma.remote.Parcel;
 import dev.talma.testkit.Await;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.talma.store.internal.sql;
 
 import dev.talma.ActorType;
-import dev.talma.codec.format.JsonForm;
+import dev.talma.codec.format.json.JsonForm;
 import dev.talma.durable.SqlCall;
 import java.io.IOException;
 import java.io.InputStream;

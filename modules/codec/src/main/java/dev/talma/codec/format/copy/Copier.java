@@ -1,0 +1,89 @@
+package dev.talma.codec.format.copy;
+
+import java.util.IdentityHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// Copies the parts of a value that can change in place, and compares a value with its copy.
+///
+/// A copy shares all immutable parts with its original. Its collections can be changed. A null, or
+/// a value of a wrong class, stays as it is: the writer refuses it, and names its place.
+///
+/// *Threading*: any thread, while no other thread changes the value.
+public interface Copier {
+  /// For values that cannot change, and whose `equals` compares all that is stored.
+  Copier IMMUTABLE =
+      new Copier() {
+        @Override
+        public boolean canChange() {
+          return false;
+        }
+
+        @Override
+        public Object copyParts(Object value, @Nullable Object former, Pass pass) {
+          return value;
+        }
+
+        @Override
+        public boolean hasSameParts(Object value, Object copy) {
+          return value.equals(copy);
+        }
+      };
+
+  /// Whether any value of this type can change in place.
+  boolean canChange();
+
+  /// Implements [#copy].
+  Object copyParts(Object value, @Nullable Object former, Pass pass);
+
+  /// Implements [#isSame].
+  boolean hasSameParts(Object value, Object copy);
+
+  /// {@return a copy; the value itself if it cannot change}
+  ///
+  /// @param former what an earlier copy has in this place. If that is the value, it is immutable
+  default @Nullable Object copy(@Nullable Object value, @Nullable Object former, Pass pass) {
+    return value == null || value == former || !canChange()
+        ? value
+        : copyParts(value, former, pass);
+  }
+
+  /// Whether a value still has the content of its copy.
+  default boolean isSame(@Nullable Object value, @Nullable Object copy) {
+    return value == copy || (value != null && copy != null && hasSameParts(value, copy));
+  }
+
+  /// The records of one copy. `Succession` follows records by their identity, so an unchanged
+  /// record has to keep its copy.
+  ///
+  /// @param earlier the copy of each record in the pass before
+  /// @param copies the copy of each record in this pass
+  /// @param reporting null if no listener wants to hear of changes
+  record Pass(
+      IdentityHashMap<Object, Object> earlier,
+      IdentityHashMap<Object, Object> copies,
+      @Nullable Reporting reporting) {
+    public Pass(IdentityHashMap<Object, Object> earlier) {
+      this(earlier, new IdentityHashMap<>(earlier.size()), null);
+    }
+
+    public Pass(Reporting reporting) {
+      this(new IdentityHashMap<>(0), new IdentityHashMap<>(0), reporting);
+    }
+
+    public Pass() {
+      this(new IdentityHashMap<>(0));
+    }
+
+    /// Called for each part that can change by itself.
+    void meets(Object part) {
+      if (reporting != null) {
+        reporting.meets(part);
+      }
+    }
+
+    /// {@return the collection or map to use for a new copy}
+    Object made(Object copy) {
+      return reporting == null ? copy : reporting.made(copy);
+    }
+  }
+}

@@ -1,0 +1,146 @@
+package dev.talma.codec.format.copy;
+
+import dev.talma.codec.format.types.Conversion;
+import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.JavaType.ArrayType;
+import dev.talma.codec.format.types.JavaType.CollectionType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
+import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.OptionalType;
+import dev.talma.codec.format.types.JavaType.PlainType;
+import dev.talma.codec.format.types.JavaType.RefType;
+import dev.talma.codec.format.types.JavaType.ShapeType;
+import dev.talma.codec.format.types.JdkValues;
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalUnion;
+import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.TypeNames;
+import java.lang.reflect.Modifier;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Creates a [Copier] for each type.
+public final class Copiers {
+  private final Map<LocalShape, Copier> shapes = new HashMap<>();
+
+  /// {@return the copier for whole values of a type} These need no comparison if they are
+  /// immutable.
+  public static Copier ofWhole(JavaType type) {
+    return canChange(type, new HashSet<>()) ? new Copiers().of(type) : Copier.IMMUTABLE;
+  }
+
+  Copier of(JavaType type) {
+    return switch (type) {
+      case PlainType _, RefType _ -> Copier.IMMUTABLE;
+      case CollectionType(_, JavaType element) -> new ContainerCopiers.OfCollection(of(element));
+      case ArrayType(_, JavaType element) -> new ContainerCopiers.OfArray(of(element));
+      case MapType(_, JavaType key, JavaType value) ->
+          new ContainerCopiers.OfMap(of(key), of(value));
+      case OptionalType(_, JavaType value) -> new ContainerCopiers.OfOptional(of(value));
+      case ConvertedType(Conversion conversion, JavaType substitute) ->
+          new OfConverted(conversion, of(substitute), canChange(type, new HashSet<>()));
+      case ShapeType(LocalShape shape) -> {
+        Copier known = shapes.get(shape);
+        yield known != null ? known : create(shape, canChange(type, new HashSet<>()));
+      }
+    };
+  }
+
+  /// A copier is known before its parts, because a part may refer to it.
+  private Copier create(LocalShape shape, boolean canChange) {
+    if (shape instanceof LocalRecord record) {
+      var copier = new RecordCopier(record, canChange);
+      shapes.put(shape, copier);
+      copier.link(this);
+      return copier;
+    }
+    if (shape instanceof LocalUnion union) {
+      var copier = new OfUnion(new HashMap<>(), canChange);
+      shapes.put(shape, copier);
+      union
+          .members()
+          .forEach(it -> copier.members.put(TypeNames.raw(it.type), of(new ShapeType(it))));
+      return copier;
+    }
+    return Copier.IMMUTABLE;
+  }
+
+  private static boolean canChange(JavaType type, Set<LocalShape> seen) {
+    return switch (type) {
+      case CollectionType _, ArrayType _, MapType _ -> true;
+      case OptionalType(_, JavaType value) -> canChange(value, seen);
+      case ConvertedType(Conversion conversion, _) ->
+          conversion.isJson || !isImmutable(conversion.type);
+      case ShapeType(LocalRecord record) ->
+          seen.add(record)
+              && (record.hasVariables()
+                  || record.components().stream().anyMatch(it -> canChange(it.type(), seen)));
+      case ShapeType(LocalUnion union) ->
+          seen.add(union)
+              && union.members().stream().anyMatch(it -> canChange(new ShapeType(it), seen));
+      case PlainType _, RefType _, ShapeType _ -> false;
+    };
+  }
+
+  /// Whether a class with a converter has only final fields with simple values.
+  private static boolean isImmutable(Class<?> type) {
+    return isSimple(type)
+        || (Modifier.isFinal(type.getModifiers())
+            && Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(it -> Stream.of(it.getDeclaredFields()))
+                .filter(it -> !Modifier.isStatic(it.getModifiers()))
+                .allMatch(it -> Modifier.isFinal(it.getModifiers()) && isSimple(it.getType())));
+  }
+
+  private static boolean isSimple(Class<?> type) {
+    return type.isEnum() || Scalar.of(type) != null || JdkValues.of(type) != null;
+  }
+
+  private record OfUnion(Map<Class<?>, Copier> members, boolean canChange) implements Copier {
+    @Override
+    public Object copyParts(Object value, @Nullable Object former, Pass pass) {
+      return Objects.requireNonNull(
+          members.getOrDefault(value.getClass(), IMMUTABLE).copy(value, former, pass));
+    }
+
+    @Override
+    public boolean hasSameParts(Object value, Object copy) {
+      return members.getOrDefault(value.getClass(), IMMUTABLE).isSame(value, copy);
+    }
+  }
+
+  private record OfConverted(Conversion conversion, Copier substitute, boolean canChange)
+      implements Copier {
+    @Override
+    public Object copyParts(Object value, @Nullable Object former, Pass pass) {
+      pass.meets(value);
+      return conversion.fromSubstitute(
+          Objects.requireNonNull(substitute.copy(conversion.toSubstitute(value), null, pass)));
+    }
+
+    @Override
+    public boolean hasSameParts(Object value, Object copy) {
+      if ((conversion.isJson || conversion.isRandom()) && SameFields.test(value, copy, 0)) {
+        return true;
+      }
+      Object present = conversion.toSubstitute(value);
+      Object former = conversion.toSubstitute(copy);
+      if (substitute.isSame(present, former)) {
+        return true;
+      }
+      if (conversion.isJson || substitute.isSame(conversion.toSubstitute(copy), former)) {
+        return false;
+      }
+      conversion.markRandom();
+      // The way back drops what is not stored, such as a cached hash.
+      return SameFields.test(
+          conversion.fromSubstitute(present), conversion.fromSubstitute(former), 0);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.codec.format.copy.Copier;
+import dev.talma.codec.format.copy.Reporting;
+import dev.talma.durable.Translator.Snapshot;
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A [Snapshot] that a [Copier] has made.
+///
+/// @param records the copy of each record in `state` that can change
+record CopiedState(
+    Json.Kind kind,
+    Object state,
+    Object copy,
+    IdentityHashMap<Object, Object> records,
+    boolean reportsChanges)
+    implements Snapshot {
+
+  /// {@return the snapshot of a state that the program has not got yet} The program gets the copy.
+  static CopiedState beginningWith(Json.Kind kind, Object stored) {
+    return beginningWith(kind, stored, new Copier.Pass());
+  }
+
+  private static CopiedState beginningWith(Json.Kind kind, Object stored, Copier.Pass pass) {
+    Object state = kind.copy(stored, null, pass);
+    var records = new IdentityHashMap<Object, Object>(pass.copies().size());
+    pass.copies().forEach((original, copied) -> records.put(copied, original));
+    return new CopiedState(kind, state, stored, records, false);
+  }
+
+  static CopiedState of(Json.Kind kind, Object state, @Nullable Object former, Copier.Pass pass) {
+    return new CopiedState(kind, state, kind.copy(state, former, pass), pass.copies(), false);
+  }
+
+  /// A constructor may replace a reporting collection. So only a further pass over the state of the
+  /// program shows whether all its parts report.
+  static CopiedState reporting(Json.Kind kind, Object value, boolean isLoaded, Runnable listener) {
+    CopiedState loaded =
+        isLoaded ? beginningWith(kind, value, new Copier.Pass(Reporting.adding(listener))) : null;
+    if (loaded != null && loaded.state == value) {
+      return loaded;
+    }
+    Reporting check = Reporting.checking(listener);
+    CopiedState checked =
+        of(kind, loaded == null ? value : loaded.state, null, new Copier.Pass(check));
+    CopiedState first = loaded == null ? checked : loaded;
+    return new CopiedState(kind, first.state, first.copy, first.records, check.isComplete());
+  }
+
+  @Override
+  public boolean hasChanged() {
+    try {
+      return !kind.copier().isSame(state, copy);
+    } catch (RuntimeException _) { // a converter refuses the new value; `next` reports that
+      return true;
+    }
+  }
+
+  @Override
+  public Snapshot next(Object next) {
+    return of(kind, next, copy, new Copier.Pass(records));
+  }
+
+  @Override
+  public Snapshot restored() {
+    return beginningWith(kind, copy);
+  }
+
+  @Override
+  public List<Object> changeableParts() {
+    Reporting check = Reporting.checking(() -> {});
+    Object _ = kind.copy(state, null, new Copier.Pass(check));
+    return check.silent;
+  }
+}

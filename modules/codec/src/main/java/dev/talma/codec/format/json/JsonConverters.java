@@ -1,0 +1,358 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.ActorRef;
+import dev.talma.codec.format.json.JsonNode.Items;
+import dev.talma.codec.format.json.JsonNode.Text;
+import dev.talma.codec.format.types.Conversion;
+import dev.talma.codec.format.types.JavaType;
+import dev.talma.codec.format.types.JavaType.ArrayType;
+import dev.talma.codec.format.types.JavaType.CollectionType;
+import dev.talma.codec.format.types.JavaType.ConvertedType;
+import dev.talma.codec.format.types.JavaType.MapType;
+import dev.talma.codec.format.types.JavaType.OptionalType;
+import dev.talma.codec.format.types.JavaType.PlainType;
+import dev.talma.codec.format.types.JavaType.RefType;
+import dev.talma.codec.format.types.JavaType.ShapeType;
+import dev.talma.codec.format.types.LocalEnum;
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.codec.format.types.LocalShape;
+import dev.talma.codec.format.types.LocalUnion;
+import dev.talma.codec.format.types.LocalValue;
+import dev.talma.codec.format.types.MalformedException;
+import dev.talma.codec.format.types.Refusal;
+import dev.talma.codec.format.types.Scalar;
+import dev.talma.codec.format.types.UnwritableException;
+import dev.talma.codec.format.types.Writers;
+import dev.talma.codec.format.types.Writing;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.References;
+import java.lang.reflect.Array;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Creates a [JsonConverter] for each type.
+final class JsonConverters {
+  private final References references;
+  private final Map<LocalShape, JsonConverter> shapes = new HashMap<>();
+
+  /// @param references converts references to named actors into their type and name, and back
+  JsonConverters(References references) {
+    this.references = references;
+  }
+
+  /// {@return the converter for a type}
+  ///
+  /// @param where the place of the type in words, for error messages, such as "field price of
+  ///   shop.Item"
+  JsonConverter of(JavaType type, String where) {
+    return switch (type) {
+      case PlainType(Scalar kind, _) when kind == Scalar.CAUSE ->
+          JsonFailures.causes(of(JsonFailures.CAUSE, where));
+      case PlainType(Scalar kind, _) when kind == Scalar.EXIT_REASON ->
+          JsonFailures.reasons(of(JsonFailures.REASON, where));
+      case PlainType(Scalar kind, _) -> new JsonScalar(kind);
+      case CollectionType(JavaType.CollectionKind kind, JavaType element) ->
+          collection(kind, of(element, "an element of " + where), where);
+      case ArrayType(Class<?> component, JavaType element) ->
+          component == byte.class
+              ? bytes()
+              : array(component, of(element, "an element of " + where), where);
+      case MapType(boolean sorted, JavaType key, JavaType value) ->
+          new JsonMap(
+              sorted,
+              of(key, "a key of " + where),
+              of(value, "a value of " + where),
+              text(key),
+              where);
+      case ConvertedType(Conversion conversion, JavaType substitute) ->
+          mapped(
+              conversion.isJson ? new JsonBean(conversion) : of(substitute, where),
+              conversion::toSubstitute,
+              it -> restore(conversion, it));
+      case OptionalType optional ->
+          new JsonOptional(
+              optional, of(optional.value(), where), optional.value() instanceof OptionalType);
+      case RefType _ -> ofText(text(type), "a reference such as \"account:alice\"");
+      case ShapeType(LocalEnum constants) -> ofText(text(type), "a constant of " + constants.name);
+      case ShapeType(LocalShape shape) -> of(shape);
+    };
+  }
+
+  /// {@return a converter that writes each value as another value}
+  static JsonConverter mapped(
+      JsonConverter other, Function<Object, Object> there, Function<Object, Object> back) {
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        other.write(there.apply(value), to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        return back.apply(other.read(node, from));
+      }
+    };
+  }
+
+  private static Object restore(Conversion conversion, Object substitute) {
+    try {
+      return conversion.fromSubstitute(substitute);
+    } catch (MalformedException e) {
+      throw new JsonMisfit(JsonFit.lower(String.valueOf(e.getMessage())), e);
+    }
+  }
+
+  private JsonConverter of(LocalShape shape) {
+    JsonConverter known = shapes.get(shape);
+    if (known != null) {
+      return known;
+    }
+    return switch (shape) {
+      case LocalRecord record -> record(record);
+      case LocalUnion union -> {
+        JsonUnion converter = new JsonUnion(union);
+        shapes.put(shape, converter);
+        converter.link(this);
+        yield converter;
+      }
+      case LocalEnum _, LocalValue _ -> throw new IllegalStateException(shape + " has no shape");
+    };
+  }
+
+  JsonRecord record(LocalRecord record) {
+    if (shapes.get(record) instanceof JsonRecord known) {
+      return known;
+    }
+    JsonRecord converter = new JsonRecord(record);
+    shapes.put(record, converter); // before link(), because a field may refer to this record
+    converter.link(this);
+    return converter;
+  }
+
+  /// Converts values to strings and back, so that the values can be field names of a JSON object.
+  ///
+  /// @param isFree whether the strings can contain arbitrary characters
+  /// @param text converts a value to a string
+  /// @param value converts a string to a value, or throws a [JsonMisfit]
+  record TextConverter(
+      boolean isFree, Function<Object, String> text, Function<String, Object> value) {}
+
+  /// {@return the converter from values of a type to strings; null if they cannot be converted to
+  /// strings}
+  private @Nullable TextConverter text(JavaType type) {
+    return switch (type) {
+      case PlainType(Scalar kind, _) when kind != Scalar.CAUSE && kind != Scalar.EXIT_REASON -> {
+        JsonScalar scalar = new JsonScalar(kind);
+        yield new TextConverter(
+            kind == Scalar.STRING || kind == Scalar.CHAR, scalar::text, scalar::value);
+      }
+      case RefType _ -> new TextConverter(true, this::identify, this::refer);
+      case ShapeType(LocalEnum constants) ->
+          new TextConverter(
+              false, value -> nameOf(constants, value), text -> constant(constants, text));
+      case ConvertedType(Conversion conversion, JavaType substitute) -> {
+        TextConverter inner = text(substitute);
+        yield inner == null
+            ? null
+            : new TextConverter(
+                inner.isFree,
+                value -> inner.text.apply(conversion.toSubstitute(value)),
+                text -> restore(conversion, inner.value.apply(text)));
+      }
+      default -> null;
+    };
+  }
+
+  private static JsonConverter ofText(@Nullable TextConverter converter, String needed) {
+    if (converter == null) {
+      throw new IllegalStateException(needed + " is no text");
+    }
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        to.out.writeString(converter.text.apply(value));
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        if (node instanceof Text(String text)) {
+          return converter.value.apply(text);
+        }
+        throw JsonMisfit.of(node, needed);
+      }
+    };
+  }
+
+  private String identify(Object value) {
+    return references.identify((ActorRef<?>) value).toString();
+  }
+
+  private Object refer(String text) {
+    int colon = text.indexOf(':'); // names of types contain no colon
+    if (colon < 0) {
+      throw new JsonMisfit(
+          "there is "
+              + new Text(text).words()
+              + ", which names no actor, because it has no colon. Write the type and the name, such as"
+              + " account:alice");
+    }
+    try {
+      return references.refer(new ActorId(text.substring(0, colon), text.substring(colon + 1)));
+    } catch (RuntimeException e) {
+      throw new JsonMisfit(
+          "there is the reference " + new Text(text).words() + ", which cannot be resolved: " + e,
+          e);
+    }
+  }
+
+  static String nameOf(LocalEnum constants, Object value) {
+    int place = constants.constants().indexOf(value);
+    if (place < 0) {
+      throw new ClassCastException(value + " is no constant of " + constants.name);
+    }
+    return constants.names().get(place);
+  }
+
+  static Object constant(LocalEnum constants, String text) {
+    int place = constants.names().indexOf(text);
+    if (place < 0) {
+      throw new JsonMisfit(
+          "there is "
+              + new Text(text).words()
+              + ", which is no constant of "
+              + constants.name
+              + ". If the constant was renamed, give it the annotation @KnownAs(\""
+              + text
+              + "\")");
+    }
+    return constants.constants().get(place);
+  }
+
+  private static JsonConverter bytes() {
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        if (to.out.streamWriteOutputTarget() instanceof BoundedText text) {
+          text.requireRoom(((byte[]) value).length);
+        }
+        to.out.writeString(Base64.getEncoder().encodeToString((byte[]) value));
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        if (!(node instanceof Text(String text))) {
+          throw JsonMisfit.of(node, "a text of bytes in base 64");
+        }
+        try { // PostgreSQL breaks the line after 76 characters
+          return Base64.getDecoder().decode(text.replace("\n", "").replace("\r", ""));
+        } catch (IllegalArgumentException e) {
+          throw new JsonMisfit("the bytes are not in base 64. Correct the text", e);
+        }
+      }
+    };
+  }
+
+  private static JsonConverter array(Class<?> component, JsonConverter element, String where) {
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        int count = Array.getLength(value);
+        items(
+            IntStream.range(0, count).<Object>mapToObj(i -> Array.get(value, i)).toList(),
+            element,
+            where,
+            to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        Object[] elements = elements(node, element, from);
+        Object array = Array.newInstance(component, elements.length);
+        for (int i = 0; i < elements.length; i++) {
+          Array.set(array, i, elements[i]);
+        }
+        return array;
+      }
+    };
+  }
+
+  private static JsonConverter collection(
+      JavaType.CollectionKind kind, JsonConverter element, String where) {
+    return new JsonConverter() {
+      @Override
+      public void write(Object value, To to) {
+        if (value instanceof SortedSet<?> sorted) {
+          Writers.checkOrder(sorted.comparator(), where);
+        }
+        items((Collection<?>) value, element, where, to);
+      }
+
+      @Override
+      public Object read(JsonNode node, From from) {
+        Object[] elements = elements(node, element, from);
+        Object collection = kind.of(elements);
+        from.kept(((Collection<?>) collection).size(), elements.length);
+        return collection;
+      }
+    };
+  }
+
+  private static void items(
+      Collection<?> values, JsonConverter element, String where, JsonConverter.To to) {
+    to.enter(where);
+    to.out.writeStartArray();
+    String place = "an element of " + where;
+    for (Object each : values) {
+      write(element, each, place, to);
+    }
+    to.out.writeEndArray();
+    to.leave();
+  }
+
+  /// Writes an element, or a field that has a value. An element must not be null.
+  static void write(
+      JsonConverter converter, @Nullable Object value, String where, JsonConverter.To to) {
+    if (value == null) {
+      throw Writing.missing(where);
+    }
+    try {
+      converter.write(value, to);
+    } catch (UnwritableException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new UnwritableException(
+          Refusal.atStart(where) + " cannot be written: " + e.getMessage(), e);
+    }
+  }
+
+  private static Object[] elements(JsonNode node, JsonConverter element, JsonConverter.From from) {
+    if (!(node instanceof Items(List<JsonNode> items))) {
+      throw JsonMisfit.of(node, "an array");
+    }
+    from.enter();
+    Object[] elements = new Object[items.size()];
+    for (int i = 0; i < elements.length; i++) {
+      elements[i] = read(element, items.get(i), "[" + i + "]", from);
+    }
+    from.leave();
+    return elements;
+  }
+
+  /// {@return an element or a field of a value} If the element or field cannot be read, the
+  /// exception names its place.
+  static Object read(
+      JsonConverter converter, JsonNode node, String place, JsonConverter.From from) {
+    try {
+      return converter.read(node, from);
+    } catch (JsonMisfit e) {
+      throw e.in(place);
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.talma.codec.format.json;
+
+import dev.talma.codec.format.json.Sites.Site;
+import dev.talma.codec.format.types.LocalRecord;
+import dev.talma.durable.Translator.StateWriter;
+import dev.talma.durable.Translator.WrittenState;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the states of one actor together with the stored fields that its classes lack. Newer
+/// classes have written these fields, and need them again after a rolling deploy or a rollback.
+/// [Succession] decides which record of the next state gets which fields.
+///
+/// *Threading*: immutable.
+final class UnknownFields implements StateWriter {
+  private final Json.Kind kind;
+
+  /// The records of the stored state.
+  private final List<Site> last;
+
+  /// Why no state can be written; null if states can be written.
+  private final @Nullable String problem;
+
+  /// Collects the unknown fields while a state is read.
+  static final class Found {
+    final SchemaHistory history;
+
+    /// Whether a Kotlin class has computed a default value.
+    boolean hasDefaults;
+
+    private final IdentityHashMap<Object, Entry> entries = new IdentityHashMap<>();
+
+    Found(SchemaHistory history) {
+      this.history = history;
+    }
+
+    void add(LocalRecord record, Object value, Map<String, JsonNode> unknown) {
+      if (!unknown.isEmpty()) {
+        entries.put(value, new Entry(record, unknown));
+      }
+    }
+  }
+
+  private record Entry(LocalRecord record, Map<String, JsonNode> unknown) {}
+
+  private UnknownFields(Json.Kind kind, List<Site> last, @Nullable String problem) {
+    this.kind = kind;
+    this.last = last;
+    this.problem = problem;
+  }
+
+  /// {@return the writer for the state that follows a state that was read}
+  static StateWriter after(Json.Kind kind, Object state, Found found) {
+    if (found.entries.isEmpty()) {
+      return plain(kind);
+    }
+    List<Site> sites = sites(kind, state);
+    IdentityHashMap<Object, Entry> left = new IdentityHashMap<>(found.entries);
+    for (Site site : sites) {
+      Entry entry = found.entries.get(site.value);
+      if (entry != null) {
+        site.unknown = entry.unknown;
+        left.remove(site.value);
+      }
+    }
+    return new UnknownFields(kind, sites, left.isEmpty() ? null : giveToEqualRecords(left, sites));
+  }
+
+  private static StateWriter plain(Json.Kind kind) {
+    return state -> new WrittenState(kind.write(state), plain(kind));
+  }
+
+  /// Handles the records that a constructor, a converter or a set has replaced during the read.
+  /// {@return why their unknown fields have no place; null if each has exactly one equal record}
+  private static @Nullable String giveToEqualRecords(
+      IdentityHashMap<Object, Entry> replaced, List<Site> sites) {
+    Map<Object, List<Site>> byValue =
+        sites.stream().collect(Collectors.groupingBy(site -> site.value));
+    for (Map.Entry<Object, Entry> each : replaced.entrySet()) {
+      List<Site> equal = byValue.getOrDefault(each.getKey(), List.of());
+      if (equal.size() != 1 || !equal.getFirst().unknown.isEmpty()) {
+        return Succession.ambiguity(each.getValue().record, each.getValue().unknown);
+      }
+      equal.getFirst().unknown = each.getValue().unknown;
+    }
+    return null;
+  }
+
+  private static List<Site> sites(Json.Kind kind, Object state) {
+    Sites sites = new Sites(List.of());
+    String _ = kind.write(state, sites);
+    return sites.list();
+  }
+
+  /// @throws UnwritableException if the place of an unknown field in this state is ambiguous
+  @Override
+  public WrittenState write(Object state) {
+    if (problem != null) {
+      throw kind.refusal(problem);
+    }
+    List<Site> next = sites(kind, state);
+    String ambiguity = new Succession(last, next).handOver();
+    if (ambiguity != null) {
+      throw kind.refusal(ambiguity);
+    }
+    String text = kind.write(state, new Sites(next));
+    boolean isPlain = next.stream().allMatch(site -> site.unknown.isEmpty());
+    return new WrittenState(text, isPlain ? plain(kind) : new UnknownFields(kind, next, null));
+  }
+}

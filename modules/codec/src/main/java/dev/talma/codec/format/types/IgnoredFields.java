@@ -1,0 +1,45 @@
+package dev.talma.codec.format.types;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// Finds fields that Jackson's annotations exclude. The codec stores them nevertheless.
+public final class IgnoredFields {
+  private static final String IGNORE = "com.fasterxml.jackson.annotation.JsonIgnore";
+
+  private IgnoredFields() {}
+
+  /// {@return a warning for each such field of a record}
+  public static Stream<String> of(LocalRecord record) {
+    return record.components().stream()
+        .flatMap(it -> Stream.ofNullable(it.field()))
+        .filter(IgnoredFields::isIgnored)
+        .map(
+            it ->
+                "The field %s of %s has @JsonIgnore, but Talma stores it. If it must not be stored, %s"
+                    .formatted(
+                        it.getName(),
+                        record.name,
+                        it.getDeclaringClass().isRecord()
+                            ? "take it out of the record, or call Converters.register"
+                            : "write @Transient before it"));
+  }
+
+  static boolean isIgnored(Field field) {
+    Class<?> owner = field.getDeclaringClass();
+    List<AnnotatedElement> places = new ArrayList<>(List.of(field));
+    Reflection.getter(field).ifPresent(places::add);
+    if (owner.isRecord()) {
+      places.add(Reflection.method(owner, field.getName()));
+    }
+    return places.stream()
+            .flatMap(it -> Reflection.annotation(it, IGNORE).stream())
+            .anyMatch(it -> Reflection.element(it, "value").equals(true))
+        || Reflection.annotation(owner, IGNORE + "Properties").stream()
+            .flatMap(it -> Stream.of((String[]) Reflection.element(it, "value")))
+            .anyMatch(field.getName()::equals);
+  }
+}

@@ -1,0 +1,91 @@
+package dev.talma.codec.format.types;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The table of types of one node. The number of a type on the wire is its index in the table.
+public final class TypeTable {
+  /// The first version of the protocol between nodes in which a field can be null. From this
+  /// version on, the table of types also names converted classes, removed fields and guessed
+  /// constructors.
+  public static final int VERSION_WITH_NULLS = 3;
+
+  /// The version of the protocol between nodes in whose format the table was written.
+  public final int version;
+
+  private final List<Shape> shapes;
+  private final Map<String, Integer> byName = new HashMap<>();
+
+  /// Throws an exception if two types have the same name, or if a type refers to a number that is
+  /// not in the table.
+  public TypeTable(List<Shape> shapes, int version) {
+    this.version = version;
+    this.shapes = List.copyOf(shapes);
+    for (int i = 0; i < shapes.size(); i++) {
+      String name = shapes.get(i).name();
+      if (byName.put(name, i) != null) {
+        throw new MalformedException("A table of types has " + name + " twice");
+      }
+    }
+    this.shapes.forEach(this::check);
+  }
+
+  /// Checks that the subtypes of a sealed type are records and enums, and that no type refers to a
+  /// [Shape.OfValue]. Without this check, a type could consist only of itself, and reading its
+  /// values would never end.
+  private void check(Shape shape) {
+    switch (shape) {
+      case Shape.OfRecord record -> {
+        record.fields().forEach(field -> check(field.type()));
+        record.reply().ifPresent(this::check);
+      }
+      case Shape.OfEnum _ -> {}
+      case Shape.OfUnion(String name, List<Integer> members) -> {
+        for (int each : members) {
+          if (!(shapes.get(each) instanceof Shape.OfRecord
+              || shapes.get(each) instanceof Shape.OfEnum)) {
+            throw new MalformedException(
+                shapes.get(each).name() + " cannot be a part of the sealed type " + name);
+          }
+        }
+      }
+      case Shape.OfValue(_, WireType type) -> check(type);
+    }
+  }
+
+  private void check(WireType type) {
+    switch (type) {
+      case WireType.Sequence(WireType element) -> check(element);
+      case WireType.Mapping(WireType key, WireType value) -> {
+        check(key);
+        check(value);
+      }
+      case WireType.Maybe(WireType value) -> check(value);
+      case WireType.Converted(_, WireType substitute) -> check(substitute);
+      case WireType.Named(int number) -> {
+        if (shapes.get(number) instanceof Shape.OfValue(String name, _)) {
+          throw new MalformedException(name + " cannot be a part of another type");
+        }
+      }
+      case WireType.Plain _, WireType.Reference _ -> {}
+    }
+  }
+
+  public int size() {
+    return shapes.size();
+  }
+
+  public Shape shape(int number) {
+    return shapes.get(number);
+  }
+
+  public List<Shape> shapes() {
+    return shapes;
+  }
+
+  public @Nullable Integer number(String name) {
+    return byName.get(name);
+  }
+}

@@ -1,0 +1,6 @@
+package dev.talma.codec.format.types;
+
+/// Writes the values of one type.
+public interface ValueWriter {
+  void write(Object value, Writing to);
+}
