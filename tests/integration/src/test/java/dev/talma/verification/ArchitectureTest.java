@@ -171,7 +171,15 @@ class ArchitectureTest {
   @Test
   void packagesOfWorkflowsHaveNoReferenceUpward() {
     checkLayers(
-        "dev.talma.workflow.internal.", "model", "decide", "type", "limit", "tx", "run", "actor");
+        "dev.talma.workflow.internal.",
+        "model",
+        "rerun",
+        "decide",
+        "type",
+        "limit",
+        "tx",
+        "run",
+        "actor");
   }
 
   /// The public types and the engine have to know each other, so these types do not count.
@@ -203,7 +211,11 @@ class ArchitectureTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"dev.talma.internal.durable.commit", "dev.talma.workflow.internal.decide"})
+      strings = {
+        "dev.talma.internal.durable.commit",
+        "dev.talma.workflow.internal.decide",
+        "dev.talma.workflow.internal.rerun"
+      })
   void decisionsNeedNoLockClockThreadOrStore(String decisions) {
     noClasses()
         .that()

@@ -6,6 +6,8 @@ import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;
+import dev.talma.workflow.internal.rerun.Effect;
+import dev.talma.workflow.internal.rerun.Fork;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.decide;
+package dev.talma.workflow.internal.rerun;
 
 import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call.Kind;

@@ -1,7 +1,6 @@
-package dev.talma.workflow.internal.decide;
+package dev.talma.workflow.internal.rerun;
 
 import dev.talma.spi.PlainText;
-import dev.talma.workflow.internal.decide.Effect.Outcome;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Command;
@@ -10,6 +9,7 @@ import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Forecast;
 import dev.talma.workflow.internal.model.Lineage;
 import dev.talma.workflow.internal.model.Lineage.Undone;
+import dev.talma.workflow.internal.rerun.Effect.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /// A step whose effect may stand keeps its key, so that it cannot pay twice. A step that was taken
 /// back gets a new key, because the old one would do nothing. If neither the journal nor the options
 /// of a step say which is true, the operator has to.
-final class Keys {
+public final class Keys {
   private static final int MOST_SHOWN = 200;
 
   private final Fork fork;
@@ -85,7 +85,7 @@ final class Keys {
   }
 
   /// @param hasUndone whether the workflow has run its undos
-  Keys(
+  public Keys(
       Fork fork,
       int place,
       List<Effect> effects,
@@ -147,7 +147,7 @@ final class Keys {
             .formatted(standing.words()));
   }
 
-  Set<Entry> droppedMessages() {
+  public Set<Entry> droppedMessages() {
     return messages.dropped();
   }
 
@@ -215,7 +215,7 @@ final class Keys {
   }
 
   /// {@return why the entries before the place cannot be kept, or the other steps cannot run again}
-  Optional<String> refusal() {
+  public Optional<String> refusal() {
     return wrongAnswer().or(() -> keptButUndone()).or(() -> questions());
   }
 
@@ -264,7 +264,7 @@ final class Keys {
   }
 
   /// {@return each open question about a step or a message}
-  List<Forecast.Question> open() {
+  public List<Forecast.Question> open() {
     return Stream.concat(
             concerned().filter(it -> it.key == Key.OPEN).map(Choice::question),
             messages.questions().stream())
@@ -272,7 +272,7 @@ final class Keys {
   }
 
   /// {@return the place of the first step that was taken back} No fork can keep that step.
-  int firstUndone() {
+  public int firstUndone() {
     return choices.stream()
         .filter(Choice::isUndone)
         .mapToInt(it -> it.effect.place())
@@ -293,7 +293,7 @@ final class Keys {
   }
 
   /// {@return a line with the key for the first steps that run again, and for each open question}
-  List<String> preview() {
+  public List<String> preview() {
     List<Choice> shown = concerned().filter(it -> it.effect.outcome() != Outcome.NONE).toList();
     List<String> lines =
         new ArrayList<>(shown.stream().limit(MOST_SHOWN).map(Choice::toString).toList());
@@ -309,7 +309,7 @@ final class Keys {
   }
 
   /// {@return the steps that no tied undo has taken back, in words}
-  List<String> standing() {
+  public List<String> standing() {
     List<String> all =
         choices.stream()
             .map(Choice::effect)
@@ -323,7 +323,7 @@ final class Keys {
   }
 
   /// {@return what makes the lineage of the new run}
-  NextLineage next() {
+  public NextLineage next() {
     return new NextLineage(
         fork, place, lineage, request, hasUndone, choices, refusals, this::undone);
   }

@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.decide;
+package dev.talma.workflow.internal.rerun;
 
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.model.Branch;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /// Decides what a fork or a restart keeps of a journal. [Keys] decides how the other steps run
 /// again. It has no effects.
-record Fork(List<Entry> journal) {
+public record Fork(List<Entry> journal) {
 
   /// {@return the place of the last matching entry before a place; -1 if there is none}
   private int last(int before, Predicate<Entry> matches) {
@@ -29,7 +29,7 @@ record Fork(List<Entry> journal) {
   }
 
   /// {@return the place of the last pivot; -1 if there is none}
-  int pivot() {
+  public int pivot() {
     return last(journal.size(), entry -> entry.value().is(Encoded.PIVOT));
   }
 
@@ -41,17 +41,17 @@ record Fork(List<Entry> journal) {
         .collect(Collectors.toSet());
   }
 
-  boolean hasEnding() {
+  public boolean hasEnding() {
     return ending() < journal.size();
   }
 
   /// {@return how many entries stand before the exception that has ended the function}
-  int ending() {
+  public int ending() {
     int thrown = last(journal.size(), entry -> entry.call().kind() == Kind.THROW);
     return thrown < 0 ? journal.size() : thrown;
   }
 
-  static boolean canBeNamed(Call call) {
+  public static boolean canBeNamed(Call call) {
     return call.kind().isOfFunction()
         && !Set.of(Kind.JOIN, Kind.ADD_UNDO, Kind.CANCEL, Kind.CHANGED).contains(call.kind());
   }
@@ -59,7 +59,7 @@ record Fork(List<Entry> journal) {
   /// {@return how many entries stand before a step; empty if there is no such step}
   ///
   /// @param pending the call after the last entry
-  Optional<Integer> placeOf(String step, Optional<Call> pending) {
+  public Optional<Integer> placeOf(String step, Optional<Call> pending) {
     if (pending
         .filter(_ -> !hasEnding())
         .filter(
@@ -79,7 +79,7 @@ record Fork(List<Entry> journal) {
   }
 
   /// {@return why the entries from a place on cannot be dropped}
-  Optional<String> refusal(int place) {
+  public Optional<String> refusal(int place) {
     return Optional.of(pivot())
         .filter(pivot -> pivot >= place)
         .map(
@@ -104,7 +104,7 @@ record Fork(List<Entry> journal) {
 
   /// {@return the new journal} It has the messages, and the ends that its calls need. The other ends
   /// of started workflows stay under [another name][Entry#nameOfEarlier].
-  List<Entry> kept(int place, String id, Set<Entry> dropped) {
+  public List<Entry> kept(int place, String id, Set<Entry> dropped) {
     Map<String, Boolean> ends = keptEnds(place, id);
     Set<String> outdated =
         ends.keySet().stream().map(Entry::nameOfEarlier).collect(Collectors.toSet());

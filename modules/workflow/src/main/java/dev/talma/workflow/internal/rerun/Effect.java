@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.decide;
+package dev.talma.workflow.internal.rerun;
 
 import dev.talma.spi.PlainText;
 import dev.talma.workflow.internal.model.Branch;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 /// @param words its kind and name
 /// @param firstKey its key in a first run
 /// @param end the entry with its result or failure in this run
-record Effect(
+public record Effect(
     int place,
     Optional<Call> call,
     String words,
@@ -47,7 +47,7 @@ record Effect(
   /// {@return the steps of a journal in their order, and then those that only earlier runs have}
   ///
   /// @param isRefusal takes a stored failure
-  static List<Effect> of(
+  public static List<Effect> of(
       List<Entry> journal, Progress progress, Lineage lineage, Predicate<Encoded> isRefusal) {
     Map<String, Entry> ends = new HashMap<>();
     journal.stream()
@@ -149,11 +149,11 @@ record Effect(
         .toList();
   }
 
-  boolean mayStand() {
+  public boolean mayStand() {
     return outcome == Outcome.UNKNOWN || outcome == Outcome.SUCCEEDED;
   }
 
-  boolean isStart() {
+  public boolean isStart() {
     return Kind.START.begins(words);
   }
 

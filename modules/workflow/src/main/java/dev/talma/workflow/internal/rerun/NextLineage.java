@@ -1,8 +1,6 @@
-package dev.talma.workflow.internal.decide;
+package dev.talma.workflow.internal.rerun;
 
 import dev.talma.workflow.WorkflowStatus;
-import dev.talma.workflow.internal.decide.Effect.Outcome;
-import dev.talma.workflow.internal.decide.Keys.Choice;
 import dev.talma.workflow.internal.model.Basis;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
@@ -14,6 +12,8 @@ import dev.talma.workflow.internal.model.Lineage.Undone;
 import dev.talma.workflow.internal.model.Pending;
 import dev.talma.workflow.internal.model.Progress;
 import dev.talma.workflow.internal.model.Timing;
+import dev.talma.workflow.internal.rerun.Effect.Outcome;
+import dev.talma.workflow.internal.rerun.Keys.Choice;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ import java.util.function.Function;
 ///
 /// @param place the new run keeps the calls before this place
 /// @param hasUndone whether the workflow has run its undos
-record NextLineage(
+public record NextLineage(
     Fork fork,
     int place,
     Lineage lineage,
@@ -42,7 +42,7 @@ record NextLineage(
   /// @param name the name of the workflow
   /// @param hasBegunNext whether the call after the journal may have begun
   /// @param mended the started workflows that have run again since their failure
-  Lineage of(String name, Progress progress, boolean hasBegunNext, Set<String> mended) {
+  public Lineage of(String name, Progress progress, boolean hasBegunNext, Set<String> mended) {
     Lineage.Past earlier = lineage.past().orElse(Lineage.Past.none(name));
     Map<String, String> keys = new HashMap<>(lineage.keys());
     Map<String, String> effects = new HashMap<>(hasUndone ? Map.of() : earlier.effects());

@@ -1,4 +1,4 @@
-package dev.talma.workflow.internal.decide;
+package dev.talma.workflow.internal.rerun;
 
 import dev.talma.workflow.internal.model.Command;
 import dev.talma.workflow.internal.model.Forecast;
@@ -8,11 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Puts into words what a restart or a fork would do.
-final class Previews {
+public final class Previews {
   private Previews() {}
 
   /// The text is the result of `Intervention.attempt`.
-  static Command.Answer of(
+  public static Command.Answer of(
       String workflow,
       Optional<String> refusal,
       List<String> steps,
