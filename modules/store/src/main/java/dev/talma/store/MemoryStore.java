@@ -38,8 +38,8 @@ import dev.talma.store.internal.memory.MemoryIndexes;
 import dev.talma.store.internal.memory.MemoryRowStore;
 import dev.talma.store.internal.memory.MemoryRows;
 import dev.talma.store.internal.sql.ActionOwners;
-import dev.talma.store.internal.sql.Limits;
 import dev.talma.store.internal.sql.Schemas;
+import dev.talma.store.internal.sql.SizeLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -368,7 +368,7 @@ public final class MemoryStore implements Store {
               "A test wants this change of " + change.actor() + " refused"));
     }
     try {
-      Limits.check(change, remarks);
+      SizeLimits.check(change, remarks);
     } catch (IllegalArgumentException e) {
       return new Outcome.Rejected(e);
     }

@@ -6,9 +6,9 @@ import dev.talma.durable.StoreException;
 import dev.talma.store.internal.rehearsal.RehearsalStore;
 import dev.talma.store.internal.sql.JdbcAdmin;
 import dev.talma.store.internal.sql.JdbcStore;
+import dev.talma.store.internal.sql.Migrations;
 import dev.talma.store.internal.sql.Postgres;
 import dev.talma.store.internal.sql.Sqlite;
-import dev.talma.store.internal.sql.Tables;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -157,6 +157,6 @@ public final class Stores {
   /// upgrade of Talma. The script is one transaction, and can run more than once. It includes the tables
   /// of `flow.transaction` and of projections.
   public static String postgresSql() {
-    return Tables.script(Postgres::sqlOf);
+    return Migrations.script(Postgres::sqlOf);
   }
 }

@@ -4,7 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
-import dev.talma.store.internal.sql.Texts;
+import dev.talma.store.internal.sql.ColumnText;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class MemoryEvents implements EventStore {
     for (Event<String> each : change.events()) {
       log.events.put(
           ++log.head,
-          new Event<>(each.name(), each.number(), Texts.kept(each.time()), each.value()));
+          new Event<>(each.name(), each.number(), ColumnText.kept(each.time()), each.value()));
       log.lastNumbers.put(actor.name(), each.number());
     }
   }

@@ -10,7 +10,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.store.MemoryStore;
-import dev.talma.store.internal.sql.Limits;
+import dev.talma.store.internal.sql.SizeLimits;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ public final class MemoryInbox implements InboxStore {
 
   @Override
   public void add(Connection connection, ActorId to, String message) {
-    Limits.checkText(() -> "A message to " + to, message);
+    SizeLimits.checkText(() -> "A message to " + to, message);
     if (!(connection instanceof MemoryStore.Transaction transaction)) {
       throw new IllegalArgumentException(
           "Nothing was sent to %s in the transaction: no database leads to a MemoryStore. Test with Stores.sqlite, or with Spring's transactions"

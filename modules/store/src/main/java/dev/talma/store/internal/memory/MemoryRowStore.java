@@ -7,8 +7,8 @@ import dev.talma.durable.References;
 import dev.talma.durable.RowStore;
 import dev.talma.durable.Rows;
 import dev.talma.durable.Translator;
-import dev.talma.store.internal.sql.Limits;
 import dev.talma.store.internal.sql.Schemas;
+import dev.talma.store.internal.sql.SizeLimits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,9 @@ public final class MemoryRowStore implements RowStore {
     Set<String> known = declared.get(actor.type());
     for (String map : maps(actor).map(MemoryMaps::names).orElse(Set.of())) {
       if (known != null && !known.contains(map)) {
-        throw known.isEmpty() ? Limits.undeclaredRows(actor) : Limits.undeclaredRows(actor, map);
+        throw known.isEmpty()
+            ? SizeLimits.undeclaredRows(actor)
+            : SizeLimits.undeclaredRows(actor, map);
       }
     }
   }

@@ -13,7 +13,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
-import dev.talma.store.internal.sql.Texts;
+import dev.talma.store.internal.sql.ColumnText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,7 +116,7 @@ public final class MemoryRows {
   }
 
   public void markEnded(Instant time) {
-    ended = Optional.of(Texts.kept(time));
+    ended = Optional.of(ColumnText.kept(time));
   }
 
   /// Forgets an actor that has ended by a time, unless it has to run. Its replies stay.
@@ -137,12 +137,12 @@ public final class MemoryRows {
 
   public void apply(Change change, Remarks remarks) {
     revision = change.revision();
-    wake = change.wake().map(Texts::kept).orElse(null);
+    wake = change.wake().map(ColumnText::kept).orElse(null);
     Instant lease = state == null && change.state() instanceof StateChange.Kept ? expires : null;
     expires =
         change
             .expires()
-            .map(end -> lease != null && lease.isAfter(end) ? lease : Texts.kept(end))
+            .map(end -> lease != null && lease.isAfter(end) ? lease : ColumnText.kept(end))
             .orElse(null);
     switch (change.state()) {
       case StateChange.Kept() -> {}
@@ -153,14 +153,18 @@ public final class MemoryRows {
     for (StoredTimer timer : change.timers()) {
       timers.put(
           timer.key(),
-          new StoredTimer(timer.key(), Texts.kept(timer.due()), timer.period(), timer.message()));
+          new StoredTimer(
+              timer.key(), ColumnText.kept(timer.due()), timer.period(), timer.message()));
     }
     outbox.keySet().removeAll(change.confirmed());
     for (StoredMessage message : change.sent()) {
       outbox.put(
           message.number(),
           new StoredMessage(
-              message.number(), message.target(), Texts.kept(message.sent()), message.message()));
+              message.number(),
+              message.target(),
+              ColumnText.kept(message.sent()),
+              message.message()));
     }
     for (StoredReply reply : change.replies()) {
       replies.put(reply.request(), kept(reply));
@@ -191,6 +195,7 @@ public final class MemoryRows {
   }
 
   private static StoredReply kept(StoredReply reply) {
-    return new StoredReply(reply.request(), reply.reply(), Texts.kept(reply.at()), reply.message());
+    return new StoredReply(
+        reply.request(), reply.reply(), ColumnText.kept(reply.at()), reply.message());
   }
 }

@@ -4,16 +4,16 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreException;
 import dev.talma.store.internal.sql.ActorRows;
+import dev.talma.store.internal.sql.ColumnText;
 import dev.talma.store.internal.sql.Database;
 import dev.talma.store.internal.sql.EndedRows;
 import dev.talma.store.internal.sql.JournalRows;
 import dev.talma.store.internal.sql.Marks;
+import dev.talma.store.internal.sql.Migrations;
 import dev.talma.store.internal.sql.RecentWorkflows;
 import dev.talma.store.internal.sql.Schemas;
 import dev.talma.store.internal.sql.Session;
 import dev.talma.store.internal.sql.Sessions;
-import dev.talma.store.internal.sql.Tables;
-import dev.talma.store.internal.sql.Texts;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -119,13 +119,13 @@ public final class RehearsalRows {
           "The database %s has no tables of Talma, so nothing was rehearsed. In PostgreSQL, name their schema in the URL, and grant the role usage on it"
               .formatted(database.name()));
     }
-    int _ = Tables.requireKnown(sessions, database);
+    int _ = Migrations.requireKnown(sessions, database);
     String sql =
-        sessions.read("read its tables", Tables::hasNextSteps)
+        sessions.read("read its tables", Migrations::hasNextSteps)
             ? JOURNAL
             : JOURNAL.replace("e.next", "null");
     journalSql =
-        sessions.read("read its tables", Tables::hasEntryTimes)
+        sessions.read("read its tables", Migrations::hasEntryTimes)
             ? sql
             : sql.replace("e.times", "null");
   }
@@ -210,7 +210,7 @@ public final class RehearsalRows {
       List<String> page = List.of("");
       while (!page.isEmpty()) {
         page = list(sql, List.of(type, label, page.getLast()), row -> row.getString(1));
-        page.forEach(name -> names.accept(Texts.read(name)));
+        page.forEach(name -> names.accept(ColumnText.read(name)));
       }
     }
   }
@@ -301,15 +301,15 @@ public final class RehearsalRows {
 
   private Optional<Item> item(Table table, String type, ResultSet row) throws SQLException {
     String text = row.getString(1);
-    Optional<String> note = Optional.ofNullable(row.getString(4)).map(Texts::read);
+    Optional<String> note = Optional.ofNullable(row.getString(4)).map(ColumnText::read);
     if (text == null
         || (table == Table.STATE && note.isPresent() && !database.instant(row, 4).isAfter(now))) {
       return Optional.empty(); // deleted or expired
     }
     return Optional.of(
         new Item(
-            new ActorId(type, Texts.read(row.getString(5))),
-            new ActorId(row.getString(2), Texts.read(row.getString(3))),
+            new ActorId(type, ColumnText.read(row.getString(5))),
+            new ActorId(row.getString(2), ColumnText.read(row.getString(3))),
             text,
             note));
   }
@@ -341,7 +341,7 @@ public final class RehearsalRows {
         journalSql,
         ActorRows.names(actors.subList(0, count)),
         row -> {
-          String name = Texts.read(row.getString(6));
+          String name = ColumnText.read(row.getString(6));
           Optional.ofNullable(row.getString(7)).ifPresent(state -> states.put(name, state));
           if (row.getLong(1) > 0) {
             journals

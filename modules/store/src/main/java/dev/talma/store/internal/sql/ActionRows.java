@@ -124,12 +124,12 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
   }
 
   private static String text(ResultSet row, int column) throws SQLException {
-    return Texts.read(row.getString(column));
+    return ColumnText.read(row.getString(column));
   }
 
   private static Object[] written(Object... values) {
     return Stream.of(values)
-        .map(it -> it instanceof String text ? Texts.write(text) : it)
+        .map(it -> it instanceof String text ? ColumnText.write(text) : it)
         .toArray();
   }
 
@@ -175,7 +175,8 @@ record ActionRows(Sessions reads, Sessions writes) implements ActionLog {
     }
     session.write("delete from talma_action where $keys", old);
     session.write(
-        POSTPONE, kept.plus("next timestamptz", _ -> Texts.write(now.plus(Duration.ofDays(1)))));
+        POSTPONE,
+        kept.plus("next timestamptz", _ -> ColumnText.write(now.plus(Duration.ofDays(1)))));
     return old.values.size() + kept.values.size() == MOST_CLEANED;
   }
 

@@ -78,7 +78,7 @@ public final class AdminRows {
       for (String label : labels) {
         session.read(
             COUNT.formatted("label = ?"),
-            row -> groups.add(new Group(type, Optional.of(Texts.read(label)), row.getLong(1))),
+            row -> groups.add(new Group(type, Optional.of(ColumnText.read(label)), row.getLong(1))),
             type,
             label,
             most);
@@ -105,9 +105,9 @@ public final class AdminRows {
   static List<Row> actors(
       Session session, String type, Optional<String> label, String after, int limit)
       throws SQLException {
-    List<Object> parameters = new ArrayList<>(List.of(Instant.now(), Texts.write(type)));
-    label.map(Texts::write).ifPresent(parameters::add);
-    parameters.addAll(List.of(Texts.write(after), limit));
+    List<Object> parameters = new ArrayList<>(List.of(Instant.now(), ColumnText.write(type)));
+    label.map(ColumnText::write).ifPresent(parameters::add);
+    parameters.addAll(List.of(ColumnText.write(after), limit));
     List<Row> rows = new ArrayList<>();
     session.read(
         """
@@ -125,7 +125,7 @@ public final class AdminRows {
   static Row row(Session session, ResultSet row) throws SQLException {
     return new Row(
         ActorRows.actor(row),
-        Optional.ofNullable(row.getString(3)).map(Texts::read),
+        Optional.ofNullable(row.getString(3)).map(ColumnText::read),
         Optional.ofNullable(row.getString(5)),
         Optional.of(session.database.instant(row, 4)));
   }
@@ -156,7 +156,8 @@ public final class AdminRows {
     Rows rows = new Rows("type text", "since timestamptz", "overdue timestamptz", "label text");
     types.forEach(
         type ->
-            rows.add(type, Texts.kept(snapshots.earliestWake(type)), overdue, StoreAdmin.STUCK));
+            rows.add(
+                type, ColumnText.kept(snapshots.earliestWake(type)), overdue, StoreAdmin.STUCK));
     session.read(
         LATE,
         rows,

@@ -123,8 +123,8 @@ final class ChangeRows {
       for (StoredTimer timer : entry.change.timers()) {
         timers.add(
             entry.change.actor().type(),
-            Texts.write(entry.change.actor().name()),
-            Texts.write(timer.key()),
+            ColumnText.write(entry.change.actor().name()),
+            ColumnText.write(timer.key()),
             timer.due(),
             timer.period().map(Duration::toString).orElse(null),
             timer.message());
@@ -151,9 +151,9 @@ final class ChangeRows {
     for (Entry entry : entries) {
       Change change = entry.change;
       String type = change.actor().type();
-      String name = Texts.write(change.actor().name());
+      String name = ColumnText.write(change.actor().name());
       for (String key : change.endedTimers()) {
-        endedTimers.add(type, name, Texts.write(key));
+        endedTimers.add(type, name, ColumnText.write(key));
       }
       for (StoredMessage message : change.sent()) {
         messages.add(
@@ -161,7 +161,7 @@ final class ChangeRows {
             name,
             message.number(),
             message.target().type(),
-            Texts.write(message.target().name()),
+            ColumnText.write(message.target().name()),
             message.sent(),
             message.message());
       }
@@ -206,15 +206,15 @@ final class ChangeRows {
     Optional<RequestNote> note = Optional.ofNullable(entry.remarks.notes().get(reply.request()));
     replies.add(
         actor.type(),
-        Texts.write(actor.name()),
-        Texts.writeRequest(reply.request()),
+        ColumnText.write(actor.name()),
+        ColumnText.writeRequest(reply.request()),
         reply.at(),
         reply.reply().isEmpty() ? null : reply.reply(),
         reply.message().map(message -> message.sender().type()).orElse(null),
-        reply.message().map(message -> Texts.write(message.sender().name())).orElse(null),
+        reply.message().map(message -> ColumnText.write(message.sender().name())).orElse(null),
         reply.message().map(MessageId::number).orElse(null),
         note.map(RequestNote::kind).orElse(null),
         note.flatMap(RequestNote::request).orElse(null),
-        note.flatMap(RequestNote::failure).map(Texts::write).orElse(null));
+        note.flatMap(RequestNote::failure).map(ColumnText::write).orElse(null));
   }
 }

@@ -155,7 +155,7 @@ final class Cleaning {
 
   /// {@return the next time that a column can hold}
   private static Instant after(Instant time) {
-    return Texts.kept(time).plus(1, ChronoUnit.MICROS);
+    return ColumnText.kept(time).plus(1, ChronoUnit.MICROS);
   }
 
   /// {@return the parameter of `$own`} The name of a type has no comma.

@@ -11,6 +11,14 @@ import java.util.Set;
 /// In these statements, a word that begins with `$` is a placeholder. Each database replaces the
 /// placeholders by its own SQL.
 public interface Database extends AutoCloseable {
+  /// Keeps older nodes from actors with rows. An older release shows only this name, so it has the advice.
+  String ROWS_CONSTRAINT = "actor_has_rows_so_deploy_a_newer_node_with_withrows";
+
+  String ROWS_CHECK = "constraint " + ROWS_CONSTRAINT + " check (rows_epoch in (epoch, 0))";
+
+  /// The columns of a message `m`.
+  String MESSAGE_COLUMNS =
+      "m.type, m.name, m.number, m.target_type, m.target_name, m.sent, m.message";
 
   /// Why a call has failed.
   enum Trouble {
@@ -57,6 +65,11 @@ public interface Database extends AutoCloseable {
   /// deletes the same rows as `where $keys`. The columns must be the first ones of the table's only
   /// index with them, and begin with `type`. Then no statistics lead to a plan that reads other rows.
   String matching(Rows rows);
+
+  /// {@return whether the connections come from a data source of the program}
+  default boolean usesDataSource() {
+    return false;
+  }
 
   /// {@return whether a statement that contains `$rows` runs only once for a group of rows}
   boolean writesGroupsAtOnce();

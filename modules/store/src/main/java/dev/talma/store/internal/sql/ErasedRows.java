@@ -68,7 +68,7 @@ public final class ErasedRows {
     for (List<String> places : List.of(OTHER_DATA, DELETED)) {
       for (String rows : places) {
         if (session.finds(
-            "select 1 from " + rows + " limit 1", actor.type(), Texts.write(actor.name()))) {
+            "select 1 from " + rows + " limit 1", actor.type(), ColumnText.write(actor.name()))) {
           return true;
         }
       }
@@ -78,7 +78,7 @@ public final class ErasedRows {
 
   static boolean erase(Session session, ActorId actor, Instant now) throws SQLException {
     String type = actor.type();
-    String name = Texts.write(actor.name());
+    String name = ColumnText.write(actor.name());
     boolean hadRows = MapMarks.erase(session, actor);
     LoadRows.fence(session, actor, now);
     boolean hadData = hadRows || hasData(session, actor);
@@ -97,7 +97,7 @@ public final class ErasedRows {
 
   private static void eraseMessagesTo(Session session, ActorId actor, Instant now)
       throws SQLException {
-    String name = Texts.write(actor.name());
+    String name = ColumnText.write(actor.name());
     Set<MessageId> messages = new HashSet<>();
     List<Instant> attempts = new ArrayList<>(List.of(now));
     session.read(
@@ -128,10 +128,10 @@ public final class ErasedRows {
       ids.add(
           actor.type(),
           name,
-          Texts.writeRequest(each.toString()),
+          ColumnText.writeRequest(each.toString()),
           latest,
           each.sender().type(),
-          Texts.write(each.sender().name()),
+          ColumnText.write(each.sender().name()),
           each.number(),
           KIND);
     }
@@ -146,10 +146,10 @@ public final class ErasedRows {
         if (each.reminder().isEmpty()) {
           rows.addFor(
               entry.change().actor(),
-              Texts.write(each.id()),
+              ColumnText.write(each.id()),
               each.receiver().type(),
-              Texts.write(each.receiver().name()),
-              Texts.writeRequest(new MessageId(each.owner(), each.number()).toString()));
+              ColumnText.write(each.receiver().name()),
+              ColumnText.writeRequest(new MessageId(each.owner(), each.number()).toString()));
         }
       }
     }

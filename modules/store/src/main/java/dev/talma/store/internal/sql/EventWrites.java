@@ -85,7 +85,12 @@ final class EventWrites {
       for (Event<String> event : added(each)) {
         long place = rows.values.size();
         rows.add(
-            type, Texts.write(event.name()), event.number(), place, event.time(), event.value());
+            type,
+            ColumnText.write(event.name()),
+            event.number(),
+            place,
+            event.time(),
+            event.value());
       }
     }
     commit.write(ADD_WITH_BATCHES, rows);
@@ -125,7 +130,7 @@ final class EventWrites {
     for (Event<String> event : events) {
       rows.add(
           type,
-          Texts.write(event.name()),
+          ColumnText.write(event.name()),
           event.number(),
           id,
           ++place,
@@ -146,11 +151,12 @@ final class EventWrites {
   /// @param last the number of each actor's last event to delete
   static void delete(Writes writes, Map<ActorId, Long> last) throws SQLException {
     Rows rows = new Rows("type text", "name text", "number bigint");
-    last.forEach((actor, number) -> rows.add(actor.type(), Texts.write(actor.name()), number));
+    last.forEach((actor, number) -> rows.add(actor.type(), ColumnText.write(actor.name()), number));
     writes.write(DELETE_EARLIER, rows);
     writes.write(
         ERASE,
-        rows.plus("place bigint", _ -> 0L).plus("at timestamptz", _ -> Texts.write(Instant.EPOCH)));
+        rows.plus("place bigint", _ -> 0L)
+            .plus("at timestamptz", _ -> ColumnText.write(Instant.EPOCH)));
   }
 
   /// @param last gets the number of each actor's last event; 0 if it has none

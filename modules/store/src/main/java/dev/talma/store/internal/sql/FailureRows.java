@@ -67,16 +67,16 @@ final class FailureRows {
     for (ChangeRows.Entry entry : changes) {
       ActorId actor = entry.change().actor();
       Remarks remarks = entry.remarks();
-      remarks.endedFailures().forEach(id -> ended.addFor(actor, Texts.write(id)));
+      remarks.endedFailures().forEach(id -> ended.addFor(actor, ColumnText.write(id)));
       for (StoredFailure each : remarks.failures()) {
         rows.addFor(
             actor,
-            Texts.write(each.id()),
+            ColumnText.write(each.id()),
             each.owner().type(),
-            Texts.write(each.owner().name()),
+            ColumnText.write(each.owner().name()),
             each.receiver().type(),
-            Texts.write(each.receiver().name()),
-            each.reminder().map(Texts::write).orElse(null),
+            ColumnText.write(each.receiver().name()),
+            each.reminder().map(ColumnText::write).orElse(null),
             each.number(),
             each.origin(),
             each.message(),
@@ -84,7 +84,7 @@ final class FailureRows {
             (long) each.attempts(),
             (long) each.retries(),
             each.time(),
-            Texts.write(each.error()));
+            ColumnText.write(each.error()));
       }
     }
     writes.write(END, ended);
@@ -103,14 +103,15 @@ final class FailureRows {
   static List<StoredFailure> parkedAfter(Session session, Instant time, String id, int limit)
       throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(PAGE, row -> found.add(read(session.database, row)), time, Texts.write(id), limit);
+    session.read(
+        PAGE, row -> found.add(read(session.database, row)), time, ColumnText.write(id), limit);
     return found;
   }
 
   /// See `Store.parked`.
   static Optional<StoredFailure> parked(Session session, String id) throws SQLException {
     List<StoredFailure> found = new ArrayList<>();
-    session.read(ONE, row -> found.add(read(session.database, row)), Texts.write(id));
+    session.read(ONE, row -> found.add(read(session.database, row)), ColumnText.write(id));
     return found.stream().findFirst();
   }
 
@@ -123,7 +124,7 @@ final class FailureRows {
   /// See `Store.discard`.
   static boolean discard(Session session, String id) throws SQLException {
     session.awaitSafety(); // an attempt that was never confirmed may have deleted the row
-    return session.write(DISCARD, Texts.write(id)) > 0;
+    return session.write(DISCARD, ColumnText.write(id)) > 0;
   }
 
   private static StoredFailure read(Database database, ResultSet row) throws SQLException {
@@ -136,10 +137,10 @@ final class FailureRows {
 
   private static StoredFailure parse(Database database, ResultSet row) throws SQLException {
     return new StoredFailure(
-        Texts.read(row.getString(3)),
+        ColumnText.read(row.getString(3)),
         ActorRows.actor(row),
-        new ActorId(row.getString(4), Texts.read(row.getString(5))),
-        Optional.ofNullable(row.getString(6)).map(Texts::read),
+        new ActorId(row.getString(4), ColumnText.read(row.getString(5))),
+        Optional.ofNullable(row.getString(6)).map(ColumnText::read),
         row.getLong(7),
         database.instant(row, 8),
         row.getString(9),
@@ -147,6 +148,6 @@ final class FailureRows {
         row.getInt(11),
         row.getInt(12),
         database.instant(row, 13),
-        Texts.read(row.getString(14)));
+        ColumnText.read(row.getString(14)));
   }
 }

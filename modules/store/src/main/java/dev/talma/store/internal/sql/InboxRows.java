@@ -114,7 +114,7 @@ final class InboxRows implements InboxStore, SqlCatalog {
 
   @Override
   public void add(Connection connection, ActorId to, String message) throws SQLException {
-    Limits.checkText(() -> "A message to " + to, message);
+    SizeLimits.checkText(() -> "A message to " + to, message);
     if (insert(connection, to, message)) {
       return;
     }
@@ -147,7 +147,7 @@ final class InboxRows implements InboxStore, SqlCatalog {
     }
     try (PreparedStatement insert = connection.prepareStatement(own.sql)) {
       insert.setString(1, to.type());
-      insert.setString(2, Texts.write(to.name()));
+      insert.setString(2, ColumnText.write(to.name()));
       insert.setObject(3, database.parameter(Instant.now()));
       insert.setString(4, message);
       insert.setLong(5, own.store);
@@ -218,9 +218,9 @@ final class InboxRows implements InboxStore, SqlCatalog {
           List<String> names = new ArrayList<>();
           session.read(
               NAMES,
-              row -> names.add(Texts.read(row.getString(1))),
+              row -> names.add(ColumnText.read(row.getString(1))),
               type,
-              Texts.write(after),
+              ColumnText.write(after),
               type,
               limit);
           return names;
@@ -240,7 +240,7 @@ final class InboxRows implements InboxStore, SqlCatalog {
                       new StoredMessage(
                           row.getLong(1), actor, database.instant(row, 2), row.getString(3))),
               actor.type(),
-              Texts.write(actor.name()),
+              ColumnText.write(actor.name()),
               limit);
           return page;
         });

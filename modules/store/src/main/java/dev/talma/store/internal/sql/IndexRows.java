@@ -102,13 +102,14 @@ final class IndexRows implements IndexStore {
 
   @Override
   public List<String> names(String type, String after, int limit, Instant now) {
-    return list(type, NAMES, type, Texts.write(after), now, limit);
+    return list(type, NAMES, type, ColumnText.write(after), now, limit);
   }
 
   @Override
   public List<String> find(
       String type, String index, String key, String after, int limit, Instant now) {
-    return list(type, FIND, type, index, Texts.write(key), Texts.write(after), now, limit);
+    return list(
+        type, FIND, type, index, ColumnText.write(key), ColumnText.write(after), now, limit);
   }
 
   private List<String> list(String type, String sql, Object... parameters) {
@@ -117,7 +118,7 @@ final class IndexRows implements IndexStore {
         "list actors",
         session -> {
           List<String> names = new ArrayList<>();
-          session.read(sql, row -> names.add(Texts.read(row.getString(1))), parameters);
+          session.read(sql, row -> names.add(ColumnText.read(row.getString(1))), parameters);
           return names;
         });
   }
@@ -144,11 +145,11 @@ final class IndexRows implements IndexStore {
           }
         };
     // Small steps while the states are stale, because their texts are read then.
-    session.read(SCAN, reader, index, type, Texts.write(after), REPAIRED);
+    session.read(SCAN, reader, index, type, ColumnText.write(after), REPAIRED);
     int wanted = REPAIRED;
     if (stale.isEmpty() && names.size() == wanted) {
       wanted += SCANNED;
-      session.read(SCAN, reader, index, type, Texts.write(names.getLast()), SCANNED);
+      session.read(SCAN, reader, index, type, ColumnText.write(names.getLast()), SCANNED);
     }
     boolean goesOn = names.size() == wanted || stale.size() == REPAIRED;
     return new Scan(stale, goesOn ? Optional.of(names.getLast()) : Optional.empty());
@@ -157,7 +158,8 @@ final class IndexRows implements IndexStore {
   @Override
   public List<Indexed> indexed(String type, String after) {
     tables.require(type);
-    return sessions.read("check an index", session -> indexed(session, type, Texts.write(after)));
+    return sessions.read(
+        "check an index", session -> indexed(session, type, ColumnText.write(after)));
   }
 
   private static List<Indexed> indexed(Session session, String type, String after)
@@ -176,7 +178,7 @@ final class IndexRows implements IndexStore {
             actor
                 .keys()
                 .computeIfAbsent(row.getString(2), _ -> new HashSet<>())
-                .add(Texts.read(row.getString(3)));
+                .add(ColumnText.read(row.getString(3)));
           }
         };
     if (!page.isEmpty()) {
@@ -244,7 +246,7 @@ final class IndexRows implements IndexStore {
       } else if (now.state().equals(read.state())) {
         replacement.add(actor, index, each.getValue(), now.epoch(), now.revision());
       } else if (!now.state().isEmpty()
-          && !session.finds(HAD_KEYS, actor.type(), Texts.write(actor.name()), index)) {
+          && !session.finds(HAD_KEYS, actor.type(), ColumnText.write(actor.name()), index)) {
         // the actor runs on a node that does not know the index
         replacement.add(actor, index, each.getValue(), read.epoch(), read.revision());
       }
@@ -338,17 +340,17 @@ final class IndexRows implements IndexStore {
       for (String key : its) {
         keys.add(
             workflow.type(),
-            Texts.write(workflow.name()),
-            index + InputIndexes.SEPARATOR + Texts.write(key),
-            Texts.write(start));
+            ColumnText.write(workflow.name()),
+            index + InputIndexes.SEPARATOR + ColumnText.write(key),
+            ColumnText.write(start));
       }
     }
 
     /// @param revision null if the keys are current for the whole epoch
     void add(ActorId actor, String index, Set<String> its, long epoch, @Nullable Long revision) {
-      String name = Texts.write(actor.name());
+      String name = ColumnText.write(actor.name());
       former.add(actor.type(), name, index);
-      its.forEach(key -> keys.add(actor.type(), name, index, Texts.write(key)));
+      its.forEach(key -> keys.add(actor.type(), name, index, ColumnText.write(key)));
       marks.add(actor.type(), name, index, epoch, revision);
     }
 

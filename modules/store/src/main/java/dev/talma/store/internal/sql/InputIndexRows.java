@@ -58,11 +58,12 @@ record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexSto
       order by m.name limit ?""";
 
   private static final String LAST_NAME =
-      Character.toString(Character.MAX_CODE_POINT).repeat(Texts.LONGEST_KEY);
+      Character.toString(Character.MAX_CODE_POINT).repeat(ColumnText.LONGEST_KEY);
 
   @Override
   public Scan scan(String type, String index, String after) {
-    return page(type, after, WITHOUT_KEYS, index, type, Texts.write(after), IndexRows.REPAIRED);
+    return page(
+        type, after, WITHOUT_KEYS, index, type, ColumnText.write(after), IndexRows.REPAIRED);
   }
 
   private Scan page(String type, String after, String sql, Object... parameters) {
@@ -77,7 +78,7 @@ record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexSto
     List<String> names = new ArrayList<>();
     Session.RowReader reader =
         row -> {
-          names.add(Texts.read(row.getString(1)));
+          names.add(ColumnText.read(row.getString(1)));
           String json = row.getString(3);
           if (json != null) {
             String text = InputIndexes.textOf(new JournalEntry(1, JournalRows.tagOf(row), json));
@@ -115,8 +116,8 @@ record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexSto
               ORPHANS,
               row -> found.add(ActorRows.actor(row)),
               type,
-              Texts.write(after),
-              Texts.write(last),
+              ColumnText.write(after),
+              ColumnText.write(last),
               IndexRows.REPAIRED);
           return found;
         });
@@ -125,7 +126,7 @@ record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexSto
   @Override
   public List<Indexed> indexed(String type, String after) {
     List<Stale> inputs =
-        page(type, after, ALL, type, Texts.write(after), IndexRows.REPAIRED).stale();
+        page(type, after, ALL, type, ColumnText.write(after), IndexRows.REPAIRED).stale();
     return inputs.isEmpty()
         ? List.of()
         : sessions.read("check an index", session -> withKeys(session, after, inputs));
@@ -138,11 +139,11 @@ record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexSto
     inputs.forEach(it -> page.put(it.actor().name(), new Indexed(it, new HashMap<>())));
     Session.RowReader reader =
         row -> {
-          Indexed workflow = page.get(Texts.read(row.getString(1)));
-          String[] pair = Texts.read(row.getString(2)).split(InputIndexes.SEPARATOR, 2);
+          Indexed workflow = page.get(ColumnText.read(row.getString(1)));
+          String[] pair = ColumnText.read(row.getString(2)).split(InputIndexes.SEPARATOR, 2);
           if (workflow != null && pair.length == 2) {
             String start = row.getString(3);
-            boolean isCurrent = start.equals(Texts.write(startOf(workflow.state())));
+            boolean isCurrent = start.equals(ColumnText.write(startOf(workflow.state())));
             workflow
                 .keys()
                 .computeIfAbsent(pair[0], _ -> new HashSet<>())
@@ -154,8 +155,8 @@ record InputIndexRows(Sessions sessions, IndexRows ofStates) implements IndexSto
         PostgresSession.PLANNED + IndexRows.KEYS,
         reader,
         last.type(),
-        Texts.write(after),
-        Texts.write(last.name()));
+        ColumnText.write(after),
+        ColumnText.write(last.name()));
     return List.copyOf(page.values());
   }
 

@@ -30,26 +30,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: any thread. The lock of this object orders the writes of the own row.
 final class InstanceRows implements Instances {
-  static final String TABLES =
-      """
-      alter table talma_state add $column holder bigint;
-      create table if not exists talma_instance (
-        id bigint not null primary key,
-        name text not null,
-        types text[] not null,
-        finishing text[],
-        backend integer not null,
-        seen $instant not null
-      );
-      create table if not exists talma_relay (
-        receiver bigint not null,
-        sender bigint not null,
-        number bigint not null,
-        expires $instant not null,
-        body text not null,
-        primary key (receiver, sender, number)
-      )\
-      """;
 
   private static final String HELD_IF =
       "exists (select from talma_instance as i where i.id = s.holder and i.id <> $holder and (%s or i.finishing is null or s.type || ':' || s.name = any(i.finishing)))";
@@ -279,7 +259,7 @@ final class InstanceRows implements Instances {
         session.connection.createArrayOf(
             "text",
             finishing.orElse(Set.of()).stream()
-                .map(it -> it.type() + ":" + Texts.write(it.name()))
+                .map(it -> it.type() + ":" + ColumnText.write(it.name()))
                 .toArray(String[]::new)));
     beatSql = sql;
     return rows;

@@ -39,10 +39,10 @@ final class InterventionRows {
     return session.write(
         ADD,
         TYPE,
-        Texts.write(wanted.name()),
+        ColumnText.write(wanted.name()),
         key(wanted),
         Instant.now(),
-        Texts.write(wanted.by()));
+        ColumnText.write(wanted.by()));
   }
 
   /// Skips the actions that only a later version of Talma knows.
@@ -51,9 +51,9 @@ final class InterventionRows {
     session.read(
         ALL,
         row -> {
-          String name = Texts.read(row.getString(1));
-          String[] key = Texts.read(row.getString(2)).split(" ", 2);
-          String by = Texts.read(String.valueOf(row.getString(3)));
+          String name = ColumnText.read(row.getString(1));
+          String[] key = ColumnText.read(row.getString(2)).split(" ", 2);
+          String by = ColumnText.read(String.valueOf(row.getString(3)));
           String known = key[0].equals(OTHER) ? Intervention.Action.DISCARD.name() : key[0];
           Stream.of(Intervention.Action.values())
               .filter(action -> key.length == 2 && action.name().equals(known))
@@ -64,12 +64,12 @@ final class InterventionRows {
   }
 
   static boolean remove(Session session, Intervention wanted) throws SQLException {
-    return session.write(REMOVE, TYPE, Texts.write(wanted.name()), key(wanted)) > 0;
+    return session.write(REMOVE, TYPE, ColumnText.write(wanted.name()), key(wanted)) > 0;
   }
 
   private static String key(Intervention wanted) {
     boolean isOther = wanted.action() == Intervention.Action.DISCARD && wanted.name().contains("/");
-    return Texts.write((isOther ? OTHER : wanted.action().name()) + " " + wanted.type());
+    return ColumnText.write((isOther ? OTHER : wanted.action().name()) + " " + wanted.type());
   }
 
   /// Also deletes the answers that no tool has taken for an hour.
@@ -80,14 +80,14 @@ final class InterventionRows {
             "delete from talma_timer where type = ? and due < ?",
             ANSWER,
             now.minus(Duration.ofHours(1)));
-    return session.write(ADD, ANSWER, hash(wanted), key(wanted), now, Texts.write(refusal));
+    return session.write(ADD, ANSWER, hash(wanted), key(wanted), now, ColumnText.write(refusal));
   }
 
   static Optional<String> answerTo(Session session, Intervention wanted) throws SQLException {
     List<String> found = new ArrayList<>();
     session.read(
         "select period from talma_timer where type = ? and name = ? and key = ?",
-        row -> found.add(Texts.read(row.getString(1))),
+        row -> found.add(ColumnText.read(row.getString(1))),
         ANSWER,
         hash(wanted),
         key(wanted));

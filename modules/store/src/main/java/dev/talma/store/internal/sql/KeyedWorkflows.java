@@ -73,7 +73,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
         this.<String>list(
             session ->
                 session.finds("$exists", "talma_mark")
-                    ? List.copyOf(Marks.INDEX.all(session, Texts.write(type)).keySet())
+                    ? List.copyOf(Marks.INDEX.all(session, ColumnText.write(type)).keySet())
                     : List.of()));
   }
 
@@ -91,16 +91,16 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
             query.add(
                 "from talma_index as c where c.type = ? and c.index_name = ?",
                 selection.type(),
-                Texts.write(pairs.getFirst()));
+                ColumnText.write(pairs.getFirst()));
             // With a plain comparison, PostgreSQL would expect too few rows, and sort all of them.
             query.add("and (select c.key = " + START + ")");
             pairs = pairs.subList(1, pairs.size());
           }
           query.add(
               "and " + start + " >= ? and (" + start + ", c.name) < (?, ?)",
-              Texts.write(started.since()),
-              Texts.write(started.before()),
-              Texts.write(below));
+              ColumnText.write(started.since()),
+              ColumnText.write(started.before()),
+              ColumnText.write(below));
           addConditions(query, selection, pairs, start);
           query.add("order by started desc, c.name desc limit ?", limit);
           return run(session, query, "r.started desc, r.name desc");
@@ -115,14 +115,14 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
           if (hasRarePhases(session, selection)) {
             fromPhases(query, selection);
           } else {
-            String[] pair = Texts.write(selection.pairs().getFirst()).split(SEPARATOR, 2);
+            String[] pair = ColumnText.write(selection.pairs().getFirst()).split(SEPARATOR, 2);
             query.add(
                 "from talma_index as c where c.type = ? and c.index_name = ? and c.key = ?",
                 selection.type(),
                 pair[0],
                 pair[1]);
           }
-          query.add("and c.name > ?", Texts.write(after));
+          query.add("and c.name > ?", ColumnText.write(after));
           addConditions(query, selection, selection.pairs(), START);
           query.add("order by c.name limit ?", limit);
           return run(session, query, "r.name").stream().map(Match::row).toList();
@@ -136,7 +136,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
               + "select 1 from talma_state where type = ? and label = ? limit 1 offset "
               + FEW,
           selection.type(),
-          Texts.write(label))) {
+          ColumnText.write(label))) {
         return false;
       }
     }
@@ -151,7 +151,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
   }
 
   private static void addLabels(Query query, Selection selection) {
-    Object[] labels = selection.labels().stream().map(Texts::write).toArray();
+    Object[] labels = selection.labels().stream().map(ColumnText::write).toArray();
     query.add(
         labels.length == 0
             ? "and s.label is not null"
@@ -161,7 +161,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
 
   private static void addConditions(
       Query query, Selection selection, List<String> pairs, String start) {
-    String prefix = Texts.write(selection.prefix());
+    String prefix = ColumnText.write(selection.prefix());
     if (!prefix.isEmpty()) {
       query.add("and substr(c.name, 1, length(?)) = ?", prefix, prefix);
     }
@@ -176,7 +176,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
           "and (select true from talma_index as k where k.type = c.type and k.name = c.name and k.index_name = ? and k.key = "
               + start
               + ")",
-          Texts.write(pair));
+          ColumnText.write(pair));
     }
   }
 
@@ -189,7 +189,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
         query.sql.toString(),
         row ->
             matches.add(
-                new Match(AdminRows.row(session, row), Texts.readInstant(row.getString(6)))),
+                new Match(AdminRows.row(session, row), ColumnText.readInstant(row.getString(6)))),
         query.parameters.toArray());
     return matches;
   }
@@ -211,7 +211,7 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
                 if (state != null) {
                   var input = new JournalEntry(1, JournalRows.tagOf(row), row.getString(3));
                   found.put(
-                      new ActorId(row.getString(6), Texts.read(row.getString(1))),
+                      new ActorId(row.getString(6), ColumnText.read(row.getString(1))),
                       new Contents(state, input));
                 }
               };
@@ -225,12 +225,12 @@ record KeyedWorkflows(Sessions sessions, BooleanSupplier hasTables, Optional<Ind
     return list(
         session -> {
           Set<String> pairs = new TreeSet<>();
-          if (Tables.hasEntryTimes(session)) {
+          if (Migrations.hasEntryTimes(session)) {
             session.read(
                 PAIRS,
-                row -> pairs.add(Texts.read(row.getString(1))),
+                row -> pairs.add(ColumnText.read(row.getString(1))),
                 workflow.type(),
-                Texts.write(workflow.name()));
+                ColumnText.write(workflow.name()));
           }
           return List.copyOf(pairs);
         });

@@ -19,11 +19,6 @@ import java.util.stream.IntStream;
 ///   The value 0 lets any epoch pass.
 /// - `rows_expire` says that the rows belong to a state. Without that state, they count as deleted.
 final class MapMarks {
-  /// An older release shows only this name, so it has the advice.
-  static final String CONSTRAINT = "actor_has_rows_so_deploy_a_newer_node_with_withrows";
-
-  static final String CHECK = "constraint " + CONSTRAINT + " check (rows_epoch in (epoch, 0))";
-
   private static final String OF_ROWS =
       " from (select * from $rows as r $order) as r where talma_state.type = $type and talma_state.name = r.name";
 
@@ -120,7 +115,7 @@ final class MapMarks {
       throws SQLException {
     Rows places = new Rows("type text", "name text", "map text");
     for (ActorId actor : actors) {
-      String name = Texts.write(actor.name());
+      String name = ColumnText.write(actor.name());
       places.add(actor.type(), name, "");
       declared.apply(actor).forEach(map -> places.add(actor.type(), name, map));
     }
@@ -131,14 +126,14 @@ final class MapMarks {
           ActorId actor = ActorRows.actor(row);
           String map = row.getString(3);
           if (map != null && !declared.apply(actor).contains(map)) {
-            throw Limits.undeclaredRows(actor, map);
+            throw SizeLimits.undeclaredRows(actor, map);
           }
         });
   }
 
   /// Whether a load has failed because the type of an actor with rows declares none.
   static boolean refuses(RuntimeException failure) {
-    return String.valueOf(failure.getMessage()).contains(CONSTRAINT);
+    return String.valueOf(failure.getMessage()).contains(Database.ROWS_CONSTRAINT);
   }
 
   static void mark(Session session, List<ActorId> actors) throws SQLException {
@@ -182,6 +177,6 @@ final class MapMarks {
     return session.finds(
         "select 1 from talma_row where type = ? and name = ? limit 1",
         actor.type(),
-        Texts.write(actor.name()));
+        ColumnText.write(actor.name()));
   }
 }

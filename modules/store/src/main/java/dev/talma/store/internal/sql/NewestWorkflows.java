@@ -79,14 +79,14 @@ final class NewestWorkflows {
   }
 
   static List<Row> page(Session session, Search search, int limit) throws SQLException {
-    String type = Texts.write(search.type());
-    String label = Texts.write(search.label());
+    String type = ColumnText.write(search.type());
+    String label = ColumnText.write(search.label());
     String first = search.prefix();
     String end = endOfNames(search);
     String name = namePattern(search);
     String state = "%" + search.inState() + "%";
     Instant until = search.until();
-    String after = Texts.write(search.after());
+    String after = ColumnText.write(search.after());
     boolean usesMarks =
         !RecentWorkflows.OPEN_LABELS.contains(label)
             && session.finds(
@@ -117,8 +117,8 @@ final class NewestWorkflows {
 
   private static Stream<Object> parametersOfSorted(Search search, int limit) {
     return Stream.of(
-        Texts.write(search.type()),
-        Texts.write(search.label()),
+        ColumnText.write(search.type()),
+        ColumnText.write(search.label()),
         search.prefix(),
         endOfNames(search),
         namePattern(search),
@@ -126,7 +126,7 @@ final class NewestWorkflows {
         "%" + search.inState() + "%",
         search.until(),
         search.until(),
-        Texts.write(search.after()),
+        ColumnText.write(search.after()),
         limit);
   }
 
@@ -143,7 +143,7 @@ final class NewestWorkflows {
         .sorted(
             Comparator.comparing((Row it) -> it.changed().orElseThrow())
                 .reversed()
-                .thenComparing(it -> Texts.write(it.actor().name()), RowStore.ORDER))
+                .thenComparing(it -> ColumnText.write(it.actor().name()), RowStore.ORDER))
         .limit(limit)
         .toList();
   }

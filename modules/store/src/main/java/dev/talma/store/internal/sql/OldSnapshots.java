@@ -103,7 +103,7 @@ final class OldSnapshots {
   /// @param first no actor has an earlier wake-up time
   void searched(String type, Instant from, Instant first) {
     if (hurts) {
-      var next = new Front(Texts.kept(first).minus(OVERLAP), System.nanoTime());
+      var next = new Front(ColumnText.kept(first).minus(OVERLAP), System.nanoTime());
       fronts.merge(
           type,
           next,

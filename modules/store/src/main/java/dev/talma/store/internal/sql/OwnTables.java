@@ -95,7 +95,7 @@ final class OwnTables {
               "find its tables", session -> database.chooseTables(session, all, mustChoose));
     }
     if (isChosen && !isReady) {
-      Tables.prepare(sessions, database, locks);
+      Migrations.prepare(sessions, database, locks);
       Sequences.advance(sessions, database);
       isReady = true;
     }

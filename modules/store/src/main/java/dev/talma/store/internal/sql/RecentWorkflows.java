@@ -57,7 +57,7 @@ public final class RecentWorkflows {
       return AdminRows.actors(session, type, label, after, limit);
     }
     SortedMap<String, Row> found = new TreeMap<>(RowStore.ORDER);
-    Iterator<String> left = names.tailSet(Texts.write(after), false).iterator();
+    Iterator<String> left = names.tailSet(ColumnText.write(after), false).iterator();
     while (left.hasNext() && found.size() < limit) {
       Rows next = new Rows("type text", "name text");
       while (left.hasNext() && found.size() + next.values.size() < limit) {

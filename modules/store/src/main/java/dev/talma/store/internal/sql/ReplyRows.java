@@ -60,7 +60,7 @@ final class ReplyRows {
                     new RequestNote(
                         row.getString(6),
                         Optional.ofNullable(row.getString(7)),
-                        Optional.ofNullable(row.getString(8)).map(Texts::read))));
+                        Optional.ofNullable(row.getString(8)).map(ColumnText::read))));
   }
 
   private interface Reader<T> {
@@ -73,9 +73,9 @@ final class ReplyRows {
     Rows rows = new Rows("type text", "name text", "request text");
     Map<RequestId, RequestId> written = HashMap.newHashMap(requests.size());
     for (RequestId request : requests) {
-      String id = Texts.writeRequest(request.id());
+      String id = ColumnText.writeRequest(request.id());
       written.put(new RequestId(request.actor(), id), request);
-      rows.add(request.actor().type(), Texts.write(request.actor().name()), id);
+      rows.add(request.actor().type(), ColumnText.write(request.actor().name()), id);
     }
     Map<RequestId, Optional<T>> replies = new HashMap<>();
     session.read(

@@ -104,8 +104,7 @@ public final class Sessions implements AutoCloseable {
   ///
   /// @param what what the store could not do, if the call fails
   <T> T run(String what, Mode mode, Patience patience, Work<T> work) {
-    if (!(database instanceof Postgres)
-        || Thread.currentThread().getName().startsWith("talma-store-")) {
+    if (!database.usesDataSource() || Thread.currentThread().getName().startsWith("talma-store-")) {
       return runHere(what, mode, patience, work);
     }
     var call = new FutureTask<>(() -> runHere(what, mode, patience, work));

@@ -33,7 +33,7 @@ final class SqlFunctions {
 
   private SqlFunctions() {}
 
-  /// {@return a script, as one statement for [Tables]} That class ends a statement at a
+  /// {@return a script, as one statement for [Migrations]} That class ends a statement at a
   /// semicolon before a line break, which a function has many of.
   static String migration(String file) {
     try (InputStream in = SqlFunctions.class.getResourceAsStream(file)) {

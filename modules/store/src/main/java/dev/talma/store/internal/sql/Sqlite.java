@@ -114,7 +114,7 @@ public final class Sqlite implements Database {
       case "random" -> "random()";
       case "schema" -> "select 'main'";
       case "column" -> "column";
-      case "rowsEpoch" -> "alter table talma_state add column rows_epoch bigint " + MapMarks.CHECK;
+      case "rowsEpoch" -> "alter table talma_state add column rows_epoch bigint " + ROWS_CHECK;
       case "type" -> "r.type";
       case "batch" -> "r.id";
       case "oldKeys" ->
@@ -173,7 +173,7 @@ public final class Sqlite implements Database {
     select %s from $rows as r join talma_message as m on m.type = r.type and m.name = r.name
     order by m.number limit %s\
     """
-        .formatted(ActorRows.MESSAGE, most);
+        .formatted(MESSAGE_COLUMNS, most);
   }
 
   @Override
@@ -191,12 +191,12 @@ public final class Sqlite implements Database {
 
   @Override
   public Object parameter(Instant instant) {
-    return Texts.write(instant);
+    return ColumnText.write(instant);
   }
 
   @Override
   public Instant instant(ResultSet row, int column) throws SQLException {
-    return Texts.readInstant(row.getString(column));
+    return ColumnText.readInstant(row.getString(column));
   }
 
   @Override

@@ -140,7 +140,7 @@ final class StateRows {
       Change change = entry.change();
       @Nullable Object[] row = {
         change.actor().type(),
-        Texts.write(change.actor().name()),
+        ColumnText.write(change.actor().name()),
         change.epoch(),
         change.revision(),
         change.wake().orElse(null),
@@ -152,7 +152,7 @@ final class StateRows {
       if (withJournals) {
         Optional<JournalChange> journal = entry.remarks().journal();
         row = Arrays.copyOf(row, COLUMNS.length);
-        row[PLAIN] = journal.flatMap(JournalChange::label).map(Texts::write).orElse(null);
+        row[PLAIN] = journal.flatMap(JournalChange::label).map(ColumnText::write).orElse(null);
         row[PLAIN + 1] = journal.map(JournalChange::hasWork).orElse(null);
       }
       rows.add(row);

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 
 /// Converts names and instants to texts for the columns of a database. People can read the texts in
 /// the database.
-public final class Texts {
+public final class ColumnText {
   /// The greatest length of a name or a key, in characters. Longer texts do not fit into an index.
   static final int LONGEST_KEY = 255;
 
@@ -24,7 +24,7 @@ public final class Texts {
       Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
   private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\0]|u[0-9a-f]{4})");
 
-  private Texts() {}
+  private ColumnText() {}
 
   /// {@return an instant as a store keeps it: in microseconds, and within the years 1 to 9999}
   public static Instant kept(Instant instant) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// `talma_migration` has the numbers of the applied migrations. `talma_version` has the number of
 /// the last migration that a process must know to use the tables. A migration that only adds leaves
 /// that number as it is, so nodes of the release before keep working.
-public final class Tables {
+public final class Migrations {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
 
   private static final String FIRST =
@@ -298,7 +298,7 @@ public final class Tables {
           where relnamespace = states.relnamespace and relname = ?)\
       """;
 
-  private Tables() {}
+  private Migrations() {}
 
   /// {@return a script for PostgreSQL that applies all migrations} It also runs on tables that
   /// have some or all of them.
@@ -338,7 +338,7 @@ public final class Tables {
   /// @throws IllegalStateException if the tables need a later version of Talma
   static void prepare(Sessions sessions, Database database, MigrationLocks locks) {
     int needed = requireKnown(sessions, database);
-    if (sessions.read("read its tables", Tables::applied) < MIGRATIONS.size()) {
+    if (sessions.read("read its tables", Migrations::applied) < MIGRATIONS.size()) {
       locks.attempt(
           () -> sessions.write("create or change its tables", session -> migrate(session, needed)));
     }

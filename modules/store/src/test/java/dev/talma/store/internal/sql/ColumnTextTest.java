@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class TextsTest {
+class ColumnTextTest {
   @Test
   void instantsHaveTheTextsOfFormat1() {
     var format =
@@ -20,8 +20,8 @@ class TextsTest {
       Instant instant =
           Instant.ofEpochSecond(
               random.nextLong(-70_000_000_000L, 260_000_000_000L), random.nextInt(1 << (i % 30)));
-      assertEquals(format.format(Texts.kept(instant)), Texts.write(instant));
-      assertEquals(Texts.kept(instant), Texts.readInstant(Texts.write(instant)));
+      assertEquals(format.format(ColumnText.kept(instant)), ColumnText.write(instant));
+      assertEquals(ColumnText.kept(instant), ColumnText.readInstant(ColumnText.write(instant)));
     }
   }
 }

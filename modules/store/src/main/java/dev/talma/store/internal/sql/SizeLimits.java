@@ -22,11 +22,11 @@ import java.util.stream.Stream;
 
 /// Refuses changes that no store can keep, for example because a text is too long. All stores have
 /// the same limits, so a test with a [MemoryStore] fails if a database would refuse the data.
-public final class Limits {
+public final class SizeLimits {
   /// The greatest length of a state, a message or a reply, in characters.
   static final int TEXT = 64 * 1024 * 1024;
 
-  private Limits() {}
+  private SizeLimits() {}
 
   /// Checks a change against the limits.
   ///
@@ -51,10 +51,10 @@ public final class Limits {
     }
     checkKeys(actor, "timer", change.timers(), StoredTimer::key);
     for (StoredTimer timer : change.timers()) {
-      if (timer.key().length() > Texts.LONGEST_KEY) {
+      if (timer.key().length() > ColumnText.LONGEST_KEY) {
         throw new IllegalArgumentException(
             "The key of a reminder of %s has %,d characters; a store takes up to %d"
-                .formatted(actor, timer.key().length(), Texts.LONGEST_KEY));
+                .formatted(actor, timer.key().length(), ColumnText.LONGEST_KEY));
       }
       checkText(
           () -> "The message of the reminder \"" + timer.key() + "\" of " + actor, timer.message());
@@ -155,7 +155,7 @@ public final class Limits {
     }
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (c == 0 || (Character.isSurrogate(c) && Texts.isHalf(text, i))) {
+      if (c == 0 || (Character.isSurrogate(c) && ColumnText.isHalf(text, i))) {
         throw new IllegalArgumentException(
             "%s has the character \\u%04x at index %d, which a store cannot keep unless it is escaped"
                 .formatted(what.get(), (int) c, i));
