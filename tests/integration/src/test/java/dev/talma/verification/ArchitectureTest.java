@@ -169,6 +169,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void packagesOfSqlStoreHaveNoReferenceUpward() {
+    checkLayers("dev.talma.store.internal.sql", ".jdbc", ".sqlite", ".postgres", ".tables", "");
+  }
+
+  @Test
   void packagesOfWorkflowsHaveNoReferenceUpward() {
     checkLayers(
         "dev.talma.workflow.internal.",

@@ -88,7 +88,7 @@ class WorkflowWordsTest {
           for (Path file :
               files
                   .filter(Files::isRegularFile)
-                  .filter(it -> !it.getParent().endsWith("store/internal/sql"))
+                  .filter(it -> !it.startsWith(sources.resolve("dev/talma/store/internal/sql")))
                   .toList()) {
             wordsIn(Files.readString(file)).forEach(it -> found.add(file.getFileName() + " " + it));
           }

@@ -2,7 +2,7 @@ package dev.talma.store.internal.memory;
 
 import dev.talma.durable.ActionLog;
 import dev.talma.durable.ActorId;
-import dev.talma.store.internal.sql.ActionOwners;
+import dev.talma.store.internal.sql.tables.ActionOwners;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

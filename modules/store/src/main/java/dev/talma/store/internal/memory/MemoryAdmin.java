@@ -13,7 +13,7 @@ import dev.talma.durable.RowStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredFailure;
 import dev.talma.store.MemoryStore;
-import dev.talma.store.internal.sql.AdminRows;
+import dev.talma.store.internal.sql.tables.AdminRows;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.talma.durable.RequestNote;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredReply.MessageId;
-import dev.talma.store.internal.sql.ErasedRows;
+import dev.talma.store.internal.sql.tables.ErasedRows;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

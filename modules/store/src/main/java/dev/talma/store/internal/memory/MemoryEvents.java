@@ -4,7 +4,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Event;
 import dev.talma.durable.EventChange;
 import dev.talma.durable.EventStore;
-import dev.talma.store.internal.sql.ColumnText;
+import dev.talma.store.internal.sql.jdbc.ColumnText;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import dev.talma.durable.Translator;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
 import dev.talma.store.MemoryStore;
-import dev.talma.store.internal.sql.SizeLimits;
+import dev.talma.store.internal.sql.tables.SizeLimits;
 import java.sql.Connection;
 import java.time.Instant;
 import java.util.HashSet;

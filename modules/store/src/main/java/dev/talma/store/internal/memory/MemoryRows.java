@@ -13,7 +13,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredMessage;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.StoredTimer;
-import dev.talma.store.internal.sql.ColumnText;
+import dev.talma.store.internal.sql.jdbc.ColumnText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.IndexStore;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
-import dev.talma.store.internal.sql.JournalRows;
+import dev.talma.store.internal.sql.tables.JournalRows;
 import java.time.Instant;
 import java.time.Period;
 import java.util.Comparator;

@@ -13,7 +13,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoredReply;
 import dev.talma.durable.ValueCodec;
 import dev.talma.durable.ValueType;
-import dev.talma.store.internal.sql.Schemas;
+import dev.talma.store.internal.sql.tables.Schemas;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-/// The store on SQLite and PostgreSQL: connections, tables and statements. Begin at `JdbcStore`.
+/// The store on SQLite and PostgreSQL. Begin at `JdbcStore`, which connects the packages below this one.
 @NullMarked
 package dev.talma.store.internal.sql;
 

@@ -1,0 +1,109 @@
+package dev.talma.store.internal.sql.tables;
+
+import dev.talma.durable.Intervention;
+import dev.talma.store.internal.sql.jdbc.ColumnText;
+import dev.talma.store.internal.sql.jdbc.Session;
+import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// The interventions that wait for a running system. Each is a row of `talma_timer` whose type no
+/// actor can have. `key` has the action and the type, and `period` has the operator. The row of an
+/// answer has the refusal there.
+public final class InterventionRows {
+  private static final String TYPE = "$intervention";
+  private static final String ANSWER = "$answer";
+
+  /// Stands for a `DISCARD` with a slash in its name. A node of `95c412dd` would take it for parked
+  /// work, but leaves an unknown action to newer nodes.
+  private static final String OTHER = "OTHER";
+
+  private static final String ADD =
+      """
+      insert into talma_timer (type, name, key, due, period, message) values (?, ?, ?, ?, ?, 'null')
+      on conflict do nothing\
+      """;
+  private static final String ALL =
+      "select name, key, period from talma_timer where type = ? order by due";
+  private static final String REMOVE =
+      "delete from talma_timer where type = ? and name = ? and key = ?";
+
+  private InterventionRows() {}
+
+  public static int add(Session session, Intervention wanted) throws SQLException {
+    int _ = removeAnswer(session, wanted);
+    return session.write(
+        ADD,
+        TYPE,
+        ColumnText.write(wanted.name()),
+        key(wanted),
+        Instant.now(),
+        ColumnText.write(wanted.by()));
+  }
+
+  /// Skips the actions that only a later version of Talma knows.
+  public static List<Intervention> all(Session session) throws SQLException {
+    List<Intervention> all = new ArrayList<>();
+    session.read(
+        ALL,
+        row -> {
+          String name = ColumnText.read(row.getString(1));
+          String[] key = ColumnText.read(row.getString(2)).split(" ", 2);
+          String by = ColumnText.read(String.valueOf(row.getString(3)));
+          String known = key[0].equals(OTHER) ? Intervention.Action.DISCARD.name() : key[0];
+          Stream.of(Intervention.Action.values())
+              .filter(action -> key.length == 2 && action.name().equals(known))
+              .forEach(action -> all.add(new Intervention(action, key[1], name, by)));
+        },
+        TYPE);
+    return all;
+  }
+
+  public static boolean remove(Session session, Intervention wanted) throws SQLException {
+    return session.write(REMOVE, TYPE, ColumnText.write(wanted.name()), key(wanted)) > 0;
+  }
+
+  private static String key(Intervention wanted) {
+    boolean isOther = wanted.action() == Intervention.Action.DISCARD && wanted.name().contains("/");
+    return ColumnText.write((isOther ? OTHER : wanted.action().name()) + " " + wanted.type());
+  }
+
+  /// Also deletes the answers that no tool has taken for an hour.
+  public static int answer(Session session, Intervention wanted, String refusal)
+      throws SQLException {
+    Instant now = Instant.now();
+    int _ =
+        session.write(
+            "delete from talma_timer where type = ? and due < ?",
+            ANSWER,
+            now.minus(Duration.ofHours(1)));
+    return session.write(ADD, ANSWER, hash(wanted), key(wanted), now, ColumnText.write(refusal));
+  }
+
+  public static Optional<String> answerTo(Session session, Intervention wanted)
+      throws SQLException {
+    List<String> found = new ArrayList<>();
+    session.read(
+        "select period from talma_timer where type = ? and name = ? and key = ?",
+        row -> found.add(ColumnText.read(row.getString(1))),
+        ANSWER,
+        hash(wanted),
+        key(wanted));
+    return found.stream().findFirst();
+  }
+
+  public static int removeAnswer(Session session, Intervention wanted) throws SQLException {
+    return session.write(REMOVE, ANSWER, hash(wanted), key(wanted));
+  }
+
+  /// The name of an erased actor must not stay in its answer.
+  private static String hash(Intervention wanted) {
+    return UUID.nameUUIDFromBytes(wanted.name().getBytes(StandardCharsets.UTF_8)).toString();
+  }
+}
