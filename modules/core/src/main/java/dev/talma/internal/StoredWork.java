@@ -73,35 +73,62 @@ final class StoredWork {
     WorkGate gate = storage.gate(id.type());
     WorkGate.Past past = storage.isOld(work) ? WorkGate.Past.OLD : WorkGate.Past.NEW;
     var item = new MailboxItem(cell, id.name(), before, envelope, work, past);
-    RetryGate.Running lane = RetryGate.Running.NONE;
-    if (durable != null && work instanceof Work.Reminder reminder) {
-      lane = durable.enterLane(reminder, item.isNested()).orElse(null);
-      if (lane == null) {
-        return false;
-      }
+    Optional<RetryGate.Running> lane = enterLane(durable, work, item);
+    if (lane.isEmpty()) {
+      return false;
     }
+    try {
+      if (takeTurn(gate, item, work, lane.get())) {
+        return true;
+      }
+    } catch (IllegalStateException endsProcess) {
+      parkPoison(durable, work, new FinalRefusal(endsProcess));
+      return false;
+    }
+    stepAside(cell, item, work);
+    return false;
+  }
+
+  /// {@return empty if a reminder has to wait for its retry lane}
+  private static Optional<RetryGate.Running> enterLane(
+      @Nullable DurableActor durable, Work work, MailboxItem item) {
+    return durable != null && work instanceof Work.Reminder reminder
+        ? durable.enterLane(reminder, item.isNested())
+        : Optional.of(RetryGate.Running.NONE);
+  }
+
+  /// Waits for a turn. Work that gets none leaves its lane.
+  ///
+  /// @throws IllegalStateException if the work is a poison message
+  private static boolean takeTurn(
+      WorkGate gate, MailboxItem item, Work work, RetryGate.Running lane) {
     work.turn = null;
     try {
       work.turn = gate.enter(item).orElse(null);
-    } catch (IllegalStateException endsProcess) {
-      if (work instanceof Work.Message message) {
-        message.reject(new FinalRefusal(endsProcess));
-      } else {
-        Objects.requireNonNull(durable).park((Work.Reminder) work, new FinalRefusal(endsProcess));
-      }
-      return false;
+      return work.turn != null;
     } finally {
       work.lane = lane;
       if (work.turn == null) {
         lane.end(false);
       }
     }
-    if (work.turn == null && item.demand() != WorkGate.Demand.GONE) {
+  }
+
+  private static void parkPoison(@Nullable DurableActor durable, Work work, FinalRefusal why) {
+    if (work instanceof Work.Message message) {
+      message.reject(why);
+    } else {
+      Objects.requireNonNull(durable).park((Work.Reminder) work, why);
+    }
+  }
+
+  /// Lets other messages overtake work without a turn, or leaves that work to the store.
+  private static void stepAside(ActorRuntime<?> cell, MailboxItem item, Work work) {
+    if (item.demand() != WorkGate.Demand.GONE) {
       item.makeWay();
-    } else if (work.turn == null && work instanceof Work.Message message) {
+    } else if (work instanceof Work.Message message) {
       message.giveBack(cell, "the message has not had its turn");
     }
-    return work.turn != null;
   }
 
   /// Whether a message is a [job][RunningJobs] for an actor. Any thread may call this.
