@@ -64,7 +64,7 @@ public interface Workflow {
 
   /// Runs a step, unless the journal has its result. The earlier steps are stored before the code
   /// begins. The code can run again until its result is stored, so pass its key to other services.
-  /// After an interrupt of Talma, whatever the code returns or throws is ignored.
+  /// If Talma interrupts the code, as at a timeout, it ignores whatever the code returns or throws.
   ///
   /// @param name names the step in the journal
   /// @param type the type of the result
@@ -72,8 +72,9 @@ public interface Workflow {
   /// @param code the code
   /// @param <T> the type of the result
   /// @return the result, as it is read from the journal
-  /// @throws StepFailedException if the last attempt has failed, or the code has thrown a
-  ///   [WorkflowFailedException]
+  /// @throws StepFailedException if the code has thrown a [WorkflowFailedException], or the last
+  ///   attempt has failed. In a [strict][WorkflowType#strict()] workflow, a failed last attempt
+  ///   leaves the workflow stuck instead, unless the step has [Retry#thenFail()]
   default <T> T step(String name, ValueType<T> type, Retry retry, Step<T> code) {
     return step(name, type, code, StepOptions.retry(retry));
   }
@@ -274,8 +275,8 @@ public interface Workflow {
   /// @return the message
   <M> M receive(Class<M> type);
 
-  /// Refuses all further messages, unless one waits. With this call, a function ends without losing
-  /// a confirmed message:
+  /// Closes the inbox for further messages, unless an unread message is waiting. With this call, a
+  /// function ends without losing a confirmed message:
   ///
   /// {@snippet :
   /// while (!flow.tryCloseInbox()) {
@@ -287,7 +288,7 @@ public interface Workflow {
   ///   throws an exception
   boolean tryCloseInbox();
 
-  /// Starts another workflow, as a step. The other workflow runs in parallel, and goes on if this
+  /// Starts another workflow, as a step. The other workflow runs in parallel, and continues if this
   /// workflow fails or is cancelled.
   ///
   /// @param type the type of the other workflow
@@ -410,7 +411,7 @@ public interface Workflow {
   /// @param promises the promises
   /// @param <T> the type of the results
   /// @return the results, in the order of the promises
-  /// @throws StepFailedException if one has failed; the others go on
+  /// @throws StepFailedException if a promise has failed; the other promises continue
   <T> List<T> all(List<? extends Promise<? extends T>> promises);
 
   /// As [#all(List)], for promises of different types. [Promise#get()] then has each result.
@@ -421,7 +422,7 @@ public interface Workflow {
   }
 
   /// Waits until one promise has ended, with a result or a failure. The winner is stored, and the
-  /// others go on. Of several that have ended, the earliest wins.
+  /// other promises continue. Of several that have ended, the earliest wins.
   ///
   /// @param promises at least one promise
   /// @param <P> the type of the promises
@@ -450,8 +451,7 @@ public interface Workflow {
   Attempt attempt();
 
   /// Registers code that runs if the function fails or is cancelled, whatever happens after this
-  /// call. To take back one step, prefer [StepOptions#undo], which knows whether the step has
-  /// begun.
+  /// call. To reverse one step, prefer [StepOptions#undo], which knows whether the step has begun.
   ///
   /// The undos run in reverse order, as steps, until they succeed. After five attempts or a
   /// [WorkflowFailedException], the workflow is stuck at that undo: Talma tries it each minute, and
@@ -461,13 +461,14 @@ public interface Workflow {
   /// @param code the code; its key differs from the keys of all steps
   void undo(String name, Action code);
 
-  /// Marks the point of no return. Call it before the first step that cannot be taken back. From
-  /// here on:
+  /// Marks the point of no return. Call it before the first step that cannot be reversed. From here
+  /// on:
   ///
-  /// - the undos so far are dropped;
-  /// - a cancellation is refused, also one that has come during the last step;
+  /// - the steps that have succeeded so far are never undone;
+  /// - a cancellation is rejected, also one that has come during the last step;
   /// - a step without attempts left makes the workflow stuck, and is tried again each minute. Only
-  ///   its [WorkflowFailedException], or a refused ask, causes a [StepFailedException].
+  ///   its [WorkflowFailedException], an ask that the actor fails, or [Retry#thenFail()] causes a
+  ///   [StepFailedException].
   ///
   /// A [strict][WorkflowType#strict()] workflow first compensates the calls that have failed or were
   /// cancelled. If there are any, the pivot is a wait, and can throw a cancellation.

@@ -40,7 +40,7 @@ import java.util.function.Function;
 
 /// A type of *workflows*: a blocking function that survives crashes. See [Workflow] for its rules.
 ///
-/// Give [#actors()] to the settings of the system or cluster, beside a store. Then the system
+/// Register [#actors()] in `withTypes` of a system or cluster that has a store. Then the system
 /// continues the workflows after a restart, without any caller.
 ///
 /// A type is immutable, and every thread may use it.
@@ -296,7 +296,7 @@ public final class WorkflowType<I, R> {
   }
 
   /// {@return a copy of this type whose steps [wait for help][Retry#thenWaitForHelp()] when they
-  /// have no attempts left} So the outage of a supplier ends no workflow.
+  /// have no attempts left} So the outage of an external service fails no workflow.
   public WorkflowType<I, R> withWaitingForHelp() {
     return with(copy -> copy.waitsForHelp = true);
   }
@@ -311,8 +311,8 @@ public final class WorkflowType<I, R> {
     return with(copy -> copy.deadline = Optional.of(Durations.bounded(value)));
   }
 
-  /// {@return a copy of this type whose workflows each need a permit} A workflow holds it from the
-  /// begin of its function to its end, also while it waits or is stuck.
+  /// {@return a copy of this type whose workflows each need a permit} A workflow holds its permit
+  /// from the start of its function to its end, also while it waits or is stuck.
   ///
   /// @param ofInput returns the limit for an input, as in `order -> IMPORTS.key(order.tenant())`
   public WorkflowType<I, R> withLimit(Function<? super I, Limit> ofInput) {
