@@ -22,7 +22,7 @@ public record Retry(int attempts, Backoff delays, Duration timeout) {
     Objects.requireNonNull(delays, "delays");
     if (attempts < 1 || !timeout.isPositive()) {
       throw new IllegalArgumentException(
-          "A step has at least 1 attempt and a positive timeout, not %d and %s"
+          "A Retry needs at least 1 attempt and a positive timeout, but has %d attempts and the timeout %s"
               .formatted(attempts, timeout));
     }
   }

@@ -9,7 +9,7 @@ public final class WorkflowStuckException extends TalmaException {
 
   WorkflowStuckException(Object workflow, String detail, Throwable cause) {
     super(
-        "The workflow %s is stuck: %s. Nothing is lost or undone. Mend the code, and it goes on within a minute; or cancel or abandon it"
+        "The workflow %s is stuck: %s. Nothing is lost or undone. Deploy a fix, and the workflow continues within a minute. You can also cancel or abandon it"
             .formatted(workflow, detail),
         cause);
   }

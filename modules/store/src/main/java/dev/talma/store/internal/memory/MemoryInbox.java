@@ -36,7 +36,7 @@ public final class MemoryInbox implements InboxStore {
     SizeLimits.checkText(() -> "A message to " + to, message);
     if (!(connection instanceof MemoryStore.Transaction transaction)) {
       throw new IllegalArgumentException(
-          "Nothing was sent to %s in the transaction: no database leads to a MemoryStore. Test with Stores.sqlite, or with Spring's transactions"
+          "Nothing was sent to %s in the transaction: a MemoryStore cannot take part in a JDBC transaction. Test with Stores.sqlite, or with Spring's transactions"
               .formatted(to));
     }
     transaction.afterCommit(

@@ -91,7 +91,7 @@ final class Lifecycle {
     return id.filter(wanted -> !wanted.equals(state.progress().id()))
         .map(
             _ ->
-                "The workflow %s has run for an earlier start, and its retention keeps its name. Use another name for each start"
+                "The workflow %s has run for an earlier start, and its name stays taken until its retention ends. Use another name for each start"
                     .formatted(rules.name()));
   }
 

@@ -218,7 +218,7 @@ final class Calls {
       RunningAttempt outer = RunningAttempt.CURRENT.get();
       throw outer.misuse(
           new Misuse(
-              "The %s is called inside the parallel %s. Steps cannot be nested: for steps in a row beside the function, use flow.child"
+              "The %s is called inside the parallel %s. Steps cannot be nested: to run a sequence of steps in parallel with the function, use flow.child"
                   .formatted(call, outer.call())));
     }
     throw misuse(

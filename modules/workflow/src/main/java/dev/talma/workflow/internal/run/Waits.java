@@ -51,7 +51,7 @@ final class Waits {
           new IllegalArgumentException(
               "It receives "
                   + type.getName()
-                  + ", which withMessages does not name. Receive a class that it names, and not one of its subtypes"));
+                  + ", which withMessages does not name. Pass receive the same class that you passed to withMessages, and not one of its subtypes"));
     }
     return call;
   }

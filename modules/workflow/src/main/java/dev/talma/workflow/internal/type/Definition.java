@@ -93,7 +93,7 @@ public record Definition<I, R>(
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "The workflow type %s has no progress of %s. Name the class in withProgress"
+                    "The workflow type %s does not accept %s as progress. Register the class in withProgress"
                         .formatted(name(), given.getName())));
   }
 }
