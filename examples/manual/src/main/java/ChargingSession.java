@@ -5,6 +5,7 @@ import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.Outcome;
+import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
 import dev.talma.workflow.WorkflowType;
@@ -17,16 +18,31 @@ record Stopped(int cents) {}
 
 void bank(String key, String call) {} // your client of the bank, which acts once for each key
 
+void invoice(String key, String card, int cents) {} // your accounting, which does the same
+
 String bill(String card, Workflow flow) {
-  flow.run(
-      "reserve",
-      key -> bank(key, "reserve 50 EUR on " + card + " for " + flow.id()),
-      StepOptions.undo((key, _) -> bank(key, "release any reservation for " + flow.id())));
+  boolean isReserved = true;
+  try {
+    flow.run(
+        "reserve",
+        key -> bank(key, "reserve 50 EUR on " + card + " for " + flow.id()),
+        StepOptions.undo((key, _) -> bank(key, "release any reservation for " + flow.id())));
+  } catch (StepFailedException declined) {
+    isReserved = false; // the car is charging already
+  }
   int cents = flow.receive(Stopped.class).cents();
-  flow.logger().debug("The session costs {} cents", cents);
   flow.pivot("energy delivered");
-  flow.run("capture", key -> bank(key, "capture " + cents + " cents for " + flow.id()));
-  return "paid " + cents + " cents";
+  if (isReserved) {
+    try {
+      flow.run("capture", key -> bank(key, "capture " + cents + " cents for " + flow.id()));
+      return "paid " + cents + " cents";
+    } catch (StepFailedException rejected) {
+      flow.logger().warn("The capture of {} cents was rejected", cents, rejected);
+      flow.run("release", key -> bank(key, "release any reservation for " + flow.id()));
+    }
+  }
+  flow.run("invoice", key -> invoice(key, card, cents));
+  return "invoiced " + cents + " cents";
 }
 
 final WorkflowType<String, String> bills =
@@ -37,17 +53,15 @@ final WorkflowType<String, String> bills =
 
 sealed interface Event {}
 
-record Plug(String session, String card) implements Event, Request<Event, Boolean> {}
+record Plug(String card) implements Event, Request<Event, Optional<String>> {}
 
 record Unplug(String session, int cents) implements Event, Request<Event, Boolean> {}
 
 record Billed(String session, Outcome<String> outcome) implements Event {}
 
-record Charger(Optional<String> session) {
-  static final Charger FREE = new Charger(Optional.empty());
-
-  boolean serves(String name) {
-    return session.equals(Optional.of(name));
+record Charger(String name, long sessions, boolean isBusy) {
+  String session() {
+    return name + "/" + sessions;
   }
 }
 
@@ -55,23 +69,24 @@ final BlockingQueue<String> display = new LinkedBlockingQueue<>(); // only lets 
 
 Charger handle(Charger charger, Event event, Context<Event> ctx) {
   return switch (event) {
-    case Plug plug when charger.session().isEmpty() -> {
-      bills.start(ctx, plug.session(), plug.card(), end -> new Billed(plug.session(), end));
-      ctx.reply(plug, true);
-      yield new Charger(Optional.of(plug.session()));
-    }
-    case Plug plug -> {
-      ctx.reply(plug, charger.serves(plug.session())); // a repeated request, or another car
+    case Plug plug when charger.isBusy() -> {
+      ctx.reply(plug, Optional.empty());
       yield charger;
     }
-    case Unplug unplug when charger.serves(unplug.session()) -> {
+    case Plug plug -> {
+      var busy = new Charger(charger.name(), charger.sessions() + 1, true);
+      bills.start(ctx, busy.session(), plug.card(), end -> new Billed(busy.session(), end));
+      ctx.reply(plug, Optional.of(busy.session()));
+      yield busy;
+    }
+    case Unplug unplug when charger.isBusy() && charger.session().equals(unplug.session()) -> {
       if (unplug.cents() > 0) {
         bills.deliver(ctx, unplug.session(), "stopped", new Stopped(unplug.cents()));
       } else {
         bills.cancel(ctx, unplug.session());
       }
       ctx.reply(unplug, true);
-      yield Charger.FREE;
+      yield new Charger(charger.name(), charger.sessions(), false);
     }
     case Unplug unplug -> {
       ctx.reply(unplug, false);
@@ -79,25 +94,28 @@ Charger handle(Charger charger, Event event, Context<Event> ctx) {
     }
     case Billed(String session, Outcome<String> outcome) -> {
       display.add(session + ": " + outcome.result().orElse(outcome.status().phase().name()));
-      yield charger.serves(session) ? Charger.FREE : charger; // as after a declined card
+      yield charger;
     }
   };
 }
 
 void main() throws InterruptedException {
   var chargers =
-      ActorType.of("charger", Event.class, () -> Actor.stateful(() -> Charger.FREE, this::handle))
+      ActorType.of(
+              "charger",
+              Event.class,
+              name -> Actor.stateful(() -> new Charger(name, 0, false), this::handle))
           .withState(Charger.class)
           .durable();
   try (var system =
       ActorSystem.create(
           "grid", s -> s.withStore(new MemoryStore()).withTypes(chargers, bills.actors()))) {
     var charger = system.actor(chargers, "north-7");
-    charger.ask(new Plug("s1", "visa"));
-    charger.ask(new Unplug("s1", 1240));
+    String first = charger.askOnce("event-1", new Plug("visa")).orElseThrow();
+    charger.askOnce("event-2", new Unplug(first, 1240));
     IO.println(display.take());
-    charger.ask(new Plug("s2", "visa"));
-    charger.ask(new Unplug("s2", 0));
+    String second = charger.askOnce("event-3", new Plug("visa")).orElseThrow();
+    charger.askOnce("event-4", new Unplug(second, 0));
     IO.println(display.take());
   }
 }
