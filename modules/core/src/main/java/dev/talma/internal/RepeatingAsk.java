@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.AskException;
+import dev.talma.AskInterruptedException;
 import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
@@ -75,7 +76,9 @@ final class RepeatingAsk {
       try {
         return Asks.blocking(target, request, Duration.ofNanos(left), this::envelope);
       } catch (AskException failure) {
-        if (!isWorthAnotherTry() || end - System.nanoTime() <= pause) {
+        if (failure instanceof AskInterruptedException
+            || !isWorthAnotherTry()
+            || end - System.nanoTime() <= pause) {
           throw failure;
         }
       }

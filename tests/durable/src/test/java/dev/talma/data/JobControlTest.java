@@ -17,6 +17,7 @@ import dev.talma.durable.Store;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoredTimer;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -219,6 +220,26 @@ class JobControlTest extends Shop {
     assertEquals(List.of(NIGHT, NIGHT), runs);
     assertContains("time limit of PT1H", system().parkedWork().list(1));
     awaitOnlyReminder(NIGHT.plus(Duration.ofDays(1)));
+  }
+
+  @Test
+  @Tag("DA-29")
+  void timeLimitEndsARetryThatRepeatsItsAsk() {
+    var waiting =
+        WorkflowType.of("wait", String.class, String.class, (_, flow) -> flow.receive(String.class))
+            .withMessages(String.class);
+    Cron.Job waits = (_, ctx) -> waiting.on(ctx.system(), "1").result(Duration.ofDays(9));
+    time = new VirtualTime(NOON);
+    types =
+        List.of(
+            NIGHTLY
+                .job("report", Duration.ofSeconds(10), recorded(waits))
+                .withRetries(new Retries(2, Retries.standard().backoff())),
+            waiting.actors());
+    var _ = waiting.on(system(), "1").start("");
+    make(RUN);
+    eventually(() -> assertEquals(1, system().parkedWork().count()));
+    assertContains("time limit", system().parkedWork().list(1));
   }
 
   @Test

@@ -10,7 +10,9 @@ import dev.talma.internal.work.Work;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /// Applies the [JobMarks] to the reminders of a cron job. A requested run becomes a reminder. During a
 /// pause, a due reminder is postponed like a retry, and keeps its due time and its attempts.
@@ -20,11 +22,16 @@ import java.util.concurrent.CompletionException;
 ///
 /// *Threading*: only the actor.
 final class JobControl {
+  /// How long a run waits for the marks. While that read hangs, later runs do not wait.
+  private static final int READ_MILLIS = 500;
+
   private final DurableSystem system;
   private final ActorType<?> type;
   private final Ownership ownership;
   private final Reminders reminders;
   private boolean isPaused;
+  private CompletableFuture<JobMarks> lastRead =
+      CompletableFuture.completedFuture(new JobMarks(Map.of()));
 
   JobControl(DurableSystem system, ActorType<?> type, Ownership ownership, Reminders reminders) {
     this.system = system;
@@ -85,9 +92,14 @@ final class JobControl {
       return true;
     }
     try {
-      follow(ownership.committer.answerTo(system.writer.<JobMarks>attempt(JobMarks::read)));
+      if (lastRead.isDone()) {
+        lastRead = system.writer.attempt(JobMarks::read);
+        follow(
+            ownership.committer.answerTo(
+                lastRead.copy().orTimeout(READ_MILLIS, TimeUnit.MILLISECONDS)));
+      }
     } catch (CompletionException _) {
-      // an outage of the store delays no job, so the last known marks count
+      // an outage of the store stops no job, so the last known marks count
     } catch (ActorStoppingException _) {
       return false;
     }
