@@ -38,7 +38,8 @@ public final class Index<S> {
   /// @param name unique within a type; 1 to 100 letters, digits and `-_.`
   /// @param state the class of the state
   /// @param keys returns any number of keys, each with up to 255 characters. It depends only on the
-  ///   state, and may run on any thread. If it throws, the state is not stored
+  ///   state, and may run on any thread. If it throws, the state of an actor is not stored, and a
+  ///   workflow gets no keys
   /// @param <S> the class of the state
   /// @throws IllegalArgumentException if the name is not legal
   public static <S> Index<S> of(

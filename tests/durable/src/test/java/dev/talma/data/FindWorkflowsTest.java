@@ -408,4 +408,16 @@ class FindWorkflowsTest extends Shop {
     return Spy.on(
         store, (method, _, call) -> method.equals("admin") ? Optional.of(admin) : call.run());
   }
+
+  @Test
+  @Tag("WQ-3")
+  void changedIndexIsRepairedBesideOneThatThrows() {
+    var failing =
+        PLAIN.withIndex(Index.of("first", Sale.class, it -> Set.of(it.items().getFirst())));
+    deploy(failing.withIndex(TENANT));
+    sell("1", "old");
+    assertEquals(List.of(), names(ACME));
+    deploy(failing.withIndex(Index.of("tenant", Sale.class, _ -> Set.of("acme"))));
+    advanceUntil(Duration.ofMillis(200), () -> assertEquals(List.of("1"), names(ACME)));
+  }
 }

@@ -27,10 +27,14 @@ class TimelineKeysTest extends Office {
     throw new WorkflowFailedException(input + " is sold out");
   }
 
-  private List<String> shownKeys() {
-    await(Phase.FAILED, "sold out");
+  private List<String> shownKeys(String name) {
+    await(job(name), Phase.FAILED, "sold out");
     StoreAdmin store = system().settings().store().orElseThrow().admin().orElseThrow();
-    return Inspection.read(store, new ActorId("job", "1")).orElseThrow().timeline().steps().stream()
+    return Inspection.read(store, new ActorId("job", name))
+        .orElseThrow()
+        .timeline()
+        .steps()
+        .stream()
         .flatMap(it -> it.key().stream())
         .toList();
   }
@@ -38,14 +42,44 @@ class TimelineKeysTest extends Office {
   @Test
   void timelineShowsTheKeysThatStepsAndUndosHaveGotAlsoAfterARestart() {
     start(this::order);
-    List<String> first = shownKeys();
+    List<String> first = shownKeys("1");
     assertEquals(5, first.size());
     assertEquals(effects, first);
 
     effects.clear();
     job().restart();
-    List<String> second = shownKeys();
+    List<String> second = shownKeys("1");
     assertEquals(effects, second);
     assertNotEquals(first, second);
+  }
+
+  @Test
+  void forkShowsNoKeyThatTheCodeHasNotGot() {
+    type = type.strict();
+    start(
+        (_, flow) -> {
+          try {
+            flow.run(
+                "card",
+                key -> decline(key, "declined"),
+                StepOptions.undo((key, _) -> effects.add(key)));
+          } catch (WorkflowFailedException _) {
+            flow.compensate();
+          }
+          flow.run("wallet", effects::add);
+          flow.pivot("paid");
+          flow.run("ship", key -> decline(key, "sold out"));
+          return "shipped";
+        });
+    assertEquals(4, shownKeys("1").size());
+    var _ = job().withOverride().fork("2", "ship");
+    List<String> shown = shownKeys("2");
+    assertEquals(3, shown.size());
+    shown.forEach(key -> assertContains(key, effects));
+  }
+
+  private void decline(String key, String why) {
+    effects.add(key);
+    throw new WorkflowFailedException(why);
   }
 }

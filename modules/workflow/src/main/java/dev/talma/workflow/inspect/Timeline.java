@@ -99,12 +99,16 @@ public record Timeline(
     List<Step> steps = new ArrayList<>();
     Map<String, Integer> starts = new HashMap<>();
     Map<Call, Integer> occurrences = new HashMap<>();
+    // A rerun may have kept the undos of failed calls, but its lineage has only their next keys.
+    boolean knowsUndoKeys = state.parts().lineage().past().isEmpty();
     for (int place = 0; place < journal.size(); place++) {
       Entry stored = journal.get(place);
       int occurrence = occurrences.merge(stored.call(), 1, Integer::sum);
+      knowsUndoKeys |= stored.call().kind() == Call.Kind.THROW;
+      boolean isKnown = knowsUndoKeys || stored.call().kind() != Call.Kind.UNDO;
       Optional<String> key =
           Optional.of(stored)
-              .filter(Step::hasKey)
+              .filter(it -> isKnown && Step.hasKey(it))
               .map(it -> state.parts().lineage().key(state.id(), it.call(), occurrence));
       Step entry = Step.of(place + 1L, stored, key);
       Integer start = starts.get(entry.name());

@@ -117,7 +117,7 @@ final class IndexFiller {
     try {
       Object state = reads.apply(stored.state().state());
       for (Index<?> index : indexes) {
-        Set<String> keys = index.keysOf(state);
+        Set<String> keys = currentKeys(index, state);
         if (!keys.equals(stored.keys().getOrDefault(index.name(), Set.of()))) {
           wrong.computeIfAbsent(index.name(), _ -> new HashMap<>()).put(stored.state(), keys);
         }
@@ -125,6 +125,18 @@ final class IndexFiller {
     } catch (RuntimeException _) {
       // The keys stay, because a node with newer classes may have written the state. If the state
       // is damaged, its actor reports that.
+    }
+  }
+
+  /// A workflow has no keys in an index that throws, and its other indexes still have to be right.
+  private Set<String> currentKeys(Index<?> index, Object value) {
+    try {
+      return index.keysOf(value);
+    } catch (RuntimeException failure) {
+      if (isOverInputs) {
+        return Set.of();
+      }
+      throw failure;
     }
   }
 
