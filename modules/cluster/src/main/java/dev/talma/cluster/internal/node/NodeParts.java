@@ -77,10 +77,7 @@ final class NodeParts {
 
   /// How long a closing node waits at most until the cluster knows that it has left. Without this
   /// knowledge, the cluster removes the node only when its lease has ended.
-  private static final Duration GOODBYE = Duration.ofSeconds(2);
-
-  /// How often a closing node looks whether it only waits for actors that are busy on other nodes.
-  private static final Duration STRANDED = Duration.ofMillis(300);
+  static final Duration GOODBYE = Duration.ofSeconds(2);
 
   /// How long a closing node waits at most for a new connection with another node, if messages for
   /// that node still wait.
@@ -429,7 +426,7 @@ final class NodeParts {
     return mover.closed().isEmpty() && mover.leaving().isEmpty();
   }
 
-  private boolean isMember() {
+  boolean isMember() {
     return views.view().filter(view -> view.contains(id)).isPresent();
   }
 
@@ -476,88 +473,12 @@ final class NodeParts {
     views.say(report -> report.withDrains(true));
   }
 
-  /// Moves all named actors to other nodes, ends the tasks of leaders, and hands over the vote.
-  /// Waits for all this, at most for the leave timeout.
+  /// See [Departure#leave()].
   void leave() {
-    if (mover.closed().isPresent()) {
-      return; // this node was refused, or has left before
-    }
-    if (views.view().stream()
-        .flatMap(view -> view.members().stream())
-        .noneMatch(member -> member.serves() && !member.id().equals(id))) {
-      gateway.awaitJobs(); // no other node could take their calls
-    }
-    long begin = System.nanoTime();
-    leases.resign();
-    mover.leave(closedNow());
-    views.say(report -> report.with(Report.Phase.LEAVES));
-    try {
-      // The other nodes may have made this node a member, although it does not know it yet. Then
-      // they already send messages for named actors to this node.
-      if (await(this::isMember, views.isKnownToOthers() ? GOODBYE : Duration.ZERO)) {
-        handOver();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    Duration rest = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
-    if (!await(() -> !leases.hasLeaders(), rest)) {
-      LOG.warn(
-          "This node leaves, although the task of a leader has not ended. Another node may run the"
-              + " task at the same time");
-    }
-    // The others may need this vote for their quorum.
-    await(
-        () -> !views.hasVoteToHandOver(),
-        settings.leaveTimeout().minusNanos(System.nanoTime() - begin));
+    new Departure(id, settings, this).leave();
   }
 
-  /// Waits until all named actors have moved, at most for the leave timeout.
-  private void handOver() throws InterruptedException {
-    long begin = System.nanoTime();
-    Duration left = settings.leaveTimeout();
-    while (!mover.awaitLeft(left.compareTo(STRANDED) < 0 ? left : STRANDED)) {
-      left = settings.leaveTimeout().minusNanos(System.nanoTime() - begin);
-      if (!left.isPositive()) {
-        logLeaveTimeout(actors.busy());
-      } else if (!actors.isStranded()) {
-        continue;
-      }
-      if (actors.returnStranded(left) || !left.isPositive()) {
-        return;
-      }
-    }
-  }
-
-  /// @param busy the paths of the actors that still handle a message
-  private void logLeaveTimeout(List<String> busy) {
-    List<String> inMemory = busy.stream().filter(path -> !isInSharedStore(path)).toList();
-    if (busy.isEmpty()) {
-      LOG.warn(
-          "This node leaves, although the other nodes have not confirmed that they go on alone");
-    } else if (inMemory.isEmpty()) {
-      LOG.info(
-          "This node leaves while {} durable actors handle a message, such as {}. They go on with"
-              + " their stored states on other nodes, and their stored work comes again",
-          busy.size(),
-          busy.getFirst());
-    } else {
-      LOG.warn(
-          "This node leaves, although {} named actors have not finished their last message, such as"
-              + " {}. These actors start on other nodes without their states",
-          inMemory.size(),
-          inMemory.getFirst());
-    }
-  }
-
-  private boolean isInSharedStore(String path) {
-    ActorType<?> type = types.get(path.substring(1, path.indexOf(':')));
-    return type != null
-        && type.isDurable()
-        && settings.system().store().filter(Store::isShared).isPresent();
-  }
-
-  private String closedNow() {
+  String closedNow() {
     return "The node " + id.name() + " is closed";
   }
 

@@ -101,7 +101,7 @@ final class FailedCalls {
   /// is a wait: a cancellation that comes meanwhile must not be lost at the pivot.
   void compensate() {
     if (calls.isStrict && !all.isEmpty()) {
-      parallel.awaitCancelled();
+      new OpenPromises(calls, parallel).awaitCancelled();
       boolean hasWaited = false;
       while (compensate(Tied::hasFailed, hasWaited)) {
         hasWaited = true;
@@ -113,7 +113,7 @@ final class FailedCalls {
   /// last pivot.
   void compensateBeforeUndos(int pivot) {
     if (calls.isStrict) {
-      parallel.awaitCancelled();
+      new OpenPromises(calls, parallel).awaitCancelled();
       boolean _ =
           compensate(it -> it.needsHelp() || (it.undo.place() <= pivot && it.hasFailed()), false);
     }

@@ -6,7 +6,6 @@ import dev.talma.workflow.internal.model.Branch;
 import dev.talma.workflow.internal.model.Call;
 import dev.talma.workflow.internal.model.Call.Kind;
 import dev.talma.workflow.internal.model.Encoded;
-import dev.talma.workflow.internal.model.Entry;
 import dev.talma.workflow.internal.model.Failure;
 import dev.talma.workflow.internal.model.Inbox;
 import dev.talma.workflow.internal.model.JoinCondition;
@@ -27,7 +26,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The promises of one execution of the function. The workflow's actor runs the parallel steps.
 ///
@@ -37,11 +35,11 @@ import java.util.stream.Stream;
 /// *Threading*: the runner.
 final class Parallel {
   // The outcomes of a wait that name no promise.
-  private static final int ALL_ENDED = -1;
-  private static final int OVERDUE = -2;
+  static final int ALL_ENDED = -1;
+  static final int OVERDUE = -2;
 
   /// What ends a wait.
-  private enum Join {
+  enum Join {
     ANY,
     ALL,
     ALL_OR_FAILURE
@@ -50,8 +48,8 @@ final class Parallel {
   private final Calls calls;
   private final RunContext context;
   private final Waits waits;
-  private final List<Task<?>> steps = new ArrayList<>();
-  private final List<Task<?>> children = new ArrayList<>();
+  final List<Task<?>> steps = new ArrayList<>();
+  final List<Task<?>> children = new ArrayList<>();
   private final Map<String, Task<?>> lastChildren = new HashMap<>();
 
   /// The children of the wait that has begun last, until it has an outcome.
@@ -63,7 +61,7 @@ final class Parallel {
     this.waits = waits;
   }
 
-  private abstract class Base<T> implements Promise<T> {
+  abstract class Base<T> implements Promise<T> {
     final Parallel owner = Parallel.this;
     final String name;
 
@@ -113,18 +111,18 @@ final class Parallel {
   }
 
   /// A parallel step or a child.
-  private final class Task<T> extends Base<T> {
+  final class Task<T> extends Base<T> {
     private final Call call;
-    private final String target;
+    final String target;
     private final String end;
     private final Function<Encoded, T> decode;
-    private boolean isInterruptible;
+    boolean isInterruptible;
 
     /// Whether the function has cancelled it before a wait has shown its end.
-    private boolean isCancelled;
+    boolean isCancelled;
 
     /// Present if it has a tied undo.
-    private Optional<FailedCalls.Tied> tied = Optional.empty();
+    Optional<FailedCalls.Tied> tied = Optional.empty();
 
     /// A parallel step may read a result that the function has waited for, but not the inbox.
     private Encoded value = Encoded.NOTHING;
@@ -155,7 +153,7 @@ final class Parallel {
     }
 
     /// The undo of a cancelled call will run, so the function must not use its result (law 1).
-    private boolean isGivenUp() {
+    boolean isGivenUp() {
       return calls.isStrict && tied.filter(it -> it.isCancelled).isPresent();
     }
 
@@ -358,7 +356,7 @@ final class Parallel {
     return all;
   }
 
-  private static void resolve(List<? extends Base<?>> promises) {
+  static void resolve(List<? extends Base<?>> promises) {
     for (Base<?> each : promises) {
       if (!each.isResolved) {
         each.resolve();
@@ -373,7 +371,7 @@ final class Parallel {
         .min(Comparator.comparing(i -> promises.get(i).place().orElseThrow(), Inbox.Place.ORDER));
   }
 
-  private static Optional<Integer> allEnded(List<? extends Base<?>> promises) {
+  static Optional<Integer> allEnded(List<? extends Base<?>> promises) {
     return Optional.of(ALL_ENDED)
         .filter(_ -> promises.stream().allMatch(it -> it.place().isPresent()));
   }
@@ -384,7 +382,7 @@ final class Parallel {
     return join(promises, kind, outcome, () -> true);
   }
 
-  private int join(
+  int join(
       List<? extends Base<?>> promises,
       Join kind,
       Supplier<Optional<Integer>> outcome,
@@ -397,7 +395,7 @@ final class Parallel {
     return Integer.parseInt(stored.json());
   }
 
-  private static Call joinCall(List<? extends Base<?>> promises, Join kind) {
+  static Call joinCall(List<? extends Base<?>> promises, Join kind) {
     return new Call(
         Kind.JOIN,
         Call.nameOfJoin(
@@ -490,116 +488,5 @@ final class Parallel {
         ? !awaited.isEmpty()
         : (!promises.get(outcome).hasFailed()
             && promises.get(outcome).child.filter(awaited::contains).isPresent());
-  }
-
-  // --- the end of the function
-
-  /// Called when the function has returned. The deadline only ends the wait for the losers: the
-  /// steps that the function has waited for, and has left behind.
-  void finish() {
-    calls.hasReturned = true;
-    boolean waits = !openSteps().isEmpty() || !compensatedChildren().isEmpty();
-    if (waits && !context.has(Encoded.RETURNED) && !calls.replay.hasEnding()) {
-      context.add(Entry.note(Encoded.RETURNED, "function"));
-    }
-    List<Object> _ = all(steps.stream().filter(it -> !it.isHeeded).toList());
-    if (awaitSteps(true) == OVERDUE) {
-      openSteps().forEach(this::cancelLoser);
-      int _ = awaitSteps(false);
-    }
-    List<Task<?>> open = compensatedChildren();
-    List<Task<?>> losers = open.stream().filter(it -> it.isHeeded).toList();
-    if (awaitEnds(losers, true) == OVERDUE) {
-      losers.forEach(this::cancelLoser);
-    }
-    int _ = awaitEnds(open.stream().filter(it -> !it.isHeeded).toList(), false);
-  }
-
-  /// In a strict workflow, a cancellation would compensate a loser that has succeeded in time.
-  private void cancelLoser(Task<?> loser) {
-    if (!calls.isStrict
-        || calls.replay.takes(new Call(Kind.CANCEL, loser.target), () -> loser.place().isEmpty())) {
-      loser.cancel(loser.isInterruptible);
-    }
-  }
-
-  /// {@return the children that a strict workflow compensates, and has not seen end}
-  private List<Task<?>> compensatedChildren() {
-    return children.stream()
-        .filter(it -> calls.isStrict && it.tied.isPresent() && !it.isResolved)
-        .toList();
-  }
-
-  /// Waits for the ends of the cancelled calls whose undos have not run.
-  void awaitCancelled() {
-    List<Task<?>> cancelled =
-        Stream.concat(steps.stream(), children.stream())
-            .filter(it -> it.isGivenUp() && !it.tied.orElseThrow().isSettled)
-            .toList();
-    Supplier<Optional<Integer>> outcome = () -> allEnded(cancelled);
-    // An earlier run had no wait here if its code lacked this pivot.
-    if (!cancelled.isEmpty() && calls.replay.takes(joinCall(cancelled, Join.ALL), () -> true)) {
-      int _ = join(cancelled, Join.ALL, outcome, () -> !calls.hasReturned);
-    }
-  }
-
-  /// Called before the undos. A strict workflow also waits for the compensated children before its
-  /// pivot, because they can still fail.
-  ///
-  /// @param pivot the place of the last pivot, which protects the children before it
-  void cancelAll(int pivot) {
-    for (Task<?> each : children) {
-      if (calls.replay.takes(
-          new Call(Kind.CANCEL, each.target),
-          () -> each.child.filter(it -> it.place > pivot && !it.isDetached).isPresent())) {
-        each.cancel(false);
-      }
-    }
-    cancelSteps();
-    int _ = awaitEnds(compensatedChildren(), false);
-    boolean asksChildren = !calls.isStrict || context.lineage.past().isPresent();
-    if (asksChildren && calls.replay.isAtEnd() && !context.isDry()) {
-      calls.children.awaitEnds(pivot);
-    }
-  }
-
-  private void cancelSteps() {
-    steps.forEach(it -> it.cancel(it.isInterruptible));
-    int _ = awaitSteps(false);
-  }
-
-  private List<Task<?>> openSteps() {
-    return steps.stream().filter(it -> !it.isResolved).toList();
-  }
-
-  private int awaitSteps(boolean untilDeadline) {
-    List<Task<?>> open = openSteps();
-    int outcome = awaitEnds(open, untilDeadline);
-    if (outcome == ALL_ENDED) {
-      resolve(open);
-    }
-    return outcome;
-  }
-
-  private int awaitEnds(List<Task<?>> open, boolean untilDeadline) {
-    Supplier<Optional<Integer>> overdue =
-        () -> Optional.of(OVERDUE).filter(_ -> untilDeadline && context.cancel().isOverdue());
-    return open.isEmpty()
-        ? ALL_ENDED
-        : join(open, Join.ALL, () -> allEnded(open).or(overdue), () -> !onlyCleansUp(open));
-  }
-
-  /// Whether a wait at the end of a strict function has only calls that the function has given up.
-  /// For example, an order cancels a slow card, pays from the wallet, and delivers. The wait for the
-  /// end of that card must not let a cancellation refund the delivery.
-  private boolean onlyCleansUp(List<Task<?>> open) {
-    return calls.isStrict && open.stream().allMatch(Parallel::isLeftBehind);
-  }
-
-  private static boolean isLeftBehind(Task<?> call) {
-    return call.isCancelled
-        || call.hasFailed()
-        || call.isOfFailedAll
-        || (call.isHeeded && call.place().isPresent());
   }
 }

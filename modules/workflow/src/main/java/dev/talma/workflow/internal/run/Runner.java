@@ -99,7 +99,7 @@ public record Runner<I, R>(WorkflowRef<I, R> self, RunStart start, Run run)
       context.requireLive();
       calls.endTrial();
       calls.requireNotCancelled();
-      flow.parallel.finish();
+      new OpenPromises(calls, flow.parallel).finish();
       flow.failed.compensate();
       flow.undos.requireNoneMissed();
       calls.replay.requireEnd();
