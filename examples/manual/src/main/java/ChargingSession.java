@@ -5,6 +5,7 @@ import dev.talma.Context;
 import dev.talma.Request;
 import dev.talma.store.MemoryStore;
 import dev.talma.workflow.Outcome;
+import dev.talma.workflow.Retry;
 import dev.talma.workflow.StepFailedException;
 import dev.talma.workflow.StepOptions;
 import dev.talma.workflow.Workflow;
@@ -34,14 +35,19 @@ String bill(String card, Workflow flow) {
   flow.pivot("energy delivered");
   if (isReserved) {
     try {
-      flow.run("capture", key -> bank(key, "capture " + cents + " cents for " + flow.id()));
+      flow.run(
+          "capture",
+          key -> bank(key, "capture " + cents + " cents for " + flow.id()),
+          StepOptions.retry(Retry.standard()).withKeyLife(Duration.ofHours(24)));
       return "paid " + cents + " cents";
     } catch (StepFailedException rejected) {
       flow.logger().warn("The capture of {} cents was rejected", cents, rejected);
-      flow.run("release", key -> bank(key, "release any reservation for " + flow.id()));
     }
   }
   flow.run("invoice", key -> invoice(key, card, cents));
+  if (isReserved) {
+    flow.run("release", key -> bank(key, "release any reservation for " + flow.id()));
+  }
   return "invoiced " + cents + " cents";
 }
 
