@@ -3,6 +3,8 @@ package dev.talma.cluster.internal.node;
 import dev.talma.cluster.Address;
 import dev.talma.cluster.ClusterSettings;
 import dev.talma.cluster.internal.postgres.StoredMembers;
+import dev.talma.cluster.internal.transport.NetworkSettings;
+import dev.talma.cluster.internal.transport.Versions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// Tells a node, before it listens, whether other nodes serve the cluster while it warms up.
 final class RunningNodes {
@@ -25,7 +28,12 @@ final class RunningNodes {
   /// Whether a seed or a stored member accepts a connection. After a crash of all nodes, the stored view
   /// still has its members, so the view alone says nothing.
   static boolean exist(ClusterSettings settings) {
-    return CompletableFuture.supplyAsync(() -> anyListens(addresses(settings)), THREADS)
+    return CompletableFuture.supplyAsync(
+            () ->
+                any(
+                    addresses(settings),
+                    it -> listens(it, NodeNetwork.settings(settings, false, Versions.KNOWN))),
+            THREADS)
         .exceptionally(_ -> false) // a new cluster, or an outage that the node will report
         .completeOnTimeout(false, TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
         .join();
@@ -38,17 +46,28 @@ final class RunningNodes {
         .orElseGet(() -> settings.seeds().stream().map(Address::parse).toList());
   }
 
-  private static boolean anyListens(List<Address> addresses) {
+  /// Tests all candidates at the same time.
+  private static <T> boolean any(List<T> candidates, Predicate<T> test) {
     List<CompletableFuture<Boolean>> answers =
-        addresses.stream()
-            .map(it -> CompletableFuture.supplyAsync(() -> listens(it), THREADS))
+        candidates.stream()
+            .map(it -> CompletableFuture.supplyAsync(() -> test.test(it), THREADS))
             .toList();
     return answers.stream().anyMatch(CompletableFuture::join);
   }
 
-  private static boolean listens(Address address) {
+  /// The name of a seed can stand for several nodes.
+  private static boolean listens(Address address, NetworkSettings network) {
+    try {
+      return any(
+          network.allowed(address), ip -> accepts(new InetSocketAddress(ip, address.port())));
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  private static boolean accepts(InetSocketAddress address) {
     try (var socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS);
+      socket.connect(address, CONNECT_MILLIS);
       return true;
     } catch (IOException _) {
       return false;

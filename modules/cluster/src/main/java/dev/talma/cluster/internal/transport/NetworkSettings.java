@@ -112,7 +112,7 @@ public record NetworkSettings(
   /// the host name, so it may block.
   ///
   /// @throws IOException if there is no such IP address
-  List<InetAddress> allowed(Address to) throws IOException {
+  public List<InetAddress> allowed(Address to) throws IOException {
     List<InetAddress> all;
     try {
       all = HostNames.resolve(to.host());
