@@ -44,16 +44,16 @@ public final class WorkflowLog implements LogSubject {
   }
 
   private static void addKeys(WorkflowRef<?, ?> workflow, Encoded stored, Map<String, String> all) {
-    try {
-      Object input = workflow.codecs().read(workflow.type().input(), stored);
-      for (Index<?> index : workflow.type().indexes()) {
-        var keys = new TreeSet<>(index.keysOf(input));
+    for (Index<?> index : workflow.type().indexes()) {
+      try {
+        var keys =
+            new TreeSet<>(index.keysOf(workflow.codecs().read(workflow.type().input(), stored)));
         if (!keys.isEmpty()) {
           all.put("workflowKey." + index.name(), PlainText.of(String.join(",", keys)));
         }
+      } catch (RuntimeException _) {
+        // the run reports an unreadable input, and the index a failing function
       }
-    } catch (RuntimeException _) {
-      // the run reports an unreadable input, and the index a failing function
     }
   }
 
