@@ -13,25 +13,20 @@ record Deployer(Shop shop, Database database) {
   private static final String SHOP =
       "public class Shop { public record Receipt(%s) {} public static final Class<?> RECEIPT = Receipt.class; }";
 
-  /// Each is compiled at its first use.
-  private static final class First {
-    static final Release RELEASE = new Release(SHOP.formatted("int effect"));
-  }
+  private static final Release FIRST = new Release(SHOP.formatted("int effect"));
+  private static final Release NEW_FIELD = new Release(SHOP.formatted("int effect, long fee"));
+  private static final Release RENAMED_FIELD = new Release(SHOP.formatted("int number"));
 
-  private static final class NewField {
-    static final Release RELEASE = new Release(SHOP.formatted("int effect, long fee"));
-  }
-
-  private static final class RenamedField {
-    static final Release RELEASE = new Release(SHOP.formatted("int number"));
-  }
+  /// Initializes this class, which compiles the versions. Inside a workflow, a simulated kill would interrupt
+  /// the compiler, and leave this class unusable for all later histories.
+  static void compileReleases() {}
 
   /// {@return the classes of a shop's present version}
   static Release releaseOf(Shop shop) {
     if (shop.isDeployed && shop.renamesField) {
-      return RenamedField.RELEASE;
+      return RENAMED_FIELD;
     }
-    return shop.isDeployed && shop.history.has(Option.NEW_FIELD) ? NewField.RELEASE : First.RELEASE;
+    return shop.isDeployed && shop.history.has(Option.NEW_FIELD) ? NEW_FIELD : FIRST;
   }
 
   void deploy() {

@@ -11,6 +11,10 @@ import java.util.concurrent.Callable;
 ///
 /// @param stores makes an empty store
 record Laws(Callable<Database> stores) {
+  Laws {
+    Deployer.compileReleases();
+  }
+
   /// {@return the broken law, or another failure of the trial}
   Optional<Throwable> breach(History history) {
     Simulation simulation =
