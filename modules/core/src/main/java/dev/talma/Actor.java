@@ -267,7 +267,7 @@ public interface Actor<M> {
   interface Step<M, S> {
     /// {@return the next state}
     ///
-    /// @param state the present state
+    /// @param state the current state
     /// @param message the message
     /// @param ctx the context of the actor
     /// @throws Exception any exception is a crash

@@ -85,8 +85,8 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// several parts of a program reach by its name. Actors of different types can have the same
   /// name. An actor that [#spawn] starts can also have the same name as a named actor.
   ///
-  /// The reference leads to the name. After the end or the crash of the actor, the next message
-  /// starts the next actor of the name. All references of a system to one name are equal.
+  /// The reference stays valid after the actor has ended or crashed: the next message starts a new
+  /// actor with the same name. All references of a system to one name are equal.
   ///
   /// @param type the type of the actor
   /// @param name the name of the actor: any text of 1 to 255 characters
@@ -185,7 +185,7 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   }
 
   /// {@return a page of the names of the durable actors that have a stored state, sorted} No actor
-  /// starts. The pages are no common snapshot.
+  /// starts. Each page is read separately, so actors can be added or deleted between two pages.
   ///
   /// @param type the type of the actors
   /// @param after the page begins after this name; the empty text for the first page
@@ -200,7 +200,7 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
   /// replies, and the waiting and parked messages from it and to it. Waits until that is stored.
   ///
   /// A running actor is [killed][ActorRef#kill()], and an open workflow is abandoned. The next
-  /// message starts a new actor, which refuses the ids of the erased requests. The erasure is no
+  /// message starts a new actor, which rejects the ids of the erased requests. The erasure is not
   /// part of the caller's step or transaction. After an exception, call this method again.
   ///
   /// @param type the type of the actor; for a workflow, the result of `actors()`
@@ -214,8 +214,9 @@ public interface ActorSystem extends ActorOwner, AutoCloseable {
     return Erasure.erase(this, type, name);
   }
 
-  /// {@return as [#names], only the actors whose states have a key} After the reply of an actor,
-  /// the result shows its change.
+  /// {@return a page of names as from [#names], but only of the actors that have this key in the
+  /// index} Once an actor has replied to a request, the result reflects the changes of that
+  /// request.
   ///
   /// @param type the type of the actors
   /// @param index an index of [the type][ActorType#withIndex]

@@ -333,8 +333,8 @@ public final class ActorType<M> {
     return options.events;
   }
 
-  /// {@return a copy of this type whose actors can [emit][Context#emit] events} The class may
-  /// change as the class of a state may.
+  /// {@return a copy of this type whose actors can [emit][Context#emit] events} When you change the
+  /// class of the events, the rules for the schema evolution of states apply.
   ///
   /// @param value the class of the events, usually a sealed interface of records
   /// @throws IllegalStateException if the type is not [durable][#durable()]
@@ -370,7 +370,7 @@ public final class ActorType<M> {
   /// @param classes classes of the protocol; a sealed interface stands for all its parts. They
   ///   replace those of an earlier call
   /// @throws IllegalStateException if the type is not [durable][#durable()]
-  /// @throws IllegalArgumentException if a class is no part of the protocol
+  /// @throws IllegalArgumentException if a class is not part of the protocol
   public ActorType<M> withSqlMessages(Class<?>... classes) {
     requireDurable("messages from SQL", "withSqlMessages");
     for (Class<?> each : classes) {
@@ -406,8 +406,8 @@ public final class ActorType<M> {
     return options.retries;
   }
 
-  /// {@return a copy of this type with other retries} They apply to the stored messages and
-  /// reminders that the actors of this type handle.
+  /// {@return a copy of this type with another retry policy} The policy applies to the stored
+  /// messages and reminders that the actors of this type handle.
   ///
   /// @param value the attempts and the pauses between them
   public ActorType<M> withRetries(Retries value) {
@@ -425,8 +425,8 @@ public final class ActorType<M> {
     return options.retryLanes.isPresent();
   }
 
-  /// {@return a copy of this type with other retry lanes} They bound how many failed stored messages
-  /// and reminders of this type are retried at a time.
+  /// {@return a copy of this type with other retry lanes} The lanes limit how many failed stored
+  /// messages and reminders of this type are retried at a time.
   ///
   /// @param value the lanes, or [RetryLanes#off()]
   public ActorType<M> withRetryLanes(RetryLanes value) {
@@ -434,15 +434,17 @@ public final class ActorType<M> {
     return with(copy -> copy.retryLanes = Optional.of(value));
   }
 
-  /// {@return the result of [#withMaxRunning]; empty by default: only the heap is a bound}
+  /// {@return the result of [#withMaxRunning]; empty by default: only the available heap limits the
+  /// work}
   public Optional<Integer> maxRunning() {
     return options.maxRunning;
   }
 
-  /// {@return a copy of this type whose actors together handle at most so many reminders and stored
-  /// messages at a time on each node} The others wait, and lose no attempt. Asks and messages that
-  /// are not stored do not count, and go ahead of the work that waits. But the ask of an actor overtakes no
-  /// stored message: the work in front of it runs at once, beyond this bound.
+  /// {@return a copy of this type whose actors together handle at most `value` reminders and stored
+  /// messages at a time on each node} Further work waits, and the wait does not count as an
+  /// attempt. Asks and messages that are not stored do not count, and go ahead of the work that
+  /// waits. But an ask from an actor never overtakes a stored message. Instead, the work in front
+  /// of that ask runs at once, even if this exceeds the limit.
   ///
   /// @param value at least 1
   /// @throws IllegalArgumentException if the value is not positive
@@ -460,10 +462,10 @@ public final class ActorType<M> {
     return options.isInitialStateConstant;
   }
 
-  /// {@return a copy of this type that declares: an actor begins with the same state at each start}
-  /// Talma then stores no state before its first change, so reading a new name writes no state.
-  /// Without this declaration, the initial state is stored before the actor's first output leaves,
-  /// because the state may contain a random number or the time.
+  /// {@return a copy of this type that declares that an actor has the same initial state at each
+  /// start} Talma then stores the state only after its first change, so a request that only reads
+  /// from a new actor writes no state. Without this declaration, the initial state is stored before
+  /// the actor's first output leaves, because the state may contain a random number or the time.
   ///
   /// A loop or handler of such a type gets no warning if it saves no state.
   public ActorType<M> withConstantInitialState() {
@@ -475,7 +477,7 @@ public final class ActorType<M> {
     return options.comparesRequests;
   }
 
-  /// {@return a copy of this type whose actors refuse a repeated id of
+  /// {@return a copy of this type whose actors reject a repeated id of
   /// [askOnce][ActorRef#askOnce(String, Request)] unless the request equals the first one} The
   /// store then keeps each such request beside its reply. By default, only the classes of the
   /// requests are compared.

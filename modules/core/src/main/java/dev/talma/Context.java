@@ -260,7 +260,7 @@ public interface Context<M> extends ActorOwner {
   /// Deletes the stored state of this actor as soon as the actor has handled the current message.
   /// After this call, end the actor, or let it continue with a fresh state. The next actor with
   /// this name begins without a saved state. The [reminders][#remind(String, Duration, Object)] of
-  /// the actor are not deleted. Its [rows][#rows] are.
+  /// the actor are not deleted. The actor's [rows][#rows] are deleted with the state.
   ///
   /// @throws IllegalStateException if the type of this actor is not [durable][ActorType#durable()]
   void deleteState();
@@ -274,7 +274,7 @@ public interface Context<M> extends ActorOwner {
   /// @throws SendInterruptedException if the thread is interrupted
   void stored();
 
-  /// {@return the appended rows of this durable actor}
+  /// {@return the journal of this durable actor, a stored list to which the actor appends entries}
   ///
   /// @throws IllegalStateException if the type of this actor has no
   ///   [journal][ActorType#withJournal()]
@@ -292,9 +292,9 @@ public interface Context<M> extends ActorOwner {
     throw new UnsupportedOperationException(getClass().getName() + " has no rows");
   }
 
-  /// Stores an event together with the state of the present step, or not at all. Projections and
-  /// [ActorSystem#events] read the events. The actor itself loads its state, and never replays
-  /// them.
+  /// Stores an event in the same commit as the state after the current message: either both are
+  /// stored, or neither. Projections and [ActorSystem#events] read the events. The actor itself
+  /// loads its state, and never replays the events.
   ///
   /// @param event an object of the class of [ActorType#withEvents]
   /// @throws IllegalStateException if the type of this actor has no events
@@ -303,8 +303,8 @@ public interface Context<M> extends ActorOwner {
     throw new UnsupportedOperationException(getClass().getName() + " has no events");
   }
 
-  /// Deletes all events that this actor has emitted, with the present step, even if a projection
-  /// has not read them. The numbers of later events go on.
+  /// Deletes all events that this actor has emitted, in the commit of the current message, even if
+  /// a projection has not read them. The numbering of events continues, and does not start again.
   ///
   /// @throws IllegalStateException if the type of this actor has no events
   default void deleteEvents() {

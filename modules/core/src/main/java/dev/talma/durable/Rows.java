@@ -28,7 +28,8 @@ public final class Rows<V> {
   ///
   /// @param name unique within a type; 1 to 100 letters, digits and `-_.`. The store keeps the rows
   ///   under this name
-  /// @param values the class of the values. It may change as the class of a state may
+  /// @param values the class of the values. When you change this class, the rules for the schema
+  ///   evolution of states apply
   /// @param <V> the type of the values
   /// @throws IllegalArgumentException if the name is not legal
   @SuppressWarnings("unchecked") // a primitive class has the type of its box

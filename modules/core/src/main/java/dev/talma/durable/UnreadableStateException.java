@@ -2,7 +2,7 @@ package dev.talma.durable;
 
 import dev.talma.TalmaException;
 
-/// Thrown if a stored value cannot be read with the present classes. The store does not change the
+/// Thrown if a stored value cannot be read with the current classes. The store does not change the
 /// value.
 public final class UnreadableStateException extends TalmaException {
   private static final long serialVersionUID = 1L;

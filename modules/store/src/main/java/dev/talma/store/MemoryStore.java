@@ -202,7 +202,7 @@ public final class MemoryStore implements Store {
           if (refusal != null) {
             if (hasValues(type.name())) {
               throw new UnreadableStateException(
-                  "The store in memory has values of the type %s that the present classes cannot read: %s"
+                  "The store in memory has values of the type %s that the current classes cannot read: %s"
                       .formatted(key, refusal.reason()));
             }
             known.clear();

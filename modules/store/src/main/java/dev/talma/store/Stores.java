@@ -28,7 +28,7 @@ import org.sqlite.SQLiteOpenMode;
 public final class Stores {
   private Stores() {}
 
-  /// Opens a store in a file of SQLite, for a system that runs alone.
+  /// Opens a store in a file of SQLite, for a single system without a cluster.
   ///
   /// The file is created if it does not exist. Only one system can use the file at a time. Other
   /// programs, for example `sqlite3`, can read the file, and change it in short transactions. The
@@ -116,8 +116,8 @@ public final class Stores {
   }
 
   /// As [#postgres(DataSource)], for a pooler that supports prepared statements, such as PgBouncer
-  /// 1.21 or newer with `max_prepared_statements`. Behind a pooler, that other method prepares no
-  /// statements, so the server has to parse and plan each statement again.
+  /// 1.21 or newer with `max_prepared_statements`. Behind a pooler, [#postgres(DataSource)]
+  /// prepares no statements, so the server has to parse and plan each statement again.
   ///
   /// @param source gives the connections
   /// @return the store
@@ -141,7 +141,8 @@ public final class Stores {
   }
 
   /// Opens the store in a database of PostgreSQL for a tool. Unlike [#postgres(DataSource)], this
-  /// method neither creates nor migrates tables, so a role that may only read is enough to look.
+  /// method neither creates nor migrates tables, so a read-only role is enough to inspect the
+  /// store.
   ///
   /// @param source gives the connections; the tables are in the first schema of their search path
   /// @return the store as an operator sees it; close it afterwards

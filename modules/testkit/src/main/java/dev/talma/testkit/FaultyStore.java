@@ -135,7 +135,7 @@ final class FaultyStore implements InvocationHandler {
       if (clock.isVirtual() && !types.contains(change.actor().type())) {
         clock.fail(
             new IllegalStateException(
-                "The type \"%s\" is missing in trial.start, so its work would not go on after a crash"
+                "The type \"%s\" is missing in trial.start, so its work would not resume after a crash"
                     .formatted(change.actor().type())));
       }
       if (!change.equals(last.put(change.actor(), change))) {

@@ -165,11 +165,11 @@ public final class TestSystem implements ActorSystem {
   /// Waits until all actors are idle: each actor waits for a message, and its mailbox contains no
   /// message that the actor would take. When this method returns, the actors have handled all
   /// messages that were sent before the call, and all further messages that they sent to each other
-  /// as a result. Under virtual time, this method also runs the timers that are due at the present
+  /// as a result. Under virtual time, this method also runs the timers that are due at the current
   /// instant.
   ///
   /// A [durable][ActorType#durable()] actor is idle only when the store has all its changes and its
-  /// messages have left. If a test holds up the store, pass the actor as `busy`.
+  /// outgoing messages have been sent. If a test holds up the store, pass the actor as `busy`.
   ///
   /// The actors stay idle until another thread sends a message, or a timer is due. This method also
   /// waits until all listeners of [#onEvent(Class, Consumer)] have handled all events.

@@ -73,7 +73,7 @@ public final class TestWorkflows {
       if (flow.system().settings().types().stream()
           .anyMatch(known -> known != copy && known.name().equals(copy.name()))) {
         throw new ExpectationError(
-            "The settings have another type \"%s\", which would take over after a kill, and never crash. Give the result of crashing to withTypes. In a Spring test, set talma.test.crashing=true instead"
+            "withTypes has another type named \"%s\", which would take over after the first kill, so the workflow would crash only once. Give the result of crashing to withTypes. In a Spring test, set talma.test.crashing=true instead"
                 .formatted(copy.name()));
       }
       flow.system().actor(copy, flow.attempt().workflow()).kill();
@@ -81,8 +81,8 @@ public final class TestWorkflows {
     }
   }
 
-  /// Waits until a workflow waits for something that is not due, or has ended. Does not move the
-  /// clock.
+  /// Waits until a workflow has ended, or cannot continue yet, for example because it sleeps or
+  /// waits for a message. Does not move the clock.
   ///
   /// @param system the system
   /// @param workflow the workflow
@@ -107,12 +107,14 @@ public final class TestWorkflows {
   }
 
   /// Moves the virtual clock from one deadline of a workflow to the next, until the workflow ends.
-  /// The timers and reminders of all actors come on the way, each at its time. After 500 timers in one
-  /// wait, a timer may come late by 0.2 % of that wait.
+  /// While the clock moves, the timers and reminders of all actors fire at their due times. If more
+  /// than 500 timers fire during one wait of the workflow, the later timers may be late by up to
+  /// 0.2% of that wait.
   ///
   /// @param system a system on virtual time
   /// @param workflow the workflow
-  /// @param awaited the workflows that it awaits, if they need the clock, too
+  /// @param awaited other workflows that this workflow awaits, if the clock must also move to their
+  ///   deadlines
   /// @param <R> the type of the result
   /// @return the result, as from [WorkflowHandle#result]
   /// @throws ExpectationError if one of the workflows is stuck, or waits for something that does

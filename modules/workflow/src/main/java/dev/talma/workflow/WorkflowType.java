@@ -498,7 +498,7 @@ public final class WorkflowType<I, R> {
       var _ = ctx.reminder(name); // only a durable actor has reminders
     } catch (IllegalStateException notDurable) {
       throw new IllegalStateException(
-          "The workflow %s was not started: only a durable actor, on its own thread, has a commit for it. Elsewhere, call on(system, name).start(input)"
+          "The workflow %s was not started: only a durable actor can make this call, and only on its own thread. Elsewhere, call on(system, name).start(input)"
               .formatted(handle),
           notDurable);
     }

@@ -45,7 +45,7 @@ public final class Findings {
     RETENTION(false, "If they are still needed, keep the former withRetention"),
     REPLAY(
         true,
-        "Mend the code, or let these workflows end first. To debug an example, use talma-cli workflows export"),
+        "Fix the code, or let these workflows end first. To debug an example, use talma-cli workflows export"),
     OUTSIDE(
         true,
         "A rehearsal has no actors, and limits each replay. Move calls of actors and all waits into steps");

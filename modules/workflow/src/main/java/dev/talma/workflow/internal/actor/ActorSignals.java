@@ -58,7 +58,7 @@ public final class ActorSignals {
       var _ = sender.reminder(to.type().name()); // checks both the actor and the thread
     } catch (IllegalStateException notDurable) {
       throw new IllegalStateException(
-          "Nothing was sent to the workflow %s: only a durable actor, on its own thread, has a commit for it. Elsewhere, call on(system, name).%s"
+          "Nothing was sent to the workflow %s: only a durable actor can make this call, and only on its own thread. Elsewhere, call on(system, name).%s"
               .formatted(to, otherwise),
           notDurable);
     }

@@ -38,7 +38,7 @@ record SqlValues<I>(WorkflowRef<I, ?> self, Map<String, Instant> sent) {
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
-                        "The workflow %s receives no %s. Name the class in withMessages"
+                        "The workflow %s does not accept %s. Name the class in withMessages"
                             .formatted(self, PlainText.of(deliver.messageClass()))));
     return new Command.Deliver(
         deliver.id(),

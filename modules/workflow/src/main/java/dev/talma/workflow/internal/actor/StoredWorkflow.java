@@ -123,7 +123,7 @@ final class StoredWorkflow implements Rules.Values {
       log.identify(self, () -> Optional.of(entry.value()));
     } else if (number == WARN_AT) {
       LOG.warn(
-          "The journal of the workflow {} has {} entries, and each replay reads them all. Let an actor do endless work, and start a workflow for each part",
+          "The journal of the workflow {} has {} entries, and each replay reads them all. For endless work, let an actor start one workflow for each part",
           self,
           WARN_AT);
     }

@@ -395,7 +395,7 @@ public final class WorkflowActor {
     switch (notice) {
       case Action.Notice.BacksOff(int runs, Duration delay) ->
           LOG.warn(
-              "The workflow {} was cut off {} times without progress, and waits {} s. Check whether its next step ends the process",
+              "The workflow {} was interrupted {} times without progress, and waits {} s. Check whether its next step crashes the JVM",
               self,
               runs,
               delay.toSeconds());
@@ -416,7 +416,7 @@ public final class WorkflowActor {
               why);
       case Action.Notice.UnusedUndos(String calls) ->
           LOG.warn(
-              "The workflow {} is done, but {}. Check for a side effect that was not compensated. With WorkflowType.strict(), these undos run. This is logged once for each type",
+              "The workflow {} is done, but {}. Check for a side effect that was not undone. With WorkflowType.strict(), these undos run. This is logged once for each type",
               self,
               calls);
       case Action.Notice.Uncompensated(String steps) ->

@@ -270,7 +270,7 @@ public final class WorkflowCompanion implements Companion, RunQueue.Effects, Pin
               .orElseThrow(
                   () ->
                       new UnreadableStateException(
-                          "The workflow type %s receives no %s. Name the class in withMessages"
+                          "The workflow type %s does not accept %s. Name the class in withMessages"
                               .formatted(type.name(), signal.messageClass())));
       Object _ = type.codecs(system).read(ValueType.of(declared), signal.message());
     }

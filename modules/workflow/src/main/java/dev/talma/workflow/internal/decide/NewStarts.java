@@ -52,7 +52,7 @@ record NewStarts(WorkflowState state) {
     List<String> steps = new Leftovers(state).all(answers);
     if (!steps.isEmpty()) {
       doubts.add(
-          "these steps may have left a side effect that was not compensated, and would run again: "
+          "these steps may have left a side effect that was not undone, and would run again: "
               + steps.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
               + (steps.size() > MAX_LISTED
                   ? ", and %d more".formatted(steps.size() - MAX_LISTED)

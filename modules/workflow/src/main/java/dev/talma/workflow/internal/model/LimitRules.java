@@ -22,7 +22,7 @@ public record LimitRules(
     public Rate {
       if (count < 1 || !time.isPositive() || time.compareTo(Durations.LONGEST) > 0) {
         throw new IllegalArgumentException(
-            "A rate has at least 1 begin in a positive time of up to 100 years, not %d in %s"
+            "A rate must allow at least 1 start in a positive period of at most 100 years, but allows %d in %s"
                 .formatted(count, time));
       }
     }

@@ -200,7 +200,7 @@ final class Calls {
       Call outer = inside.get().toCall();
       String advice =
           outer.kind() == Kind.UNDO
-              ? "An undo can only call ask and transaction, without an undo or a limit of their own"
+              ? "An undo can only call ask and transaction. Do not give these calls an undo or a limit"
               : "Steps cannot be nested: call it before or after";
       throw context.fault(
           new IllegalStateException(

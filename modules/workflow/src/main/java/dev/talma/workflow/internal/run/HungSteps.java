@@ -67,7 +67,7 @@ final class HungSteps {
       return;
     }
     String detail =
-        "Attempts that ignore their interrupt run on after their time limit, and count for no limit (%d): %s"
+        "These attempts have timed out, but ignore their interrupt and are still running. They no longer count towards any Limit (%d): %s"
             .formatted(hung.size(), String.join(", ", hung.values().stream().limit(5).toList()));
     system.problems().report(KIND, type, detail);
   }

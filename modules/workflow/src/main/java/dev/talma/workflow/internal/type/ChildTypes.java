@@ -15,7 +15,7 @@ public final class ChildTypes {
           "unknown_child_type",
           Problem.Severity.DEGRADED,
           "The type of a child workflow is not declared",
-          "Give its actors() to withTypes, or make it a bean.");
+          "Register the child type's actors() in withTypes, or make the type a bean.");
 
   /// How many workflows of each other type and phase a search reads.
   private static final int SAMPLE = 100;
@@ -34,7 +34,7 @@ public final class ChildTypes {
           .report(
               KIND,
               child,
-              "Workflows of the type %s start those of the type %s, which do not go on after a restart of the program"
+              "Workflows of the type %s start workflows of the type %s, which will not resume after a restart of the program"
                   .formatted(parent, child));
     }
   }

@@ -77,7 +77,7 @@ public record Definition<I, R>(
       }
     }
     throw new IllegalArgumentException(
-        "The workflow type %s receives %s, and no %s; nothing was delivered. Name the class in withMessages"
+        "The workflow type %s accepts only %s, and not %s; nothing was delivered. Name the class in withMessages"
             .formatted(name(), messages.keySet(), message.getClass().getName()));
   }
 

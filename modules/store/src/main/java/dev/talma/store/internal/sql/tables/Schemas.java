@@ -131,7 +131,7 @@ public final class Schemas {
       JsonTranslator.Refusal refusal) {
     long row = List.copyOf(schemas.keySet()).get(refusal.schema());
     return """
-            The store %s has values of the type %s that the present classes cannot read: %s. \
+            The store %s has values of the type %s that the current classes cannot read: %s. \
             If no such value is left, delete row %d of this type in talma_schema\
             """
         .formatted(store, key, refusal.reason(), row);
