@@ -158,10 +158,11 @@ public final class Admission {
     return takeover;
   }
 
-  /// Whether another process may have begun a message or a reminder.
+  /// Whether another process may have begun a message or a reminder. Only the sender knows that
+  /// of a message: [Work#isRepeated()] is true as soon as this process has admitted it.
   public boolean isOld(Work work) {
     return work instanceof Work.Message message
-        ? message.isRepeated()
+        ? message.header().repeated()
             && MessageNumbers.millisOf(message.header().id().number()) <= takeover.millis
         : work instanceof Work.Reminder reminder && !reminder.due().isAfter(takeover.time);
   }
