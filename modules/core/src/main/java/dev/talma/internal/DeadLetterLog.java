@@ -6,6 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Logs the dead letters of one system. The first 10 dead letters get a line each. Later dead
 /// letters are only counted: the log gets their number at most every 10 s, and once more when the
 /// system closes.
+///
+/// This class uses no `LogThrottle`, because the senders to a full mailbox must not wait for a lock.
 final class DeadLetterLog {
   private static final int LINES = 10;
   private static final long BETWEEN_SUMMARIES_NANOS = 10_000_000_000L;

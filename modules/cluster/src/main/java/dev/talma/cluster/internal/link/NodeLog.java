@@ -2,9 +2,10 @@ package dev.talma.cluster.internal.link;
 
 import dev.talma.ActorRef;
 import dev.talma.cluster.NodeId;
+import dev.talma.remote.LogThrottle;
 import dev.talma.spi.PlainText;
 import dev.talma.spi.TimeSource;
-import java.util.List;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,16 +14,22 @@ import org.slf4j.LoggerFactory;
 /// report.
 public final class NodeLog {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma.cluster");
-  private static final LogThrottle REFUSED = new LogThrottle(TimeSource.system());
-  private static final LogThrottle UNKNOWN_TYPES = new LogThrottle(TimeSource.system());
-  private static final LogThrottle CONFLICTS = new LogThrottle(TimeSource.system());
-  private static final LogThrottle LOST_STATES = new LogThrottle(TimeSource.system());
+  private static final LogThrottle THROTTLE =
+      new LogThrottle(TimeSource.system(), Duration.ofSeconds(10));
+
+  private enum Topic {
+    REFUSED,
+    UNKNOWN_TYPES,
+    CONFLICTS,
+    LOST_STATES
+  }
 
   private NodeLog() {}
 
   /// Logs an event that can happen to many actors at once.
-  private static void warn(LogThrottle events, String text, Object... arguments) {
-    events.happened(
+  private static void warn(Topic topic, String text, Object... arguments) {
+    THROTTLE.log(
+        topic,
         more -> {
           String others = more == 0 ? "" : " (and " + more + " more like this since the last line)";
           LOG.warn(
@@ -39,7 +46,7 @@ public final class NodeLog {
 
   public static void conflict(ActorRef<?> here) {
     warn(
-        CONFLICTS,
+        Topic.CONFLICTS,
         "Another node has handed over {}, but this actor already runs on this node. This can happen"
             + " after the network was cut. The state from the other node was dropped",
         here);
@@ -47,7 +54,7 @@ public final class NodeLog {
 
   public static void stateLost(Object ref, String why) {
     warn(
-        LOST_STATES,
+        Topic.LOST_STATES,
         "The state of {} could not be handed over, so the actor starts without a state: {}",
         ref,
         why);
@@ -55,7 +62,7 @@ public final class NodeLog {
 
   public static void stateLostWithItsActor(Object ref, StartFailure failure) {
     warn(
-        LOST_STATES,
+        Topic.LOST_STATES,
         "The state of {} was dropped, because the actor could not be started: {}",
         ref,
         String.valueOf(failure.getMessage()));
@@ -63,7 +70,7 @@ public final class NodeLog {
 
   /// Writes the lines that were delayed. Called when a node is closed.
   public static void flush() {
-    List.of(CONFLICTS, LOST_STATES, UNKNOWN_TYPES, REFUSED).forEach(LogThrottle::flush);
+    THROTTLE.flush();
   }
 
   public static void notStarted(Target.Named target, Throwable cause) {
@@ -72,7 +79,7 @@ public final class NodeLog {
 
   public static void unknownType(Target.Named target) {
     warn(
-        UNKNOWN_TYPES,
+        Topic.UNKNOWN_TYPES,
         "{} belongs to this node, but this node does not know its type, so its messages are dropped."
             + " Add the type to withTypes(…), on all nodes. In Spring, declare it as a bean",
         target);
@@ -87,6 +94,6 @@ public final class NodeLog {
   }
 
   public static void refused(NodeId from, String why) {
-    warn(REFUSED, "A message from {} was refused: {}", from, why);
+    warn(Topic.REFUSED, "A message from {} was refused: {}", from, why);
   }
 }

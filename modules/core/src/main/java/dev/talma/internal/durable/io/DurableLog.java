@@ -9,6 +9,7 @@ import dev.talma.durable.Rows;
 import dev.talma.durable.Store;
 import dev.talma.durable.StoredFailure;
 import dev.talma.durable.ValueType;
+import dev.talma.remote.LogThrottle;
 import dev.talma.spi.PlainText;
 import java.time.Duration;
 import java.util.List;
@@ -32,12 +33,11 @@ public final class DurableLog {
   private final Set<List<String>> unwatched = ConcurrentHashMap.newKeySet();
   private final Set<ValueType<?>> changedLate = ConcurrentHashMap.newKeySet();
   private final Map<ValueType<?>, LongAdder> sampled = new ConcurrentHashMap<>();
-
-  /// When [#replyOfAnotherRequest] has last warned, by the class of the request.
-  private final Map<Class<?>, Long> otherRequests = new ConcurrentHashMap<>();
+  private final LogThrottle otherRequests;
 
   public DurableLog(SystemHost host) {
     this.host = host;
+    this.otherRequests = new LogThrottle(host.time(), Duration.ofMinutes(1));
   }
 
   /// Logs each type once.
@@ -191,11 +191,7 @@ public final class DurableLog {
 
   /// Warns once a minute for each class of requests.
   public void replyOfAnotherRequest(ActorId actor, Class<?> request) {
-    long now = host.time().nanoTime();
-    Long last = otherRequests.putIfAbsent(request, now);
-    if (last == null
-        || (now - last >= Duration.ofMinutes(1).toNanos()
-            && otherRequests.replace(request, last, now))) {
+    if (otherRequests.admit(request) >= 0) {
       host.log(
           () ->
               LOG.warn(
