@@ -13,7 +13,6 @@ import dev.talma.ReplyTo;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.Signal;
-import dev.talma.TalmaException;
 import dev.talma.TaskResult;
 import dev.talma.durable.Journal;
 import dev.talma.durable.Rows;
@@ -32,7 +31,6 @@ import dev.talma.spi.Schedule;
 import dev.talma.spi.SystemMessage;
 import dev.talma.spi.SystemRequest;
 import dev.talma.streams.Subscribe;
-import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -157,26 +155,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public Held<M> hold() {
     begin("Context.hold");
-    Envelope latest = cell.latest();
-    if (latest == null) {
-      throw new IllegalStateException(cell + " handles no message now, so it cannot hold one");
-    }
-    if (latest instanceof AskEnvelope ask && !ask.isOpen()) {
-      throw new IllegalStateException(
-          cell
-              + " has replied to, deferred or forwarded this "
-              + latest.message.getClass().getName()
-              + " already and cannot hold it");
-    }
-    if (cell.received == latest) {
-      cell.received = null;
-    } else {
-      cell.current = null;
-    }
-    MailboxItem.endTurn(latest);
-    HeldMessage<M> held = new HeldMessage<>(cell, latest);
-    cell.resources().held.add(held);
-    return held;
+    return HeldMessage.takeLatest(cell);
   }
 
   @Override
@@ -231,72 +210,19 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public void save(Object state) {
     cell.requireSelf("Context.save");
-    Objects.requireNonNull(state, "The state is null. To delete a stored state, call deleteState");
-    DurableActor durable = DurableGate.of(cell);
-    if (durable != null) {
-      durable.data().state.save(state);
-    } else {
-      ActorResources has = cell.resources();
-      if (has.isReceivedUnread) {
-        has.isReceivedUnread = false;
-        cell.system.typedActors().unsavedStates.replaces(cell);
-      }
-      has.saved = state;
-    }
+    SavedState.save(cell, state);
   }
 
   @Override
   public <S> Optional<S> saved(Class<S> type) {
     cell.requireSelf("Context.saved");
-    Objects.requireNonNull(type, "type");
-    ActorResources has = cell.resourcesIfAny();
-    if (has != null) {
-      has.isReceivedUnread = false;
-    }
-    DurableActor durable = DurableGate.of(cell);
-    Object state =
-        durable != null
-            ? durable.data().state.get().orElse(null)
-            : has == null ? null : has.received;
-    if (state == null) {
-      return Optional.empty();
-    }
-    @SuppressWarnings("unchecked") // Int::class.java of Kotlin is the primitive class
-    Class<S> boxed = (Class<S>) MethodType.methodType(type).wrap().returnType();
-    if (!boxed.isInstance(state)) {
-      throw new IllegalArgumentException(
-          "The saved state of "
-              + cell
-              + " is a "
-              + state.getClass().getName()
-              + " and not a "
-              + type.getName());
-    }
-    return Optional.of(boxed.cast(state));
+    return SavedState.get(cell, type);
   }
 
   @Override
-  @SuppressWarnings("unchecked") // only the type arguments of the state are unchecked
   public <S> void onRestore(Class<? super S> type, UnaryOperator<S> restore) {
     cell.requireSelf("Context.onRestore");
-    Objects.requireNonNull(restore, "restore");
-    if (cell.latest() != null) {
-      throw new IllegalStateException(
-          cell + " has called onRestore while it handles a message. Call it in the start code");
-    }
-    ActorResources has = cell.resources();
-    has.hasRestoreHook = true;
-    Object before = saved(type).orElse(null);
-    if (before != null) {
-      Object after =
-          Objects.requireNonNull(
-              restore.apply((S) before),
-              "The function of onRestore has returned null. Return the state to use");
-      if (after != before) {
-        save(after);
-        has.received = isDurable() ? null : after;
-      }
-    }
+    SavedState.restore(cell, type, restore);
   }
 
   @Override
@@ -390,13 +316,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   private void followState(Supplier<?> state, @Nullable Consumer<Object> restore) {
     cell.requireSelf("Context.stateFrom");
-    Objects.requireNonNull(state, "state");
-    DurableActor durable = DurableGate.of(cell);
-    if (durable != null) {
-      durable.stateFrom(state, restore);
-    } else {
-      cell.resources().stateSource = state;
-    }
+    SavedState.follow(cell, state, restore);
   }
 
   // --- children
@@ -413,12 +333,13 @@ final class ActorContext<M> implements BehaviourContext<M> {
 
   @Override
   public <C> ActorRef<C> spawnLinked(String name, Actor<C> actor) {
-    return start("Context.spawnLinked", Names.checkedStep(name), actor, this::bind);
+    return start(
+        "Context.spawnLinked", Names.checkedStep(name), actor, child -> Watching.bind(cell, child));
   }
 
   @Override
   public <C> ActorRef<C> spawnLinked(Actor<C> actor) {
-    return start("Context.spawnLinked", null, actor, this::bind);
+    return start("Context.spawnLinked", null, actor, child -> Watching.bind(cell, child));
   }
 
   @Override
@@ -638,66 +559,27 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public Cancellable monitor(ActorRef<?> target, Function<? super Down, ? extends M> onDown) {
     begin("Context.monitor");
-    return watch(AbstractActorRef.of(target), Objects.requireNonNull(onDown, "onDown"));
+    return Watching.monitor(
+        cell, AbstractActorRef.of(target), Objects.requireNonNull(onDown, "onDown"));
   }
 
   @Override
   public Cancellable monitor(ActorRef<?> target) {
     begin("Context.monitor");
-    requireSignalHandler("monitor(target)", "monitor(target, onDown)");
-    return watch(AbstractActorRef.of(target), null);
-  }
-
-  private Cancellable watch(
-      AbstractActorRef<?> target, @Nullable Function<? super Down, ?> mapping) {
-    ActorMonitor watch = new ActorMonitor(cell, target.pinned(), mapping);
-    watch.begin();
-    MoveChecks.uses(cell, Loss.MONITOR);
-    return watch;
+    Watching.requireSignalHandler(cell, "monitor(target)", "monitor(target, onDown)");
+    return Watching.monitor(cell, AbstractActorRef.of(target), null);
   }
 
   @Override
   public void link(ActorRef<?> other) {
     begin("Context.link");
-    AbstractActorRef<?> target = linked(other);
-    if (target != cell) {
-      MoveChecks.uses(cell, Loss.LINK);
-      bind(target);
-    }
-  }
-
-  /// {@return the reference that a link must use} Each system in this JVM may have its own
-  /// reference to the same remote actor. The exit signal comes from the reference that belongs to
-  /// this actor's system.
-  private AbstractActorRef<?> linked(ActorRef<?> other) {
-    return AbstractActorRef.of(other).pinned().knownTo(cell.system);
-  }
-
-  /// Links this actor with another actor. If the other actor has already ended, this actor gets an
-  /// exit signal.
-  private void bind(AbstractActorRef<?> other) {
-    boolean isNew = !cell.relations().isLinked(other);
-    cell.relations().link(other);
-    boolean lives;
-    try {
-      lives = other.linkedBy(cell);
-    } catch (TalmaException notLinked) {
-      if (isNew) {
-        cell.relations().unlink(other);
-      }
-      throw notLinked;
-    }
-    if (!lives) {
-      cell.deliver(new SystemSignal.LinkExit(other, ExitReason.noProcess()));
-    }
+    Watching.link(cell, other);
   }
 
   @Override
   public void unlink(ActorRef<?> other) {
     begin("Context.unlink");
-    AbstractActorRef<?> target = linked(other);
-    cell.relations().unlink(target);
-    target.unlinkedBy(cell);
+    Watching.unlink(cell, other);
   }
 
   @Override
@@ -710,7 +592,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   @Override
   public void trapExits() {
     cell.requireSelf("Context.trapExits");
-    requireSignalHandler("trapExits()", "trapExits(onExit)");
+    Watching.requireSignalHandler(cell, "trapExits()", "trapExits(onExit)");
     cell.resources().exitMapping = null;
     cell.resources().trapsExits = true;
   }
@@ -725,16 +607,5 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public void onSystemMessage(Predicate<? super SystemMessage> handler) {
     cell.requireSelf("Context.onSystemMessage");
     cell.resources().systemHandler = Objects.requireNonNull(handler, "handler");
-  }
-
-  private void requireSignalHandler(String call, String alternative) {
-    if (cell.resources().signalHandler == null) {
-      throw new IllegalStateException(
-          call
-              + " needs a function for signals, set by ctx.onSignal, and there is none in "
-              + cell
-              + "; set one first, or use "
-              + alternative);
-    }
   }
 }

@@ -1,6 +1,5 @@
 package dev.talma.internal;
 
-import dev.talma.ActorRef;
 import dev.talma.ActorStoppingException;
 import dev.talma.Context;
 import dev.talma.EscalatedException;
@@ -11,10 +10,8 @@ import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
 import dev.talma.observation.DeadLetter;
-import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
 import dev.talma.spi.SystemMessage;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +83,11 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   @Override
   final int restarts() {
     return restarts;
+  }
+
+  final void countRestart() {
+    int count = restarts; // not atomic: only the receiver writes it
+    restarts = count + 1;
   }
 
   // --- taking messages
@@ -407,70 +409,6 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     return received != null ? received : current;
   }
 
-  /// {@return the envelope with this message object; null if the actor is not handling this object}
-  ///
-  /// If two senders have sent the same object, the actor may be handling two envelopes with this
-  /// object. The method then returns the envelope that comes first in this order:
-  ///
-  /// 1. a request that the actor has not replied to, deferred or forwarded;
-  /// 2. a message without an ask;
-  /// 3. any other request.
-  ///
-  /// If both envelopes have the same place in this order, the method returns the later envelope.
-  final @Nullable Envelope handling(Object message) {
-    Envelope last = received != null && received.message == message ? received : null;
-    Envelope first = current != null && current.message == message ? current : null;
-    return claim(first) > claim(last) ? first : last;
-  }
-
-  /// Whether the actor is handling the request of an ask, and has neither replied, nor deferred the
-  /// reply, nor forwarded the request. Another thread may call this while the actor is blocked.
-  final boolean handles(PendingAsk ask) {
-    return isOpen(received, ask) || isOpen(current, ask);
-  }
-
-  /// Whether an actor waits for the reply to a request that this actor is handling or has in its
-  /// mailbox. Another thread may call this while this actor is blocked.
-  final boolean hasRequestOf(ActorRef<?> asker) {
-    Predicate<@Nullable Envelope> isOpen =
-        each ->
-            each instanceof AskEnvelope asked
-                && asked.sender == asker
-                && asked.isOpen()
-                && asked.pending.isOpen();
-    if (isOpen.test(received) || isOpen.test(current) || inbox.has(isOpen)) {
-      return true;
-    }
-    for (Envelope each = front; each != null; each = each.next) {
-      if (isOpen.test(each)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean isOpen(@Nullable Envelope envelope, PendingAsk ask) {
-    return envelope instanceof AskEnvelope asked && asked.pending == ask && asked.isOpen();
-  }
-
-  private static int claim(@Nullable Envelope envelope) {
-    return switch (envelope) {
-      case null -> 0;
-      case AskEnvelope ask -> ask.isOpen() ? 3 : 1;
-      default -> 2;
-    };
-  }
-
-  /// {@return the longest timeout, in nanoseconds, of an ask that the actor makes now} If the actor
-  /// is handling a request, its own ask ends at the latest with the timeout of that request.
-  final long nanosLeft() {
-    return Math.min(nanosLeft(received), nanosLeft(current));
-  }
-
-  private static long nanosLeft(@Nullable Envelope envelope) {
-    return envelope instanceof AskEnvelope ask ? ask.nanosLeft() : Long.MAX_VALUE;
-  }
-
   // --- steps
 
   /// See `Steps.endStep()`.
@@ -635,61 +573,5 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     }
     new StopChildren(system, children(), blueprint.together(), system.closeOrder(this), done)
         .begin();
-  }
-
-  // --- another run
-
-  /// Ends the timers, monitors and other resources of the run that has crashed. Called after the
-  /// children have ended. Only the receiver may call this. After the restart delay, another thread
-  /// may be the receiver, so call this method before the delay.
-  final void prepareRestart(RunResult.Again again) {
-    if (TrialMoves.isReason(again.reason())) {
-      TrialMoves.carry(this);
-      return;
-    }
-    ActorResources has = resourcesIfAny();
-    if (has != null) {
-      Log.abandoned(this, has, again.reason());
-      has.endRun(new AskFailure.Stopped(this, again.reason()));
-      has.stateSource = null;
-      has.saved = null; // the next run must not inherit this state
-    }
-    steps().prepareRestart();
-    Ending.putBackHeld(this);
-    if (life == Life.RUNNING) { // otherwise the actor has an order to end
-      Log.restarting(this, again.delay());
-      publish(new SystemEvent.Restarting(shown(this), again.delay()));
-    }
-  }
-
-  /// Begins the delay before the next run. The delay may end before this method returns.
-  final void beginDelay(RestartDelay delay, Duration length) {
-    if (change(now -> now.restartAfter(delay)) == Life.RUNNING) {
-      delay.endAfter(length, system.time());
-    } else {
-      delay.end(); // the actor has an order to end
-    }
-  }
-
-  /// Called when the restart delay is over: begins the next run, unless the actor has an order to
-  /// end.
-  ///
-  /// @return why the actor ends; null if it runs again
-  final @Nullable ExitReason restartOrEnd() {
-    Life before = change(Life::runAgain);
-    if (before.order() != null) {
-      return before.order().reason();
-    }
-    ExitReason idle = Passivation.endBeforeRestart(this);
-    if (idle != null) {
-      return idle;
-    }
-    reopenToChildren();
-    if (!TrialMoves.isReason(runEndReason)) {
-      system.systemCounters().restarted();
-    }
-    int count = restarts; // not atomic: only the receiver writes it
-    restarts = count + 1;
-    return null;
   }
 }

@@ -250,6 +250,8 @@ final class Asks {
   private static long granted(Duration timeout, @Nullable ActorCell<?> asker) {
     long nanos =
         Math.min(Nanos.positive(timeout, "The timeout of an ask"), PendingAsk.LONGEST_NANOS);
-    return asker instanceof ActorRuntime<?> runtime ? Math.min(nanos, runtime.nanosLeft()) : nanos;
+    return asker instanceof ActorRuntime<?> runtime
+        ? Math.min(nanos, RequestsInHand.nanosLeft(runtime))
+        : nanos;
   }
 }

@@ -117,7 +117,7 @@ final class BlockingAsk extends PendingAsk implements BooleanSupplier {
   ///
   /// @param actor the asked actor, which is blocked in an ask of its own
   boolean isInHandOf(ActorCell<?> actor) {
-    return !isTaken || ((ActorRuntime<?>) actor).handles(this);
+    return !isTaken || RequestsInHand.handles((ActorRuntime<?>) actor, this);
   }
 
   /// Waits for the outcome. {@return the reply}

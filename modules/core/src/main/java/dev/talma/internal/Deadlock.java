@@ -106,7 +106,7 @@ final class Deadlock {
   /// Called when a probe has reached an actor of this node.
   static void arrived(WaitProbe probe, ActorCell<?> asked) {
     if (probe.actors().size() > MOST_ACTORS_OF_PROBE
-        || !((ActorRuntime<?>) asked).hasRequestOf(probe.asker())) {
+        || !RequestsInHand.hasRequestOf((ActorRuntime<?>) asked, probe.asker())) {
       return;
     }
     List<String> actors = new ArrayList<>(probe.actors());

@@ -477,16 +477,16 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
         }
       }
       case RunResult.Again again -> {
-        prepareRestart(again);
+        NextRun.prepare(this, again);
         phase = Phase.WAITING;
         continuation = _ -> runAgain();
-        beginWait = end -> beginDelay(new RestartDelay(end), again.delay());
+        beginWait = end -> NextRun.beginDelay(this, new RestartDelay(end), again.delay());
       }
     }
   }
 
   private void runAgain() {
-    ExitReason reason = restartOrEnd();
+    ExitReason reason = NextRun.beginOrEnd(this);
     if (reason == null) {
       phase = Phase.TO_START;
     } else {

@@ -8,9 +8,33 @@ final class HeldMessage<M> implements Held<M> {
   private final ActorCell<M> cell;
   final Envelope envelope;
 
-  HeldMessage(ActorCell<M> cell, Envelope envelope) {
+  private HeldMessage(ActorCell<M> cell, Envelope envelope) {
     this.cell = cell;
     this.envelope = envelope;
+  }
+
+  /// Puts the message that an actor is handling on hold.
+  static <M> HeldMessage<M> takeLatest(ActorRuntime<M> cell) {
+    Envelope latest = cell.latest();
+    if (latest == null) {
+      throw new IllegalStateException(cell + " handles no message now, so it cannot hold one");
+    }
+    if (latest instanceof AskEnvelope ask && !ask.isOpen()) {
+      throw new IllegalStateException(
+          cell
+              + " has replied to, deferred or forwarded this "
+              + latest.message.getClass().getName()
+              + " already and cannot hold it");
+    }
+    if (cell.received == latest) {
+      cell.received = null;
+    } else {
+      cell.current = null;
+    }
+    MailboxItem.endTurn(latest);
+    HeldMessage<M> held = new HeldMessage<>(cell, latest);
+    cell.resources().held.add(held);
+    return held;
   }
 
   @Override

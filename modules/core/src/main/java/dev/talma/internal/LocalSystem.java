@@ -7,7 +7,6 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
-import dev.talma.Overflow;
 import dev.talma.SystemSettings;
 import dev.talma.admin.Release;
 import dev.talma.durable.ParkedWork;
@@ -32,7 +31,6 @@ import dev.talma.spi.TimeSource;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -44,8 +42,6 @@ import org.jspecify.annotations.Nullable;
 /// the other two: a scope for internal actors, such as event listeners, and a scope for the actors
 /// of users. The scope for the actors of users starts last, so it stops first.
 public final class LocalSystem implements ActorSystem {
-  private static final int LISTENER_CAPACITY = 100_000;
-
   private final String name;
   private final SystemSettings settings;
   private final TimeSource time;
@@ -471,48 +467,15 @@ public final class LocalSystem implements ActorSystem {
     return owner.hasChildren() ? owner.children().byStep(step) : null;
   }
 
-  /// {@return the actor of this system to which a reference leads} The reference of a named actor
-  /// in a cluster leads to its name. While such an actor starts, only its own thread finds it.
-  private static ActorCell<?> subscriber(ActorRef<?> ref) {
-    AbstractActorRef<?> known = AbstractActorRef.of(ref);
-    ActorCell<?> self = Runner.currentCell();
-    if (self != null && self.publicRef() == known) {
-      return self;
-    }
-    ActorCell<?> here = AbstractActorRef.here(known);
-    return here == null ? AbstractActorRef.local(known) : here;
-  }
-
   @Override
   public <E extends SystemEvent> Cancellable subscribe(
       Class<E> type, ActorRef<? super E> subscriber) {
-    Objects.requireNonNull(type, "type");
-    Events.Subscription subscription = events.subscribe(type, subscriber(subscriber));
-    return ActorResources.ofRun(subscription, subscription::endWithRun);
+    return Listeners.subscribe(events, type, subscriber);
   }
 
   @Override
   public <E extends SystemEvent> Cancellable onEvent(Class<E> type, Consumer<? super E> listener) {
-    Objects.requireNonNull(type, "type"); // check this before the actor starts
-    Objects.requireNonNull(listener, "listener");
-    Actor<E> listening =
-        Actor.<E>handler(() -> (event, ctx) -> tell(listener, event))
-            .bounded(LISTENER_CAPACITY, Overflow.DROP_NEWEST);
-    ActorRef<E> ref = start(internals, null, listening, child -> {});
-    Events.Subscription subscription = events.subscribe(type, AbstractActorRef.local(ref));
-    return Cancellable.endingWithRun(
-        () -> {
-          subscription.cancel();
-          ref.stop();
-        });
-  }
-
-  private static <E> void tell(Consumer<? super E> listener, E event) {
-    try {
-      listener.accept(event);
-    } catch (Throwable e) { // the listener still gets the next event
-      Log.listenerFailed(event, e);
-    }
+    return Listeners.start(internals, type, listener);
   }
 
   @Override

@@ -132,7 +132,7 @@ final class LoopCell<M> extends ActorRuntime<M>
         }
         case RunResult.Again again -> {
           pauseBeforeRestart(again);
-          ExitReason reason = restartOrEnd();
+          ExitReason reason = NextRun.beginOrEnd(this);
           if (reason != null) {
             end(RunResult.End.as(reason));
             return;
@@ -199,9 +199,9 @@ final class LoopCell<M> extends ActorRuntime<M>
   }
 
   private void pauseBeforeRestart(RunResult.Again again) {
-    prepareRestart(again);
+    NextRun.prepare(this, again);
     RestartDelay delay = new RestartDelay(() -> LockSupport.unpark(thread));
-    beginDelay(delay, again.delay());
+    NextRun.beginDelay(this, delay, again.delay());
     parkUntil(delay::isOver);
   }
 

@@ -54,7 +54,7 @@ final class Replies {
   /// Forwards a message. If the current message is a request, the target of the forwarded message
   /// can reply to it.
   static void forward(ActorRuntime<?> cell, Object message, AbstractActorRef<?> to) {
-    Envelope same = cell.handling(message);
+    Envelope same = RequestsInHand.find(cell, message);
     Envelope from = same != null ? same : cell.latest();
     if (!(from instanceof AskEnvelope ask)) {
       to.sendFrom(cell, from == null ? null : from.sender, message, false);
@@ -101,7 +101,7 @@ final class Replies {
   /// @throws IllegalStateException if the actor does not handle this request now, or has already
   ///   replied, deferred or forwarded it
   private static Envelope open(ActorRuntime<?> cell, Object request) {
-    Envelope envelope = cell.handling(Objects.requireNonNull(request, "request"));
+    Envelope envelope = RequestsInHand.find(cell, Objects.requireNonNull(request, "request"));
     if (envelope == null) {
       throw new IllegalStateException(
           cell

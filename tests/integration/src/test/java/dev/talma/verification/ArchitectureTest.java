@@ -97,12 +97,13 @@ class ArchitectureTest {
 
   /// All other classes of the runtime reach a durable actor through `EffectGate` and `Steps`.
   @Test
-  void sixClassesOfRuntimeKnowDurability() {
+  void onlyTheListedClassesOfRuntimeKnowDurability() {
     assertEquals(
         Set.of(
             "ActorContext",
             "DurableCell",
             "DurableGate",
+            "SavedState",
             "StoreHost",
             "StoredWork",
             "SystemStorage"),

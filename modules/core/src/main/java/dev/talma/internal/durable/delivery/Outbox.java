@@ -1,6 +1,5 @@
 package dev.talma.internal.durable.delivery;
 
-import dev.talma.ActorType;
 import dev.talma.Cancellable;
 import dev.talma.Done;
 import dev.talma.admission.RetryGate;
@@ -12,20 +11,16 @@ import dev.talma.internal.durable.admission.Admission;
 import dev.talma.internal.durable.commit.Step;
 import dev.talma.internal.durable.io.Committer;
 import dev.talma.internal.durable.io.DurableLog;
-import dev.talma.internal.durable.io.ErrorTexts;
-import dev.talma.internal.durable.io.MessageNumbers;
 import dev.talma.internal.durable.io.StoreWriter;
 import dev.talma.internal.durable.io.SystemHost;
 import dev.talma.internal.durable.io.WakeUpTimes;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.work.Courier;
-import dev.talma.internal.work.FinalRefusal;
 import dev.talma.internal.work.Output;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +37,13 @@ public final class Outbox {
   /// once would otherwise be started without a pause.
   private static final Duration BEFORE_START = Duration.ofSeconds(1);
 
-  private final StoreWriter writer;
-  private final SystemHost host;
+  final StoreWriter writer;
+  final SystemHost host;
   private final DurableLog log;
-  private final FailedWork failedWork;
+  final FailedWork failedWork;
   private final Admission admission;
   private final Runnable forget;
-  private final ActorId id;
+  final ActorId id;
 
   @GuardedBy("this")
   private final Channels channels;
@@ -338,7 +333,7 @@ public final class Outbox {
     for (Channel.Action action = next(channel); action != null; action = next(channel)) {
       switch (action) {
         case Channel.Action.Release(Output output) -> output.release();
-        case Channel.Action.Send send -> send(channel, send);
+        case Channel.Action.Send send -> DeliveryAttempt.send(this, channel, send);
         case Channel.Action.Probe(OutboxEntry.Unstored entry, OutboxEntry.Stored before) ->
             before.courier.probe(
                 new MessageId(id, before.stored.number()),
@@ -360,59 +355,9 @@ public final class Outbox {
     return action;
   }
 
-  private void send(Channel channel, Channel.Action.Send action) {
-    OutboxEntry.Stored entry = action.entry();
-    Object message = entry.message;
-    if (message == null) {
-      ActorType<?> type = host.type(entry.to.type());
-      if (type == null) {
-        awaitType(channel, entry);
-        return;
-      }
-      if (action.retries() == 0 && failedWork.mayBeForgotten(entry.stored)) {
-        String error = "It is so old that its receiver may have handled it, and does not remember";
-        failed(channel, entry, new RetryDecision.Parked(StoredFailure.Status.PARKED, 0), error);
-        return;
-      }
-      try {
-        message = writer.translator(type).join().readMessage(entry.stored.message());
-      } catch (CompletionException noTranslator) {
-        answered(channel, entry, new AskFailure.NotSent(entry.to, ErrorTexts.text(noTranslator)));
-        return;
-      } catch (RuntimeException unreadable) {
-        // SQL puts a space before its JSON. No retry mends what its caller has written.
-        boolean isFromSql = entry.stored.message().startsWith(" ");
-        answered(
-            channel,
-            entry,
-            new AskFailure.Failed(isFromSql ? new FinalRefusal(unreadable) : unreadable));
-        return;
-      }
-    }
-    RetryGate.Running lane = enterLane(channel, entry);
-    if (lane == null) {
-      return;
-    }
-    var header =
-        new Courier.Header(
-            new MessageId(id, entry.stored.number()),
-            action.after(),
-            action.repeated(),
-            action.retries());
-    entry.courier.send(
-        header,
-        message,
-        MessageNumbers.isCast(entry.stored.number()),
-        answer -> {
-          lane.end(answer instanceof Done);
-          answered(channel, entry, answer);
-        });
-  }
-
   /// Only the sender knows how often a message has failed, so its system counts the retry, in the
   /// lanes of the receiver's type. {@return null if the channel pauses}
-  private synchronized RetryGate.@Nullable Running enterLane(
-      Channel channel, OutboxEntry.Stored entry) {
+  synchronized RetryGate.@Nullable Running enterLane(Channel channel, OutboxEntry.Stored entry) {
     if (entry.failure == null || entry.failure.attempts() == 0) {
       return RetryGate.Running.NONE;
     }
@@ -434,7 +379,7 @@ public final class Outbox {
     }
   }
 
-  private void awaitType(Channel channel, OutboxEntry.Stored entry) {
+  void awaitType(Channel channel, OutboxEntry.Stored entry) {
     Object pause = new Object();
     synchronized (this) {
       if (channel.contains(entry)) {
@@ -459,23 +404,7 @@ public final class Outbox {
     sendSoon(channel);
   }
 
-  private void answered(Channel channel, OutboxEntry.Stored entry, Object answer) {
-    switch (answer) {
-      case Done _ -> confirm(channel, entry);
-      case AskFailure.Failed(FinalRefusal refusal) -> {
-        var parked = new RetryDecision.Parked(StoredFailure.Status.PARKED, 1);
-        Throwable cause = Objects.requireNonNullElse(refusal.getCause(), refusal);
-        failed(channel, entry, parked, ErrorTexts.withTrace(cause));
-      }
-      case AskFailure.Failed(Throwable cause) ->
-          failed(channel, entry, RetryDecision.Cause.PROGRAM, ErrorTexts.withTrace(cause));
-      case AskFailure.HandledBefore(Object error) ->
-          failed(channel, entry, RetryDecision.Cause.PARTLY_DONE, error.toString());
-      default -> interrupted(channel, entry);
-    }
-  }
-
-  private void confirm(Channel channel, OutboxEntry.Stored entry) {
+  void confirm(Channel channel, OutboxEntry.Stored entry) {
     Step internal = new Step();
     Committer to;
     boolean hasWaiting;
@@ -520,7 +449,7 @@ public final class Outbox {
 
   /// The messages behind a failed message come back, too. They wait for it without a pause of their
   /// own.
-  private void interrupted(Channel channel, OutboxEntry.Stored entry) {
+  void interrupted(Channel channel, OutboxEntry.Stored entry) {
     synchronized (this) {
       if (channel.contains(entry) && channel.takeBack(entry) && channel.pause == null) {
         pause(channel, RetryDecision.pauseAfter(channel.interruptions++));
@@ -534,13 +463,11 @@ public final class Outbox {
     return FailedWork.decide(cause, attempts, 0, host.type(entry.to.type()));
   }
 
-  private void failed(
-      Channel channel, OutboxEntry.Stored entry, RetryDecision.Cause cause, String error) {
+  void failed(Channel channel, OutboxEntry.Stored entry, RetryDecision.Cause cause, String error) {
     failed(channel, entry, decide(cause, entry), error);
   }
 
-  private void failed(
-      Channel channel, OutboxEntry.Stored entry, RetryDecision decision, String error) {
+  void failed(Channel channel, OutboxEntry.Stored entry, RetryDecision decision, String error) {
     Step internal = new Step();
     Committer to;
     synchronized (this) {

@@ -1,0 +1,94 @@
+package dev.talma.internal.durable.delivery;
+
+import dev.talma.ActorType;
+import dev.talma.Done;
+import dev.talma.admission.RetryGate;
+import dev.talma.durable.StoredFailure;
+import dev.talma.durable.StoredReply.MessageId;
+import dev.talma.internal.durable.io.ErrorTexts;
+import dev.talma.internal.durable.io.MessageNumbers;
+import dev.talma.internal.work.Courier;
+import dev.talma.internal.work.FinalRefusal;
+import dev.talma.remote.AskFailure;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+
+/// Sends one stored message once, and tells its [Outbox] what the answer means: the message is
+/// confirmed, has failed, or was only interrupted.
+///
+/// *Threading*: any thread that does not hold the lock of the outbox.
+final class DeliveryAttempt {
+  private DeliveryAttempt() {}
+
+  static void send(Outbox outbox, Channel channel, Channel.Action.Send action) {
+    OutboxEntry.Stored entry = action.entry();
+    Object message = entry.message;
+    if (message == null) {
+      ActorType<?> type = outbox.host.type(entry.to.type());
+      if (type == null) {
+        outbox.awaitType(channel, entry);
+        return;
+      }
+      if (action.retries() == 0 && outbox.failedWork.mayBeForgotten(entry.stored)) {
+        String error = "It is so old that its receiver may have handled it, and does not remember";
+        outbox.failed(
+            channel, entry, new RetryDecision.Parked(StoredFailure.Status.PARKED, 0), error);
+        return;
+      }
+      try {
+        message = outbox.writer.translator(type).join().readMessage(entry.stored.message());
+      } catch (CompletionException noTranslator) {
+        answered(
+            outbox,
+            channel,
+            entry,
+            new AskFailure.NotSent(entry.to, ErrorTexts.text(noTranslator)));
+        return;
+      } catch (RuntimeException unreadable) {
+        // SQL puts a space before its JSON. No retry fixes what its caller has written.
+        boolean isFromSql = entry.stored.message().startsWith(" ");
+        answered(
+            outbox,
+            channel,
+            entry,
+            new AskFailure.Failed(isFromSql ? new FinalRefusal(unreadable) : unreadable));
+        return;
+      }
+    }
+    RetryGate.Running lane = outbox.enterLane(channel, entry);
+    if (lane == null) {
+      return;
+    }
+    var header =
+        new Courier.Header(
+            new MessageId(outbox.id, entry.stored.number()),
+            action.after(),
+            action.repeated(),
+            action.retries());
+    entry.courier.send(
+        header,
+        message,
+        MessageNumbers.isCast(entry.stored.number()),
+        answer -> {
+          lane.end(answer instanceof Done);
+          answered(outbox, channel, entry, answer);
+        });
+  }
+
+  private static void answered(
+      Outbox outbox, Channel channel, OutboxEntry.Stored entry, Object answer) {
+    switch (answer) {
+      case Done _ -> outbox.confirm(channel, entry);
+      case AskFailure.Failed(FinalRefusal refusal) -> {
+        var parked = new RetryDecision.Parked(StoredFailure.Status.PARKED, 1);
+        Throwable cause = Objects.requireNonNullElse(refusal.getCause(), refusal);
+        outbox.failed(channel, entry, parked, ErrorTexts.withTrace(cause));
+      }
+      case AskFailure.Failed(Throwable cause) ->
+          outbox.failed(channel, entry, RetryDecision.Cause.PROGRAM, ErrorTexts.withTrace(cause));
+      case AskFailure.HandledBefore(Object error) ->
+          outbox.failed(channel, entry, RetryDecision.Cause.PARTLY_DONE, error.toString());
+      default -> outbox.interrupted(channel, entry);
+    }
+  }
+}
