@@ -127,6 +127,16 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   /// while this method runs, so the text may name the previous message.
   abstract String whereabouts();
 
+  /// Whether the actor was told to stop, to move or to die.
+  final boolean hasOrder() {
+    return life.order() != null;
+  }
+
+  /// Whether messages wait. For other threads than the receiver, this is only an estimate.
+  final boolean hasWaitingMessages() {
+    return front != null || inbox.count(1) > 0;
+  }
+
   /// As [#wake()], but never throws an exception. If a wake-up failed, no other thread would wake
   /// the receiver. So if the stack has no room, this method only writes two fields, and the
   /// dispatcher's monitor wakes the receiver later. A method call could overflow the stack again.

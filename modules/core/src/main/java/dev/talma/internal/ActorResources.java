@@ -377,4 +377,8 @@ public final class ActorResources {
     trapsExits = false;
     exitMapping = null;
   }
+
+  int asyncWork() {
+    return asyncWork;
+  }
 }

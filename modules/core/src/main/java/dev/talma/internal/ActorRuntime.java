@@ -348,7 +348,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     Passivation.pauses(this, handled > 0);
     if (handled > 0) {
       system.systemCounters().handled(handled);
-      LoadByType load = system.observations.load;
+      LoadByType load = system.observations.load();
       if (load != null) {
         load.handled(this, handled);
       }

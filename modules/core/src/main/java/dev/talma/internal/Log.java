@@ -190,7 +190,7 @@ final class Log {
   /// Called at the end of a run. The next actor of the name knows nothing of the work that this run
   /// has begun in the background.
   static void abandoned(ActorCell<?> cell, ActorResources had, ExitReason reason) {
-    abandoned(cell, had.asyncWork + StoredWork.unstoredAsks(cell), reason);
+    abandoned(cell, had.asyncWork() + StoredWork.unstoredAsks(cell), reason);
   }
 
   static void abandoned(ActorCell<?> cell, int work, ExitReason reason) {

@@ -36,7 +36,7 @@ final class LogContext {
     @Nullable String before = MDC.get(KEY);
     enter(cell.qualifiedPath());
     try {
-      LogSubject subject = cell.blueprint.subject();
+      LogSubject subject = cell.blueprint().subject();
       if (subject == null) {
         line.run();
       } else {

@@ -22,7 +22,7 @@ public final class Observations {
 
   /// Null while no tool records the load. Other threads may see an older value for a moment, which
   /// does no harm.
-  @Nullable LoadByType load;
+  private @Nullable LoadByType load;
 
   // The lock of this object guards the fields below, and the writes of `load`.
   private final Deque<RecentCrash> crashes = new ArrayDeque<>();
@@ -31,6 +31,10 @@ public final class Observations {
   private int recordings;
 
   Observations() {}
+
+  @Nullable LoadByType load() {
+    return load;
+  }
 
   /// A node of a cluster and a system of the testkit wrap the local system; a reference that they
   /// make leads to it.

@@ -122,7 +122,7 @@ abstract class PendingAsk implements PendingReply {
       trace = instruments.asks(this);
       observer = instruments;
     }
-    isMeasured = system.observations.load != null && timeoutNanos < LONGEST_NANOS;
+    isMeasured = system.observations.load() != null && timeoutNanos < LONGEST_NANOS;
     if (system.recordsHistory) {
       trace = History.onward(trace);
     }
@@ -154,7 +154,7 @@ abstract class PendingAsk implements PendingReply {
     if (observer != null) {
       observer.asked(this, counted(value));
     }
-    LoadByType load = isMeasured ? system.observations.load : null;
+    LoadByType load = isMeasured ? system.observations.load() : null;
     if (load != null) {
       load.asked(this, counted(value));
     }

@@ -56,7 +56,7 @@ record StoreHost(LocalSystem system) implements SystemHost, References {
   @Override
   public boolean hasWaitingMessages(ActorId actor) {
     ActorCell<?> cell = system.typedActors().holder(Names.step(actor.type(), actor.name()));
-    return cell != null && (cell.front != null || cell.inbox.count(1) > 0);
+    return cell != null && cell.hasWaitingMessages();
   }
 
   @Override

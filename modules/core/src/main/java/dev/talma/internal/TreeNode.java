@@ -55,6 +55,10 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
     this.blueprint = blueprint;
   }
 
+  final Blueprint<?> blueprint() {
+    return blueprint;
+  }
+
   abstract boolean isKilled();
 
   // --- children

@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The named actors of one system. Finds an actor by its type and name, and starts it if it does
@@ -177,7 +176,7 @@ final class TypedActors {
         return typed(there);
       }
       try {
-        return system.start(owner, key, recipe(type, name), prepare(type, name, state));
+        return system.start(owner, key, recipe(type, name), new NamedStart(type, name, state));
       } catch (NameTakenException takenMeanwhile) {
         Thread.onSpinWait();
       }
@@ -194,31 +193,6 @@ final class TypedActors {
               + Texts.of(name));
     }
     return made;
-  }
-
-  private Consumer<ActorCell<?>> prepare(ActorType<?> type, String name, Optional<Object> state) {
-    return child -> {
-      LeaseGate lease =
-          system
-              .extension()
-              .map(node -> new LeaseGate(node, node.named(new ActorId(type.name(), name))))
-              .orElse(null);
-      if (type.isDurable()) {
-        child.gate = system.storage(type).load((ActorRuntime<?>) child, type, name, lease);
-      } else {
-        child.gate = lease;
-        state.ifPresent(left -> child.resources().begin(left));
-      }
-      if (lease != null || type.hasTrialMoves()) {
-        ((ActorRuntime<?>) child).moveStage = MoveChecks.STARTING;
-      }
-      if (type.hasTrialMoves()) {
-        child.resources().isOnTrial = true;
-      }
-      type.idleTimeout()
-          .filter(_ -> !type.alwaysRunning().contains(name))
-          .ifPresent(limit -> Passivation.begin(child, limit, state.isPresent()));
-    };
   }
 
   /// {@return the present actor with this type and name, started if it does not run}
@@ -238,7 +212,7 @@ final class TypedActors {
     return inOrder
         && cell.owner == owner
         && !owner.children().isClosed()
-        && (cell.hasServed() || cell.life.order() != null || Passivation.hasEnded(cell));
+        && (cell.hasServed() || cell.hasOrder() || Passivation.hasEnded(cell));
   }
 
   /// {@return keeps messages for the next actor with the name of an actor that ends; null if there
@@ -299,7 +273,7 @@ final class TypedActors {
   /// after a restart. This method does not call the [factory][ActorType#factory()] of the type,
   /// because the factory is code of the user and may block.
   private void startSuccessor(ActorCell<?> former, LeftMessages leftMessages) {
-    ActorRuntime<?> next = system.cell(owner, former.givenName, former.blueprint);
+    ActorRuntime<?> next = system.cell(owner, former.givenName, former.blueprint());
     boolean _ =
         leftMessages.pass(
             messages -> {
@@ -307,7 +281,7 @@ final class TypedActors {
               next.inherit(messages);
               return true;
             });
-    system.begin(next, prepare(leftMessages.type, leftMessages.name, Optional.empty()));
+    system.begin(next, new NamedStart(leftMessages.type, leftMessages.name, Optional.empty()));
   }
 
   /// {@return the type and name of an actor; empty if the actor is not a named actor}
