@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -377,32 +376,9 @@ final class ActorContext<M> implements BehaviourContext<M> {
       Callable<? extends R> work, Function<? super TaskResult<R>, ? extends M> onEnd) {
     Objects.requireNonNull(onEnd, "onEnd");
     cell.requireSelf("Context.spawnMonitored"); // which starts the worker
-    ActorResources has = cell.resources();
     Class<?> code = Objects.requireNonNull(work, "work").getClass();
-    // The start code runs again after a move, and begins its poll again.
-    boolean isAwaited =
-        cell.moveStage == MoveChecks.RUNNING && !has.repeatsPoll(cell.latest(), code);
-    var started = new AtomicReference<ActorRef<?>>();
-    ActorRef<?> worker =
-        BehaviourContext.super.<R>async(
-            work,
-            result -> {
-              has.asyncWork--;
-              ActorRef<?> ended = Objects.requireNonNull(started.get());
-              if (isAwaited) {
-                has.workers().remove(ended);
-              } else if (cell.moveStage != MoveChecks.UNWATCHED) {
-                has.lastPoll = new ActorResources.AsyncPoll(ended, code);
-              }
-              return onEnd.apply(result);
-            });
-    started.set(worker);
-    has.asyncWork++;
-    if (isAwaited) {
-      has.workers().add(worker);
-      AskWait.opens(cell);
-    }
-    return worker;
+    return AsyncWork.<R, M>start(
+        cell, code, onEnd, counted -> BehaviourContext.super.async(work, counted));
   }
 
   @Override
