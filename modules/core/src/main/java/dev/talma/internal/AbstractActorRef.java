@@ -42,6 +42,10 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
     this.system = system;
   }
 
+  final LocalSystem system() {
+    return system;
+  }
+
   /// {@return the actor or remote reference to which a reference leads} For a [ViaRef], this method
   /// runs the lookup.
   static AbstractActorRef<?> of(ActorRef<?> ref) {

@@ -127,6 +127,18 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   /// while this method runs, so the text may name the previous message.
   abstract String whereabouts();
 
+  /// Whether this is a named actor.
+  final boolean hasType() {
+    return isNamed;
+  }
+
+  final ActorSnapshot.Style style() {
+    if (isScope()) {
+      return ActorSnapshot.Style.SCOPE;
+    }
+    return this instanceof LoopCell<?> ? ActorSnapshot.Style.LOOP : ActorSnapshot.Style.HANDLER;
+  }
+
   /// Whether the actor was told to stop, to move or to die.
   final boolean hasOrder() {
     return life.order() != null;

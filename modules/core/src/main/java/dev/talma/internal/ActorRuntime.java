@@ -85,6 +85,11 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     return restarts;
   }
 
+  /// Whether an earlier run has crashed.
+  final boolean hasCrashed() {
+    return crashes != null && crashes.hasCrashed();
+  }
+
   final void countRestart() {
     int count = restarts; // not atomic: only the receiver writes it
     restarts = count + 1;

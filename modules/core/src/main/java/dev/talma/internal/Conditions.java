@@ -33,7 +33,11 @@ record Conditions(OptionalLong store, Optional<Object> placement) {
       case AskFailure.Refused(TalmaException why) ->
           why instanceof SystemClosedException
               || (ask.asked instanceof RemoteRef<?> remote
-                  && remote.system.extension().filter(node -> !node.isUnsendable(why)).isPresent());
+                  && remote
+                      .system()
+                      .extension()
+                      .filter(node -> !node.isUnsendable(why))
+                      .isPresent());
       case AskFailure.TimedOut _ -> PendingAsk.waitsForRuntime(ask.asked) || haveChanged(ask);
       case null, default -> false;
     };

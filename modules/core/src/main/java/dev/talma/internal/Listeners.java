@@ -41,9 +41,9 @@ final class Listeners {
     Actor<E> listening =
         Actor.<E>handler(() -> (event, ctx) -> tell(listener, event))
             .bounded(CAPACITY, Overflow.DROP_NEWEST);
-    ActorRef<E> ref = owner.system.start(owner, null, listening, child -> {});
+    ActorRef<E> ref = owner.system().start(owner, null, listening, child -> {});
     Events.Subscription subscription =
-        owner.system.events().subscribe(type, AbstractActorRef.local(ref));
+        owner.system().events().subscribe(type, AbstractActorRef.local(ref));
     return Cancellable.endingWithRun(
         () -> {
           subscription.cancel();

@@ -32,7 +32,7 @@ final class LoadByType {
   }
 
   void handled(ActorCell<?> actor, int messages) {
-    if (!actor.system.isInternal(actor)) {
+    if (!actor.system().isInternal(actor)) {
       of(Instruments.typeOf(actor)).handled.add(messages);
     }
   }

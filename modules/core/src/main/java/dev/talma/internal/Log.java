@@ -194,7 +194,7 @@ final class Log {
   }
 
   static void abandoned(ActorCell<?> cell, int work, ExitReason reason) {
-    if (cell.isNamed && work > 0) {
+    if (cell.hasType() && work > 0) {
       say(
           cell,
           () ->

@@ -40,7 +40,7 @@ public final class Observations {
   /// make leads to it.
   private static Observations of(ActorSystem system) {
     if (system.via("observations", Optional::empty) instanceof ViaRef<?> reference) {
-      return reference.system.observations;
+      return reference.system().observations;
     }
     throw new IllegalArgumentException(
         "The system is a " + system.getClass().getName() + " and was not made by Talma");
@@ -55,11 +55,11 @@ public final class Observations {
   }
 
   synchronized void crashed(ActorCell<?> cell, String messageType, Throwable cause) {
-    long now = cell.system.time().nanoTime() / 1_000_000_000;
+    long now = cell.system().time().nanoTime() / 1_000_000_000;
     crashesInSecond = now == second ? crashesInSecond + 1 : 1;
     second = now;
     if (crashesInSecond <= CRASHES_PER_SECOND) {
-      crashes.add(new RecentCrash(cell.path(), cell.system.time().now(), messageType, cause));
+      crashes.add(new RecentCrash(cell.path(), cell.system().time().now(), messageType, cause));
       if (crashes.size() > CRASHES) {
         crashes.removeFirst();
       }

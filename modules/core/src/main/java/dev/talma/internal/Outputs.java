@@ -43,7 +43,7 @@ final class Outputs {
     @Override
     public boolean isRepeatable() {
       return envelope instanceof IdempotentAsk
-          && target.system.typedActors().durable(target) != null;
+          && target.system().typedActors().durable(target) != null;
     }
   }
 

@@ -52,7 +52,7 @@ final class RepeatingAsk {
       throw new IllegalArgumentException(
           "The id of a request has 1 to 255 characters, and this one has " + id.length());
     }
-    ActorId actor = target.system.typedActors().durable(target);
+    ActorId actor = target.system().typedActors().durable(target);
     if (actor == null) {
       throw new IllegalArgumentException(
           target
@@ -62,7 +62,7 @@ final class RepeatingAsk {
               + " system.actor(type, name)");
     }
     return new RepeatingAsk(
-            AbstractActorRef.of(target.system.typedActors().refer(actor)),
+            AbstractActorRef.of(target.system().typedActors().refer(actor)),
             new Work.AskId(id, true),
             false)
         .ask(request, nanos);
@@ -83,7 +83,7 @@ final class RepeatingAsk {
         }
       }
       Dispatcher.aboutToBlock();
-      new HybridClock(target.system.time()).park(pause); // an interrupt ends the next try
+      new HybridClock(target.system().time()).park(pause); // an interrupt ends the next try
       pause = Math.min(2 * pause, LONGEST_PAUSE);
     }
   }
@@ -98,7 +98,7 @@ final class RepeatingAsk {
   /// Whether another try may get a reply.
   private boolean isWorthAnotherTry() {
     return last != null
-        && !target.system.isClosing()
+        && !target.system().isClosing()
         && switch (last.outcome()) {
           case AskFailure.NodeLost _ -> true;
           case AskFailure.NotSent _ -> true;

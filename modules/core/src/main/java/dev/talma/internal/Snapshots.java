@@ -40,13 +40,9 @@ final class Snapshots {
 
   private static ActorSnapshot shown(Place place) {
     ActorCell<?> cell = place.cell;
-    ActorSnapshot.Style style =
-        cell.isScope()
-            ? ActorSnapshot.Style.SCOPE
-            : cell instanceof LoopCell<?> ? ActorSnapshot.Style.LOOP : ActorSnapshot.Style.HANDLER;
     return new ActorSnapshot(
         AbstractActorRef.shown(cell),
-        style,
+        cell.style(),
         cell.state(),
         cell.waiting(),
         cell.restarts(),

@@ -23,7 +23,7 @@ final class StepWaits {
       return true;
     }
     AtomicBoolean isOver = unparkWhen(steps, Need.SETTLED);
-    TimeSource time = cell.system.time();
+    TimeSource time = cell.system().time();
     Deadline wait =
         Deadline.until(
             time, ask == null ? time.nanoTime() + PendingAsk.LONGEST_NANOS : ask.deadline);

@@ -92,7 +92,7 @@ public final class SystemStorage implements Storage {
       return local.storage();
     }
     if (any.via("storage", Optional::empty) instanceof ViaRef<?> reference) {
-      return reference.system.storage();
+      return reference.system().storage();
     }
     throw new IllegalArgumentException(
         "The system is a " + any.getClass().getName() + " and was not made by Talma");
@@ -299,7 +299,7 @@ public final class SystemStorage implements Storage {
 
   /// Passes the messages of an actor that [was left to its holder][#wasLeftToHolder] on to that holder.
   static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
-    Objects.requireNonNull(cell.system.storageIfAny())
+    Objects.requireNonNull(cell.system().storageIfAny())
         .siblings
         .orElseThrow()
         .relay

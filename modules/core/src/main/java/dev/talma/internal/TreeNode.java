@@ -55,6 +55,14 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
     this.blueprint = blueprint;
   }
 
+  final @Nullable ActorCell<?> owner() {
+    return owner;
+  }
+
+  final @Nullable String givenName() {
+    return givenName;
+  }
+
   final Blueprint<?> blueprint() {
     return blueprint;
   }

@@ -210,7 +210,7 @@ final class TypedActors {
   boolean leavesMessages(ActorRuntime<?> cell, ExitReason reason) {
     boolean inOrder = reason instanceof ExitReason.Normal || reason instanceof ExitReason.Shutdown;
     return inOrder
-        && cell.owner == owner
+        && cell.owner() == owner
         && !owner.children().isClosed()
         && (cell.hasServed() || cell.hasOrder() || Passivation.hasEnded(cell));
   }
@@ -219,7 +219,7 @@ final class TypedActors {
   /// is no next actor} In a cluster, the result is always null, because the cluster keeps the
   /// messages: see [dev.talma.remote.Extension#left].
   @Nullable LeftMessages leftMessagesOf(ActorRuntime<?> cell, ExitReason reason) {
-    if (system.extension().isPresent() || !cell.isNamed || owner.children().isClosed()) {
+    if (system.extension().isPresent() || !cell.hasType() || owner.children().isClosed()) {
       return null;
     }
     Optional<ActorId> found = nameOf(cell);
@@ -273,7 +273,7 @@ final class TypedActors {
   /// after a restart. This method does not call the [factory][ActorType#factory()] of the type,
   /// because the factory is code of the user and may block.
   private void startSuccessor(ActorCell<?> former, LeftMessages leftMessages) {
-    ActorRuntime<?> next = system.cell(owner, former.givenName, former.blueprint());
+    ActorRuntime<?> next = system.cell(owner, former.givenName(), former.blueprint());
     boolean _ =
         leftMessages.pass(
             messages -> {
@@ -286,7 +286,7 @@ final class TypedActors {
 
   /// {@return the type and name of an actor; empty if the actor is not a named actor}
   Optional<ActorId> nameOf(ActorCell<?> cell) {
-    return cell.owner == owner ? Optional.ofNullable(cell.id()) : Optional.empty();
+    return cell.owner() == owner ? Optional.ofNullable(cell.id()) : Optional.empty();
   }
 
   /// {@return the actors of this system without a parent, among them the named ones}
@@ -370,7 +370,7 @@ final class TypedActors {
   ActorRef<?> referTo(ActorCell<?> actor) {
     NamedRef<?> reference =
         references.get(
-            Objects.requireNonNull(actor.givenName),
+            Objects.requireNonNull(actor.givenName()),
             step -> new NamedRef<>(system, Objects.requireNonNull(actor.id()), step));
     reference.know(actor);
     return reference;

@@ -20,7 +20,7 @@ final class UnsavedStates {
   /// Called when an actor leaves without a state. An actor that has crashed has lost its state for
   /// another reason.
   void leaves(ActorRuntime<?> cell) {
-    if (cell.hasServed() && (cell.crashes == null || !cell.crashes.hasCrashed())) {
+    if (cell.hasServed() && !cell.hasCrashed()) {
       typeOf(cell)
           .filter(UnsavedStates::mayHaveState)
           .filter(type -> unsaved.add(type.name()))

@@ -25,6 +25,10 @@ final class ViaRef<M> implements ActorRef<M> {
     this.lookup = Objects.requireNonNull(lookup, "lookup");
   }
 
+  LocalSystem system() {
+    return system;
+  }
+
   /// {@return the actor that the lookup finds now; an ended actor if it finds none} The lookup may
   /// find another [ViaRef], which is then looked up, too.
   ///
