@@ -2,7 +2,7 @@ package dev.talma.admin;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.Storage;
-import dev.talma.internal.SystemStorage;
+import dev.talma.internal.stored.SystemStorage;
 import java.util.List;
 
 /// How much stored work of one type may run on one node now, and why.

@@ -8,7 +8,7 @@ import dev.talma.durable.IndexStore;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreAdmin;
 import dev.talma.durable.StoreAdmin.Row;
-import dev.talma.internal.Queries;
+import dev.talma.internal.stored.Queries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

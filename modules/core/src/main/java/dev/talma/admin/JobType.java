@@ -5,7 +5,7 @@ import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.Done;
 import dev.talma.durable.ActorId;
-import dev.talma.internal.JobRequests;
+import dev.talma.internal.stored.JobRequests;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

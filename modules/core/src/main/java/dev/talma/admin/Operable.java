@@ -6,7 +6,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Index;
 import dev.talma.durable.JournalEntry;
 import dev.talma.durable.StoreAdmin;
-import dev.talma.internal.Interventions;
+import dev.talma.internal.stored.Interventions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.talma.admission;
 
 import dev.talma.ActorSystem;
 import dev.talma.durable.Storage;
-import dev.talma.internal.SystemStorage;
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.Timeouts;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import dev.talma.admin.JobType;
 import dev.talma.admin.Operation;
 import dev.talma.admin.Operator;
 import dev.talma.admin.Rerun;
-import dev.talma.internal.Interventions;
+import dev.talma.internal.stored.Interventions;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;

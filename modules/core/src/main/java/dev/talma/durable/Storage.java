@@ -2,7 +2,7 @@ package dev.talma.durable;
 
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
-import dev.talma.internal.SystemStorage;
+import dev.talma.internal.stored.SystemStorage;
 import java.time.Instant;
 import java.util.List;
 

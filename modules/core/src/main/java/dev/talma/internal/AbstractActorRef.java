@@ -5,6 +5,7 @@ import dev.talma.ExitReason;
 import dev.talma.Request;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.stored.RepeatingAsk;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Threads;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// The common part of all references except [ViaRef]: sending, asking, links and monitors. A
 /// [TreeNode] is an actor of a system in this JVM. A [NamedRef] leads to the actors of a name. A
 /// [RemoteRef] leads to an actor on another node.
-abstract sealed class AbstractActorRef<M> implements ActorRef<M>
+public abstract sealed class AbstractActorRef<M> implements ActorRef<M>
     permits TreeNode, NamedRef, RemoteRef {
   private static final VarHandle RELATIONS;
 
@@ -42,13 +43,13 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
     this.system = system;
   }
 
-  final LocalSystem system() {
+  public final LocalSystem system() {
     return system;
   }
 
   /// {@return the actor or remote reference to which a reference leads} For a [ViaRef], this method
   /// runs the lookup.
-  static AbstractActorRef<?> of(ActorRef<?> ref) {
+  public static AbstractActorRef<?> of(ActorRef<?> ref) {
     Objects.requireNonNull(ref, "the reference");
     if (ref instanceof AbstractActorRef<?> addressee) {
       return addressee;
@@ -63,7 +64,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   /// {@return the actor in this JVM to which a reference leads}
   ///
   /// @throws IllegalArgumentException if the actor is on another node
-  static ActorCell<?> local(ActorRef<?> ref) {
+  public static ActorCell<?> local(ActorRef<?> ref) {
     if (of(ref).pinned() instanceof ActorCell<?> cell) {
       return cell;
     }
@@ -71,7 +72,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   }
 
   /// {@return the actor in this JVM to which a reference leads; null if there is none now}
-  static @Nullable ActorCell<?> here(Object ref) {
+  public static @Nullable ActorCell<?> here(Object ref) {
     return switch (ref) {
       case ActorCell<?> cell -> cell;
       case NamedRef<?> named -> named.latest();
@@ -81,7 +82,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   }
 
   /// {@return the type and name if this reference leads to a named actor; otherwise null}
-  @Nullable ActorId id() {
+  public @Nullable ActorId id() {
     return null;
   }
 
@@ -91,7 +92,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   }
 
   /// {@return the reference that programs get for the actor of a reference}
-  static ActorRef<?> shown(ActorRef<?> ref) {
+  public static ActorRef<?> shown(ActorRef<?> ref) {
     return ref instanceof ActorCell<?> cell && cell.system.extension().isEmpty()
         ? cell.publicRef()
         : ref;
@@ -103,7 +104,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   }
 
   /// As [#pinned()], but never starts an actor.
-  AbstractActorRef<?> awaited() {
+  public AbstractActorRef<?> awaited() {
     return this;
   }
 
@@ -111,7 +112,7 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
 
   /// Delivers a message or a signal. If the actor has ended, the message goes to the next actor
   /// with the same name, or becomes a dead letter.
-  abstract void deliver(Envelope envelope);
+  public abstract void deliver(Envelope envelope);
 
   /// Delivers a message without waiting. If the mailbox has no room, the message becomes a dead
   /// letter.
@@ -214,11 +215,11 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
   }
 
   /// Sends the stop signal, without the gate of the calling actor.
-  abstract void stopAtOnce(ExitReason reason);
+  public abstract void stopAtOnce(ExitReason reason);
 
   // --- links and monitors
 
-  final LinksAndMonitors relations() {
+  public final LinksAndMonitors relations() {
     LinksAndMonitors there = relations;
     if (there != null) {
       return there;
@@ -282,11 +283,11 @@ abstract sealed class AbstractActorRef<M> implements ActorRef<M>
 
   /// Adds a callback, which gets the exit reason once, when the actor has ended. If the actor has
   /// already ended, this method returns false, and the callback does not run.
-  boolean onEnd(Consumer<? super ExitReason> callback) {
+  public boolean onEnd(Consumer<? super ExitReason> callback) {
     return relations().onEnd(callback);
   }
 
-  void offEnd(Consumer<? super ExitReason> callback) {
+  public void offEnd(Consumer<? super ExitReason> callback) {
     relations().offEnd(callback);
   }
 

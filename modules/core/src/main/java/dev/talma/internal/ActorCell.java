@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// The inbox and the queues of the [Dispatcher] ensure that only one worker at a time runs the
 /// actor. Only the receiver may use a field that is not volatile, unless the comment of the field
 /// says otherwise.
-abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
+public abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   private static final VarHandle LIFE;
   private static final int WAITING_LIMIT = 1_000;
 
@@ -87,7 +87,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   /// For a named actor, this is the same reference as that of `system.actor(type, name)`. So it
   /// also leads to the next actor of the name, on any node.
   @Override
-  final ActorRef<?> publicRef() {
+  public final ActorRef<?> publicRef() {
     LeaseGate needed = lease();
     if (needed == null) {
       return isNamed ? system.typedActors().referTo(this) : this;
@@ -96,7 +96,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   }
 
   @Override
-  final @Nullable ActorId id() {
+  public final @Nullable ActorId id() {
     return isNamed ? Names.idIn(Objects.requireNonNull(givenName)) : null;
   }
 
@@ -118,9 +118,9 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   abstract boolean reclaimThread();
 
   /// The thread that runs the user's code of this actor; null if no thread runs this code.
-  abstract @Nullable Thread runningThread();
+  public abstract @Nullable Thread runningThread();
 
-  abstract int restarts();
+  public abstract int restarts();
 
   /// {@return a text for the log: the current message of the actor, and the line that its code has
   /// reached} The text is empty if no thread runs the actor. The actor may take its next message
@@ -128,11 +128,11 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   abstract String whereabouts();
 
   /// Whether this is a named actor.
-  final boolean hasType() {
+  public final boolean hasType() {
     return isNamed;
   }
 
-  final ActorSnapshot.Style style() {
+  public final ActorSnapshot.Style style() {
     if (isScope()) {
       return ActorSnapshot.Style.SCOPE;
     }
@@ -140,12 +140,12 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   }
 
   /// Whether the actor was told to stop, to move or to die.
-  final boolean hasOrder() {
+  public final boolean hasOrder() {
     return life.order() != null;
   }
 
   /// Whether messages wait. For other threads than the receiver, this is only an estimate.
-  final boolean hasWaitingMessages() {
+  public final boolean hasWaitingMessages() {
     return front != null || inbox.count(1) > 0;
   }
 
@@ -178,7 +178,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     }
   }
 
-  final ActorSnapshot.State state() {
+  public final ActorSnapshot.State state() {
     Life now = life;
     return switch (now.stage()) {
       case ENDED -> ActorSnapshot.State.STOPPED;
@@ -199,7 +199,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   // --- messages
 
   @Override
-  final void deliver(Envelope envelope) {
+  public final void deliver(Envelope envelope) {
     if (!take(envelope, false)) {
       Undeliverable.refuse(this, envelope, Inbox.Push.CLOSED);
     }
@@ -250,7 +250,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   }
 
   /// As [#take], if the mailbox has no bound and is open. {@return false if nothing was done}
-  final boolean tryTake(Envelope envelope) {
+  public final boolean tryTake(Envelope envelope) {
     Inbox.Push push = inbox instanceof BoundedInbox ? Inbox.Push.REJECTED : inbox.push(envelope);
     if (push == Inbox.Push.WAKE) {
       wakeOrStrand();
@@ -277,7 +277,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
   // --- orders
 
   @Override
-  final void stopAtOnce(ExitReason reason) {
+  public final void stopAtOnce(ExitReason reason) {
     boolean _ = stop(new SystemSignal.StopCall(reason), false);
   }
 
@@ -429,7 +429,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     return there;
   }
 
-  final Steps steps() {
+  public final Steps steps() {
     return gate == null ? Steps.NONE : gate.steps();
   }
 
@@ -455,7 +455,7 @@ abstract sealed class ActorCell<M> extends TreeNode<M> permits ActorRuntime {
     return other instanceof ActorCell<?> cell && cell.owner == this;
   }
 
-  final void requireSelf(String what) {
+  public final void requireSelf(String what) {
     if (Runner.currentCell() != this && !reclaimThread()) {
       throw new IllegalStateException(
           what

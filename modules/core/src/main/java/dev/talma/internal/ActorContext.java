@@ -18,6 +18,8 @@ import dev.talma.durable.Journal;
 import dev.talma.durable.Rows;
 import dev.talma.durable.StoredMap;
 import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.stored.ThreadCheckedJournal;
+import dev.talma.internal.stored.ThreadCheckedRows;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
@@ -264,7 +266,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
   public Journal journal() {
     DurableActor durable = durable("Context.journal");
     Journal _ = durable.data().journal();
-    return new ActorJournal(cell, () -> durable.data().journal());
+    return new ThreadCheckedJournal(cell, () -> durable.data().journal());
   }
 
   @Override
@@ -272,7 +274,7 @@ final class ActorContext<M> implements BehaviourContext<M> {
     Objects.requireNonNull(rows, "rows");
     DurableActor durable = durable("Context.rows");
     StoredMap<V> _ = durable.data().rows(rows);
-    return new ActorMap<>(
+    return new ThreadCheckedRows<>(
         cell,
         () -> {
           Envelope latest = cell.latest();

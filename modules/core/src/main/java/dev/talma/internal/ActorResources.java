@@ -115,7 +115,7 @@ public final class ActorResources {
   /// When the last trial move has stopped the timers, in nanoseconds of the system's time source.
   long trialMovedAt;
 
-  /// The timers that ran when the first moved timer came, by their [keys][TimerKeys]; null before.
+  /// The timers that ran when the first moved timer came, by their [keys][dev.talma.internal.named.TimerKeys]; null before.
   @Nullable Map<String, Timer> keysOfStartCode;
 
   @Nullable Consumer<? super Signal> signalHandler;
@@ -378,7 +378,7 @@ public final class ActorResources {
     exitMapping = null;
   }
 
-  int asyncWork() {
+  public int asyncWork() {
     return asyncWork;
   }
 }

@@ -6,6 +6,10 @@ import dev.talma.EscalatedException;
 import dev.talma.ExitReason;
 import dev.talma.Handler;
 import dev.talma.Supervision;
+import dev.talma.internal.named.LeftMessages;
+import dev.talma.internal.observe.LoadByType;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.stored.ReminderTick;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
@@ -19,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The part of an actor that only its receiver uses (see [ActorCell] for the receiver). This part
 /// takes the messages, applies signals, fails asks that got no reply, and ends or restarts the
 /// actor.
-abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, HandlerCell {
+public abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, HandlerCell {
   /// The receiver first counts its handled messages in [#handled]. When it has counted this many
   /// messages, it adds their number to the system's counters. The receiver also does this before it
   /// sleeps and at the end of a run.
@@ -81,12 +85,12 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   }
 
   @Override
-  final int restarts() {
+  public final int restarts() {
     return restarts;
   }
 
   /// Whether an earlier run has crashed.
-  final boolean hasCrashed() {
+  public final boolean hasCrashed() {
     return crashes != null && crashes.hasCrashed();
   }
 
@@ -325,7 +329,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   /// Called before the start: takes over the messages that the former actor with the same name has
   /// left.
-  final void inherit(@Nullable Envelope messages) {
+  public final void inherit(@Nullable Envelope messages) {
     front = messages;
     for (Envelope each = messages; each != null; each = each.next) {
       inbox.comeBack(each);
@@ -333,7 +337,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
   }
 
   /// Whether the actor has taken a message since its first start.
-  final boolean hasServed() {
+  public final boolean hasServed() {
     return flushed != 0 || handled > 0 || latest() != null;
   }
 
@@ -410,7 +414,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
 
   /// {@return the message that the actor has taken last and is still handling; null if there is
   /// none}
-  final @Nullable Envelope latest() {
+  public final @Nullable Envelope latest() {
     return received != null ? received : current;
   }
 
@@ -496,7 +500,7 @@ abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCell, Han
     try {
       handler.terminate(reason, ctx);
     } catch (Throwable failure) {
-      Log.cleanUpFailed(this, reason, failure);
+      RuntimeLog.cleanUpFailed(this, reason, failure);
     }
     if (reason instanceof ExitReason.Crashed) {
       steps().endCleanUp();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// The adapter's own inbox gets only signals. A message to the adapter goes to the owner's inbox,
 /// as an [Adapted] envelope. So the bound of the owner's mailbox applies, and messages of one
 /// sender stay in order. The owner calls the adapter's function when it takes the message.
-final class Adapter<T> extends HandlerCell<T> {
+public final class Adapter<T> extends HandlerCell<T> {
   private final ActorRuntime<?> actor;
 
   /// How many times the owner had restarted when it made this adapter.
@@ -189,7 +189,7 @@ final class Adapter<T> extends HandlerCell<T> {
     }
 
     @Override
-    final Trace trace() {
+    public final Trace trace() {
       return origin.trace();
     }
 

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A request with its pending ask. The actor that takes the request must reply, defer the reply,
 /// forward the request, or release the ask with an [AskFailure]. So each ask gets an outcome.
-class AskEnvelope extends Envelope {
+public class AskEnvelope extends Envelope {
   private static final VarHandle DUTY;
 
   static {
@@ -23,7 +23,7 @@ class AskEnvelope extends Envelope {
     }
   }
 
-  final PendingAsk pending;
+  public final PendingAsk pending;
 
   /// What the handling actor has done about the reply. Only the handling actor uses this field.
   Duty duty = Duty.OPEN;
@@ -101,7 +101,7 @@ class AskEnvelope extends Envelope {
   }
 
   @Override
-  final Trace trace() {
+  public final Trace trace() {
     return pending.trace;
   }
 

@@ -7,6 +7,8 @@ import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.SendInterruptedException;
 import dev.talma.TalmaException;
+import dev.talma.internal.stored.OutageWatch;
+import dev.talma.internal.stored.RepeatingAsk;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.work.Work;
@@ -20,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `ask`, `askAsync` and [dev.talma.Context#ask].
-final class Asks {
+public final class Asks {
   private Asks() {}
 
   static <R> R blocking(AbstractActorRef<?> target, Request<?, R> request, Duration timeout) {
@@ -107,14 +109,12 @@ final class Asks {
   /// caller chooses the kind of envelope, because a class may implement both `Request` and
   /// `SystemRequest`.
   @FunctionalInterface
-  interface Kind {
+  public interface Kind {
     AskEnvelope envelope(Object request, @Nullable ActorCell<?> asker, PendingAsk ask);
   }
 
-  @SuppressWarnings({
-    "unchecked",
-    "TypeParameterUnusedInFormals"
-  }) // the request determines the type of the reply
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+  public // the request determines the type of the reply
   static <R> R blocking(AbstractActorRef<?> target, Object request, Duration timeout, Kind kind) {
     ActorCell<?> asker = Runner.currentCell();
     if (asker != null && target.isSame(asker)) {
@@ -132,7 +132,7 @@ final class Asks {
     if (!(asker instanceof ActorRuntime<?> cell) || !cell.isNamed || cell.workInHand().isEmpty()) {
       return (R) sendAndWait(target, ask, kind);
     }
-    Conditions before = Conditions.of(cell.system);
+    OutageWatch before = OutageWatch.of(cell.system);
     try {
       return (R) sendAndWait(target, ask, kind);
     } catch (AskException failure) {

@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// An ask that blocks the asking thread until the outcome is known.
-final class BlockingAsk extends PendingAsk implements BooleanSupplier {
+public final class BlockingAsk extends PendingAsk implements BooleanSupplier {
   /// How many times a virtual thread yields and checks for the outcome before it parks. If both
   /// sides are actors, the reply usually comes before the park. An ask without a park needs no
   /// timer and no unpark.

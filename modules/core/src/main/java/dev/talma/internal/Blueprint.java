@@ -114,7 +114,7 @@ public record Blueprint<M>(
     };
   }
 
-  @Nullable LogSubject subject() {
+  public @Nullable LogSubject subject() {
     if (body instanceof Loop<M>(Ended<M> ended)) {
       return ended.subject();
     }

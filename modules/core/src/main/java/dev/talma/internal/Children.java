@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The children of one actor. A linked list holds all children in the order of [Blueprint#place()].
 /// Children with the same place are in the order of their start. The links of the list are fields
 /// of the children. A map holds the children with a given name.
-final class Children {
+public final class Children {
   /// The shared instance for all actors that have no children and can start no children.
   static final Children CLOSED_AND_EMPTY = new Children();
 
@@ -48,7 +48,7 @@ final class Children {
 
   /// Removes the name of an actor that ends, and adds its successor: the next actor with the same
   /// name.
-  synchronized void replace(ActorCell<?> former, ActorCell<?> child) {
+  public synchronized void replace(ActorCell<?> former, ActorCell<?> child) {
     freeName(former);
     add(child);
   }
@@ -137,7 +137,7 @@ final class Children {
     }
   }
 
-  synchronized void freeName(ActorCell<?> child) {
+  public synchronized void freeName(ActorCell<?> child) {
     if (child.givenName != null) {
       named.remove(child.givenName, child);
     }
@@ -186,12 +186,12 @@ final class Children {
     return unnamed.getOrDefault(step, named.get(step));
   }
 
-  synchronized @Nullable ActorCell<?> byName(String name) {
+  public synchronized @Nullable ActorCell<?> byName(String name) {
     return named.get(name);
   }
 
   /// {@return the children, in the order of the linked list}
-  synchronized List<ActorCell<?>> list() {
+  public synchronized List<ActorCell<?>> list() {
     List<ActorCell<?>> list = new ArrayList<>();
     for (ActorCell<?> child = first; child != null; child = child.after) {
       list.add(child);
@@ -207,7 +207,7 @@ final class Children {
     closed = true;
   }
 
-  synchronized boolean isClosed() {
+  public synchronized boolean isClosed() {
     return closed;
   }
 

@@ -41,7 +41,6 @@ final class ClassInitializer implements Runnable {
       internal.AbstractActorRef
       internal.ActorCell
       internal.ActorCell$1
-      internal.AlwaysRunning
       internal.AskEnvelope
       internal.AskEnvelope$Duty
       internal.AskWait
@@ -52,34 +51,25 @@ final class ClassInitializer implements Runnable {
       internal.Conveyors
       internal.Ending
       internal.Ending$Step
-      internal.Erasure
-      internal.Eviction
       internal.ExitCallers
       internal.HandlerCell
       internal.HandlerCell$Phase
       internal.InstanceRelay
       internal.Instruments
-      internal.Interventions
       internal.KillEnforcer
       internal.LastRestarts
       internal.Life
       internal.Life$Order$Kill
       internal.Life$Stage
       internal.LinksAndMonitors
-      internal.Log
-      internal.LogContext
       internal.Loss
       internal.MoveChecks
       internal.OpenSystems
       internal.Pace
       internal.Passivation
       internal.PendingAsk
-      internal.ProblemBoard
       internal.Protocols
-      internal.Queries
-      internal.RejectedCommits
       internal.RelayedText$Kind
-      internal.RepeatingAsk
       internal.RequestShape
       internal.Siblings
       internal.StartChecks
@@ -124,6 +114,16 @@ final class ClassInitializer implements Runnable {
       internal.durable.jobs.StoreMonitor
       internal.mailbox.Inbox$Push
       internal.mailbox.UnboundedInbox
+      internal.named.AlwaysRunning
+      internal.named.Eviction
+      internal.observe.LogContext
+      internal.observe.ProblemBoard
+      internal.observe.RejectedCommits
+      internal.observe.RuntimeLog
+      internal.stored.Erasure
+      internal.stored.Interventions
+      internal.stored.Queries
+      internal.stored.RepeatingAsk
       internal.support.Deadline
       internal.support.HeapWatch$State
       internal.support.LogQueue

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ActorType;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Companion;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.jdbc.Pinned;
 import java.time.Duration;
@@ -38,7 +39,7 @@ public final class Companions {
   }
 
   /// {@return the companion of a type that the system knows, made at the first call}
-  Optional<Companion> of(ActorType<?> type) {
+  public Optional<Companion> of(ActorType<?> type) {
     return type.companion()
         .map(
             factory ->
@@ -68,7 +69,7 @@ public final class Companions {
 
   private Companion checked(String type, Companion companion) {
     if (timeoutOf(companion).compareTo(companion.stopTimeout()) < 0) {
-      Log.stopTimeoutIsCut(type, companion.stopTimeout(), timeoutOf(companion));
+      RuntimeLog.stopTimeoutIsCut(type, companion.stopTimeout(), timeoutOf(companion));
     }
     return companion;
   }

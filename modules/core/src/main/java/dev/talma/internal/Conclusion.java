@@ -3,6 +3,8 @@ package dev.talma.internal;
 import dev.talma.ExitReason;
 import dev.talma.Restart;
 import dev.talma.Supervision;
+import dev.talma.internal.observe.MessageHistory;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.observation.SystemEvent;
 import dev.talma.spi.Tracing.Trace;
 import java.time.Duration;
@@ -92,7 +94,7 @@ final class Conclusion {
     }
     report(cell, failed, cause);
     if (cell.crashes != null && cell.crashes.isLimitReached()) {
-      Log.limitReached(cell);
+      RuntimeLog.limitReached(cell);
     }
     return result;
   }
@@ -106,10 +108,10 @@ final class Conclusion {
     if (cell.system.instruments != null) {
       cell.system.instruments.report(recorder -> recorder.crashed(Instruments.typeOf(cell)));
     }
-    Instruments.within(cell.system, trace, () -> Log.crashed(cell, messageType, cause));
+    Instruments.within(cell.system, trace, () -> RuntimeLog.crashed(cell, messageType, cause));
     cell.publish(
         new SystemEvent.Crashed(
-            AbstractActorRef.shown(cell), messageType, cause, History.before(failed)));
+            AbstractActorRef.shown(cell), messageType, cause, MessageHistory.before(failed)));
   }
 
   private static RunResult afterCrash(ActorRuntime<?> cell, ExitReason reason, Throwable cause) {
@@ -123,7 +125,7 @@ final class Conclusion {
       case Restart restart -> restarted(cell, restart, reason, cause);
       case Supervision.Plain.ESCALATE -> new RunResult.End(reason, Optional.of(cause), null, false);
       case Supervision.Plain.RESUME -> {
-        Log.cannotResume(cell);
+        RuntimeLog.cannotResume(cell);
         yield RunResult.End.as(reason);
       }
       case Supervision verdict -> RunResult.End.as(reason);
@@ -148,7 +150,7 @@ final class Conclusion {
       }
       return verdict;
     } catch (Throwable failure) {
-      Log.notDecided(cell, failure);
+      RuntimeLog.notDecided(cell, failure);
       return Supervision.stop();
     }
   }

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ReplyTo;
+import dev.talma.internal.observe.SystemCounters;
 import dev.talma.internal.work.Work;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;

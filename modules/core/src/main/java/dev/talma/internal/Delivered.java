@@ -43,7 +43,7 @@ final class Delivered extends Envelope {
   }
 
   @Override
-  Work work() {
+  public Work work() {
     return work;
   }
 
@@ -63,7 +63,7 @@ final class Delivered extends Envelope {
   }
 
   @Override
-  Trace trace() {
+  public Trace trace() {
     return pending.trace;
   }
 

@@ -3,6 +3,8 @@ package dev.talma.internal;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.io.ActorHost;
+import dev.talma.internal.stored.ReminderTick;
+import dev.talma.internal.stored.StepWaits;
 import dev.talma.internal.work.Courier;
 import dev.talma.internal.work.Need;
 import dev.talma.internal.work.Work;
@@ -12,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /// A durable actor as its `DurableActor` sees it.
-record DurableCell(ActorRuntime<?> cell) implements ActorHost {
+public record DurableCell(ActorRuntime<?> cell) implements ActorHost {
 
   @Override
   public void await(Need need) {

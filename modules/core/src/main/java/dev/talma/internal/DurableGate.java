@@ -6,6 +6,8 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.durable.ActorId;
 import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.stored.Outputs;
+import dev.talma.internal.stored.StepWaits;
 import dev.talma.internal.work.Work;
 import dev.talma.spi.Cast;
 import dev.talma.spi.Poll;
@@ -13,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Keeps the effects of a durable actor until their step is stored. The store fences that commit,
 /// so only a blocking ask needs the lease of the node, too.
-record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements EffectGate {
+public record DurableGate(DurableActor steps, @Nullable LeaseGate lease) implements EffectGate {
   /// {@return the durable part of an actor; null if there is no actor, or if it is not durable}
-  static @Nullable DurableActor of(@Nullable ActorCell<?> cell) {
+  public static @Nullable DurableActor of(@Nullable ActorCell<?> cell) {
     return cell != null && cell.gate instanceof DurableGate gate ? gate.steps : null;
   }
 

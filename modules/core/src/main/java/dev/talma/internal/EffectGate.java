@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// *Threading*: `self` is the actor that has this gate. Only that actor calls a method, unless its
 /// comment says otherwise.
-interface EffectGate {
+public interface EffectGate {
   /// Sends a message that needs no reply.
   ///
   /// @param sender the sender as the target sees it

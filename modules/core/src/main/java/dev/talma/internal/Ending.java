@@ -2,6 +2,10 @@ package dev.talma.internal;
 
 import dev.talma.ExitReason;
 import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.named.LeftMessages;
+import dev.talma.internal.named.TypedActors;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.FullHeap;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
@@ -59,7 +63,7 @@ final class Ending {
         cell.closeChildren();
         cell.childList().forEach(ActorCell::killHere);
         complete(cell, RunResult.End.as(ExitReason.crashed(failure)));
-        Log.broken(cell, failure);
+        RuntimeLog.broken(cell, failure);
         return;
       } catch (OutOfMemoryError stillFull) {
         if (!FullHeap.pause(pauses)) {
@@ -138,11 +142,11 @@ final class Ending {
         return;
       } catch (OutOfMemoryError full) {
         if (!FullHeap.pause(pauses)) {
-          Log.broken(cell, full);
+          RuntimeLog.broken(cell, full);
           return;
         }
       } catch (Throwable failure) {
-        Log.broken(cell, failure);
+        RuntimeLog.broken(cell, failure);
         return;
       }
     }
@@ -162,7 +166,7 @@ final class Ending {
       case RESOURCES -> {
         ActorResources had = cell.resourcesIfAny();
         if (had != null) {
-          Log.abandoned(cell, had, reason);
+          RuntimeLog.abandoned(cell, had, reason);
           Handoff move = cell.move();
           if (move != null) {
             move.pack(cell, had);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A message with its sender. An envelope is also an [Entry] of the list in which it waits, so a
 /// message costs only one small object.
-class Envelope extends Entry<Envelope> implements Parcel {
+public class Envelope extends Entry<Envelope> implements Parcel {
   final Object message;
   final @Nullable ActorRef<?> sender;
 
@@ -31,7 +31,7 @@ class Envelope extends Entry<Envelope> implements Parcel {
   }
 
   /// {@return this message as work that may come again; null for all other messages}
-  @Nullable Work work() {
+  public @Nullable Work work() {
     return null;
   }
 
@@ -41,7 +41,7 @@ class Envelope extends Entry<Envelope> implements Parcel {
   }
 
   /// {@return the trace of this message, see [dev.talma.spi.Tracing]}
-  Trace trace() {
+  public Trace trace() {
     return Trace.NONE;
   }
 
@@ -88,7 +88,7 @@ class Envelope extends Entry<Envelope> implements Parcel {
     }
 
     @Override
-    Trace trace() {
+    public Trace trace() {
       return trace;
     }
 
@@ -123,7 +123,7 @@ class Envelope extends Entry<Envelope> implements Parcel {
     }
 
     @Override
-    Trace trace() {
+    public Trace trace() {
       return trace;
     }
 
@@ -141,7 +141,7 @@ class Envelope extends Entry<Envelope> implements Parcel {
 
   /// {@return the class of the message; for a system message, the class of the object that the
   /// system message carries}
-  final Class<?> messageClass() {
+  public final Class<?> messageClass() {
     return carried().getClass();
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.observe.Events;
 import dev.talma.observation.SystemEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -23,11 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// @param steps the number of messages and actors between the last event and the present action
 /// @param listener the listener that handled the last event
 /// @param before the trail that led to the last event; null if there is none
-record EventTrail(int types, int steps, Events.Subscription listener, @Nullable EventTrail before) {
+public record EventTrail(
+    int types, int steps, Events.Subscription listener, @Nullable EventTrail before) {
   private static final int MOST_STEPS = 8;
 
   /// {@return the trail of the actor that runs on the current thread; null if there is none}
-  static @Nullable EventTrail here() {
+  public static @Nullable EventTrail here() {
     return of(Runner.currentCell());
   }
 
@@ -61,16 +63,17 @@ record EventTrail(int types, int steps, Events.Subscription listener, @Nullable 
   ///
   /// @param type the type of the event, see [#bit(SystemEvent)]
   /// @param before the trail that led to the event; null if there is none
-  static EventTrail after(@Nullable EventTrail before, int type, Events.Subscription listener) {
+  public static EventTrail after(
+      @Nullable EventTrail before, int type, Events.Subscription listener) {
     return new EventTrail(before == null ? type : type | before.types, 0, listener, before);
   }
 
-  boolean has(int type) {
+  public boolean has(int type) {
     return (types & type) != 0;
   }
 
   /// {@return the bit for the type of an event}
-  static int bit(SystemEvent event) {
+  public static int bit(SystemEvent event) {
     return switch (event) {
       case SystemEvent.Started _ -> 1;
       case SystemEvent.Crashed _ -> 2;

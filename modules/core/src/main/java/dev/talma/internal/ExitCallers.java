@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.observe.RuntimeLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashSet;
@@ -74,7 +75,7 @@ final class ExitCallers {
   /// First fails all asks that wait for this actor, because one of its children may be waiting for
   /// a reply. Then stops the children in order, and ends the actor without waiting for its thread.
   private static void giveUp(ActorCell<?> cell) {
-    Log.inExit(cell);
+    RuntimeLog.inExit(cell);
     ActorRuntime<?> caller = (ActorRuntime<?>) cell;
     caller.closeMailboxAndFailAsks();
     caller.stopChildren(

@@ -7,6 +7,7 @@ import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.dispatch.RetryQueue;
 import dev.talma.internal.dispatch.Task;
 import dev.talma.internal.dispatch.Worker;
+import dev.talma.internal.observe.LogContext;
 import dev.talma.internal.support.FullHeap;
 import dev.talma.internal.support.Threads;
 import dev.talma.internal.work.Need;
@@ -152,7 +153,7 @@ sealed class HandlerCell<M> extends ActorRuntime<M> implements Task permits Adap
   }
 
   @Override
-  final @Nullable Thread runningThread() {
+  public final @Nullable Thread runningThread() {
     Worker worker = (Worker) RUNNER.getVolatile(this);
     return worker == null ? null : worker.thread();
   }

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.ExitReason;
 import dev.talma.TalmaException;
 import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
@@ -113,7 +114,7 @@ final class Handoff {
         onState.accept(Optional.ofNullable(state));
       }
     } catch (RuntimeException e) { // the messages still go to the successor
-      Log.stateLost(successor, e);
+      RuntimeLog.stateLost(successor, e);
     }
     baggage.forEach(each -> passOn(new Envelope.OfSystem(each, null)));
     if (stop != null) {

@@ -8,11 +8,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A [RepeatableRequest] in the mailbox of its receiver. The code of the receiver sees only the
 /// request.
-final class IdempotentAsk extends AskEnvelope {
+public final class IdempotentAsk extends AskEnvelope {
   final Work.Request work;
   private final RepeatableRequest<?> request;
 
-  IdempotentAsk(RepeatableRequest<?> request, @Nullable ActorRef<?> sender, PendingAsk pending) {
+  public IdempotentAsk(
+      RepeatableRequest<?> request, @Nullable ActorRef<?> sender, PendingAsk pending) {
     super(request.message(), sender, pending);
     this.request = request;
     this.work =
@@ -24,7 +25,7 @@ final class IdempotentAsk extends AskEnvelope {
   }
 
   @Override
-  Work work() {
+  public Work work() {
     return work;
   }
 

@@ -6,6 +6,9 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.Translator;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.named.TypedActors;
+import dev.talma.internal.stored.StoreHost;
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.jdbc.Instances;
 import dev.talma.jdbc.Instances.Letter;
 import dev.talma.observation.DeadLetter;
@@ -38,7 +41,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// *Threading*: any thread calls [#add] and [#start()]. One thread does all else, and runs only while
 /// there are other instances. All times are real times.
-final class InstanceRelay {
+public final class InstanceRelay {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final long SHORTEST_PAUSE = Duration.ofMillis(2).toNanos();
   private static final long LONGEST_PAUSE = Duration.ofMillis(50).toNanos();
@@ -71,7 +74,7 @@ final class InstanceRelay {
   }
 
   /// Takes the messages of an actor whose load was refused. Never waits.
-  void add(ActorId to, @Nullable Envelope messages) {
+  public void add(ActorId to, @Nullable Envelope messages) {
     Entry.drain(messages, each -> waiting.add(new Item(to, each)));
     start();
     LockSupport.unpark(thread);

@@ -2,6 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.SystemSettings;
 import dev.talma.internal.mailbox.Inbox;
+import dev.talma.internal.observe.MessageHistory;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.Threads;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An exception of these objects must not harm an actor or a thread of the runtime. So this class
 /// catches the exceptions, and writes only the first one to the log.
-final class Instruments {
+public final class Instruments {
   private static final String OWN_PACKAGE = Instruments.class.getPackageName() + ".";
 
   private final @Nullable Metrics metrics;
@@ -66,7 +68,7 @@ final class Instruments {
       return Objects.requireNonNull(call.get(), "The metrics or the tracing returned null");
     } catch (Throwable failure) {
       if (failed.compareAndSet(false, true)) {
-        Log.instrumentFailed(failure);
+        RuntimeLog.instrumentFailed(failure);
       }
       return otherwise;
     }
@@ -111,14 +113,14 @@ final class Instruments {
     }
   }
 
-  void committed(int changes, boolean succeeded, long nanos) {
+  public void committed(int changes, boolean succeeded, long nanos) {
     Metrics.Recorder to = recorder;
     if (to != null) {
       run(() -> to.committed(changes, succeeded, Duration.ofNanos(nanos)));
     }
   }
 
-  void report(Consumer<? super Metrics.Recorder> event) {
+  public void report(Consumer<? super Metrics.Recorder> event) {
     Metrics.Recorder to = recorder;
     if (to != null) {
       run(() -> event.accept(to));
@@ -171,7 +173,7 @@ final class Instruments {
     return type == null ? blueprint.code() : type;
   }
 
-  static String typeOf(Object asked) {
+  public static String typeOf(Object asked) {
     if (asked instanceof ActorCell<?> cell) {
       return typeOf(cell.givenName, cell.blueprint);
     }
@@ -185,10 +187,10 @@ final class Instruments {
   static Trace current(LocalSystem system) {
     Instruments instruments = system.instruments;
     Trace traced = instruments == null ? Trace.NONE : instruments.current();
-    return system.recordsHistory ? History.onward(traced) : traced;
+    return system.recordsHistory ? MessageHistory.onward(traced) : traced;
   }
 
-  /// {@return the trace of the code that starts an actor} This trace has no [History], because it
+  /// {@return the trace of the code that starts an actor} This trace has no [MessageHistory], because it
   /// would need memory in each actor.
   static Trace ofStart(LocalSystem system) {
     Instruments instruments = system.instruments;
@@ -209,18 +211,18 @@ final class Instruments {
         instruments == null || instruments.tracing == null
             ? Trace.NONE
             : instruments.call(() -> instruments.tracing.read(fields), Trace.NONE);
-    return system.recordsHistory ? History.read(traced, fields) : traced;
+    return system.recordsHistory ? MessageHistory.read(traced, fields) : traced;
   }
 
   /// {@return a trace as text, for a message to another node}
   static Map<String, String> fields(LocalSystem system, Trace trace) {
     Instruments instruments = system.instruments;
-    Trace traced = History.traced(trace);
+    Trace traced = MessageHistory.traced(trace);
     Map<String, String> fields =
         instruments == null || traced == Trace.NONE
             ? Map.of()
             : instruments.call(() -> Map.copyOf(traced.fields()), Map.of());
-    return trace instanceof History history ? history.write(fields) : fields;
+    return trace instanceof MessageHistory history ? history.write(fields) : fields;
   }
 
   /// {@return the trace of a new ask}
@@ -278,7 +280,7 @@ final class Instruments {
   /// {@return the span of an actor that begins to handle a message} The caller must call
   /// [#end(Span, Throwable)] on the same thread.
   Span handle(ActorCell<?> cell, Envelope envelope) {
-    Trace trace = History.traced(envelope.trace());
+    Trace trace = MessageHistory.traced(envelope.trace());
     return trace == Trace.NONE
         ? Span.NONE
         : call(() -> trace.handle(typeOf(cell), cell, carried(envelope.message)), Span.NONE);

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Context;
+import dev.talma.internal.named.TimerKeys;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.StackReserve;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.internal.support.SystemTime;
@@ -72,7 +73,7 @@ final class KillEnforcer implements Runnable {
         more = takeStarted();
         kills.removeIf(Kill::look);
         if (failure != null) { // log only the last failure, as soon as there is memory for it
-          Log.killsHeldUp(failure);
+          RuntimeLog.killsHeldUp(failure);
           failure = null;
         }
       } catch (Throwable again) { // most likely an OutOfMemoryError: look again
@@ -136,7 +137,7 @@ final class KillEnforcer implements Runnable {
       new SharedThread(
               "talma-give-up",
               () -> {
-                Log.givenUp(cell, thread);
+                RuntimeLog.givenUp(cell, thread);
                 cell.giveUp();
               })
           .start();

@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Supervision;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
@@ -66,7 +67,7 @@ final class LastRestarts {
       if (isFailing
           && child.isAlive()
           && !child.isRestarting()) { // its attempt could take any time
-        Log.killingAll(List.of(child), "the time for restarts at a close");
+        RuntimeLog.killingAll(List.of(child), "the time for restarts at a close");
         child.killHere();
       }
     } else if (child.isAlive()) {

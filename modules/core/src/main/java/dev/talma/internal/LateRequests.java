@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.HybridClock;
 import dev.talma.internal.support.Ticker;
 import dev.talma.internal.support.Timeouts;

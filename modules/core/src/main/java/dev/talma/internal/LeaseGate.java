@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// lease whenever it sends a message, a request or a reply. If the lease has ended, the actor
 /// waits. If the node gets its lease back, the actor continues. If the other nodes have removed the
 /// node, the actor is killed.
-final class LeaseGate implements EffectGate {
+public final class LeaseGate implements EffectGate {
   private static final long PAUSE_NANOS = 5_000_000;
 
   private final Extension node;

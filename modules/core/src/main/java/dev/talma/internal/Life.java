@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ExitReason;
+import dev.talma.internal.named.LeftMessages;
 import org.jspecify.annotations.Nullable;
 
 /// The stage of an actor, and the strongest *order* that another thread has given it: to stop, to

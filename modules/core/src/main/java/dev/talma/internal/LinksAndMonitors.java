@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 /// The linked actors, monitors and callbacks that the runtime tells about the end of one actor. The
 /// object is created for the first link, monitor or callback. Any thread may use the object, so the
 /// object has its own lock.
-final class LinksAndMonitors {
+public final class LinksAndMonitors {
   /// The object that all ended actors share. This object accepts no links, monitors or callbacks.
   static final LinksAndMonitors CLOSED = new LinksAndMonitors();
 
@@ -121,11 +121,11 @@ final class LinksAndMonitors {
   /// Adds a callback, which runs after all linked actors and monitors have been told of the end. If
   /// all linked actors and monitors have already been told, returns false and does not run the
   /// callback.
-  synchronized boolean onEnd(Consumer<? super ExitReason> callback) {
+  public synchronized boolean onEnd(Consumer<? super ExitReason> callback) {
     return !finished && callbacks.add(callback);
   }
 
-  synchronized void offEnd(Consumer<? super ExitReason> callback) {
+  public synchronized void offEnd(Consumer<? super ExitReason> callback) {
     callbacks.remove(callback);
   }
 

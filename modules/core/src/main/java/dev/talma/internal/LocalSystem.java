@@ -12,6 +12,18 @@ import dev.talma.admin.Release;
 import dev.talma.durable.ParkedWork;
 import dev.talma.durable.Storage;
 import dev.talma.durable.Store;
+import dev.talma.internal.named.TypedActors;
+import dev.talma.internal.observe.DeadLetterLog;
+import dev.talma.internal.observe.Events;
+import dev.talma.internal.observe.Listeners;
+import dev.talma.internal.observe.LogContext;
+import dev.talma.internal.observe.Observations;
+import dev.talma.internal.observe.OverloadReport;
+import dev.talma.internal.observe.ProblemBoard;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.observe.Snapshots;
+import dev.talma.internal.observe.SystemCounters;
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.RuntimeTimers;
@@ -61,20 +73,20 @@ public final class LocalSystem implements ActorSystem {
   private final ActorCell<?> top;
 
   final boolean logContext;
-  final Observations observations = new Observations();
+  public final Observations observations = new Observations();
   final RunningJobs jobs = new RunningJobs();
-  final Companions companions = new Companions(this);
+  public final Companions companions = new Companions(this);
 
   /// The context class loader for all code of users that runs in this system.
-  final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
+  public final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
-  final OverloadReport overload;
+  public final OverloadReport overload;
   final LateRequests lateRequests;
 
   /// Null if the system has neither metrics nor tracing.
-  final @Nullable Instruments instruments;
+  public final @Nullable Instruments instruments;
 
-  /// Whether messages get a [History]. Other threads may see an older value for a moment, which
+  /// Whether messages get a `MessageHistory`. Other threads may see an older value for a moment, which
   /// does no harm.
   boolean recordsHistory;
 
@@ -97,7 +109,7 @@ public final class LocalSystem implements ActorSystem {
   /// Whether the system will never have an extension. A node learns its types before it has one.
   volatile boolean isWithoutCluster;
 
-  final SetupAdvice advice = SetupAdvice.current();
+  public final SetupAdvice advice = SetupAdvice.current();
 
   /// {@return a new system without a cluster}
   public static LocalSystem start(String name, SystemSettings settings) {
@@ -180,7 +192,7 @@ public final class LocalSystem implements ActorSystem {
   }
 
   /// {@return the store of this system, for a durable type}
-  SystemStorage storage(ActorType<?> type) {
+  public SystemStorage storage(ActorType<?> type) {
     if (storage == null) {
       throw new IllegalStateException(
           "The type \""
@@ -193,7 +205,7 @@ public final class LocalSystem implements ActorSystem {
     return storage;
   }
 
-  @Nullable SystemStorage storageIfAny() {
+  public @Nullable SystemStorage storageIfAny() {
     return storage;
   }
 
@@ -205,7 +217,7 @@ public final class LocalSystem implements ActorSystem {
     return storage.parkedWork();
   }
 
-  Storage storage() {
+  public Storage storage() {
     if (storage == null) {
       throw noStoreFor("workflows or journals");
     }
@@ -218,7 +230,7 @@ public final class LocalSystem implements ActorSystem {
   }
 
   /// Whether the system has begun to stop its actors.
-  boolean isClosing() {
+  public boolean isClosing() {
     return top.children().isClosed();
   }
 
@@ -256,7 +268,7 @@ public final class LocalSystem implements ActorSystem {
     return scope;
   }
 
-  <M> ActorRuntime<M> cell(
+  public <M> ActorRuntime<M> cell(
       @Nullable ActorCell<?> owner, @Nullable String childName, Blueprint<M> blueprint) {
     return switch (blueprint.body()) {
       case Blueprint.Loop<M> _ -> new LoopCell<>(this, owner, childName, blueprint);
@@ -265,7 +277,7 @@ public final class LocalSystem implements ActorSystem {
     };
   }
 
-  <M> ActorRef<M> start(
+  public <M> ActorRef<M> start(
       ActorCell<?> owner,
       @Nullable String childName,
       Actor<M> actor,
@@ -280,7 +292,7 @@ public final class LocalSystem implements ActorSystem {
   /// Starts an actor that is already in the tree.
   ///
   /// @param beforeStart is called with the child before the child runs
-  void begin(ActorRuntime<?> child, Consumer<? super ActorCell<?>> beforeStart) {
+  public void begin(ActorRuntime<?> child, Consumer<? super ActorCell<?>> beforeStart) {
     boolean started = false;
     if (!isInternal(child)) {
       systemCounters.started();
@@ -316,12 +328,12 @@ public final class LocalSystem implements ActorSystem {
     return ids.incrementAndGet();
   }
 
-  TimeSource time() {
+  public TimeSource time() {
     return time;
   }
 
   /// {@return the actor at the top of the tree}
-  ActorCell<?> root() {
+  public ActorCell<?> root() {
     return root;
   }
 
@@ -329,7 +341,7 @@ public final class LocalSystem implements ActorSystem {
     return systemCounters;
   }
 
-  Events events() {
+  public Events events() {
     return events;
   }
 
@@ -338,7 +350,7 @@ public final class LocalSystem implements ActorSystem {
   }
 
   /// Whether the actor is a part of the runtime. Counters and events ignore actors of the runtime.
-  boolean isInternal(TreeNode<?> cell) {
+  public boolean isInternal(TreeNode<?> cell) {
     return cell.isScope() || cell.owner == internals || cell instanceof Adapter;
   }
 
@@ -377,7 +389,7 @@ public final class LocalSystem implements ActorSystem {
   }
 
   void escalated(ActorCell<?> child, Throwable cause) {
-    Log.escalatedToTop(this, child, cause);
+    RuntimeLog.escalatedToTop(this, child, cause);
     facade().terminate();
   }
 
@@ -386,12 +398,12 @@ public final class LocalSystem implements ActorSystem {
     extension = node;
   }
 
-  Optional<Extension> extension() {
+  public Optional<Extension> extension() {
     return Optional.ofNullable(extension);
   }
 
   /// {@return the system that actors and users see: the whole cluster node, if there is one}
-  ActorSystem facade() {
+  public ActorSystem facade() {
     return extension == null ? this : extension.system();
   }
 
@@ -423,7 +435,7 @@ public final class LocalSystem implements ActorSystem {
   }
 
   /// {@return the registry of the named actors}
-  TypedActors typedActors() {
+  public TypedActors typedActors() {
     return typed;
   }
 

@@ -2,6 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.Actor;
 import dev.talma.ExitReason;
+import dev.talma.internal.observe.LogContext;
+import dev.talma.internal.stored.StepWaits;
 import dev.talma.internal.support.Deadline;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Threads;
@@ -98,7 +100,7 @@ final class LoopCell<M> extends ActorRuntime<M>
   }
 
   @Override
-  @Nullable Thread runningThread() {
+  public @Nullable Thread runningThread() {
     return isOutsideUserCode ? null : thread;
   }
 

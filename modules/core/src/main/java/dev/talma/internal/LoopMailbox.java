@@ -5,6 +5,7 @@ import dev.talma.Mailbox;
 import dev.talma.Selection;
 import dev.talma.internal.dispatch.Dispatcher;
 import dev.talma.internal.mailbox.Entry;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.Deadline;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.work.Need;
@@ -438,7 +439,7 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
       }
       if (!over && !warned && cell.inbox.isClogged()) {
         warned = true;
-        Log.clogged(cell);
+        RuntimeLog.clogged(cell);
       }
       if (wait == Deadline.forever()) {
         cell.waitsWithoutTimeout();

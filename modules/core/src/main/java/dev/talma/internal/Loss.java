@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.named.TimerKeys;
 import java.util.function.Predicate;
 
 /// Something that a named actor has, and that does not move with it to another node.

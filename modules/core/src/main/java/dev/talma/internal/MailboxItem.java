@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.admission.WorkGate;
 import dev.talma.admission.WorkGate.Demand;
+import dev.talma.internal.stored.ReminderTick;
 import dev.talma.internal.work.Work;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,8 @@
 package dev.talma.internal;
 
 import dev.talma.ActorType;
+import dev.talma.internal.named.TypedActors;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.StateCheck;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// refer to the child.
 ///
 /// *Threading*: only the receiver of an actor passes that actor.
-final class MoveChecks {
+public final class MoveChecks {
   /// An actor that cannot move, or whose behaviour takes care of its moves.
   static final byte UNWATCHED = 0;
 
@@ -48,7 +50,7 @@ final class MoveChecks {
     }
   }
 
-  MoveChecks(TypedActors actors) {
+  public MoveChecks(TypedActors actors) {
     this.actors = actors;
   }
 
@@ -94,7 +96,7 @@ final class MoveChecks {
   static void discards(ActorRuntime<?> cell, MovedTimer<?> timer) {
     OfType known = of(cell);
     if (known.reported.add(MovedTimer.class)) {
-      Log.moveWouldLose(
+      RuntimeLog.moveWouldLose(
           cell,
           known.type,
           "its timer for %s, because its start code sets the same key with another delay or message. Let the start code choose the timer by the saved state, or use two keys"
@@ -200,7 +202,7 @@ final class MoveChecks {
         && sender instanceof ActorCell<?>
         && Protocols.declaredFor(sender).isEmpty()
         && of(cell).reported.add(protocol)) {
-      Log.senderNotReachable(cell, protocol);
+      RuntimeLog.senderNotReachable(cell, protocol);
     }
   }
 
@@ -213,7 +215,7 @@ final class MoveChecks {
       throw new IllegalStateException(failure);
     }
     if (known.reported.add(kind)) {
-      Log.moveWouldLose(cell, known.type, what);
+      RuntimeLog.moveWouldLose(cell, known.type, what);
     }
   }
 }

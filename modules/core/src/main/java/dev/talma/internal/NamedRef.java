@@ -4,6 +4,10 @@ import dev.talma.ActorType;
 import dev.talma.ExitReason;
 import dev.talma.SystemClosedException;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.named.LeftMessages;
+import dev.talma.internal.named.TypedActors;
+import dev.talma.internal.observe.RuntimeLog;
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 import java.util.Optional;
@@ -15,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// last one.
 ///
 /// @param <M> the type of the messages
-final class NamedRef<M> extends AbstractActorRef<M> {
+public final class NamedRef<M> extends AbstractActorRef<M> {
   private final ActorId id;
 
   /// The [step][Names#step(String, String)] of the actors.
@@ -42,19 +46,19 @@ final class NamedRef<M> extends AbstractActorRef<M> {
     }
   }
 
-  NamedRef(LocalSystem system, ActorId id, String step) {
+  public NamedRef(LocalSystem system, ActorId id, String step) {
     super(system);
     this.id = id;
     this.step = step;
   }
 
   @Override
-  ActorId id() {
+  public ActorId id() {
     return id;
   }
 
   /// Called by `system.actor`: starts an actor if none runs.
-  void start(ActorType<?> given) {
+  public void start(ActorType<?> given) {
     if (type != given) {
       type = given;
     }
@@ -66,7 +70,7 @@ final class NamedRef<M> extends AbstractActorRef<M> {
   }
 
   /// Called when an actor of the name hands this reference out.
-  void know(ActorCell<?> actor) {
+  public void know(ActorCell<?> actor) {
     ActorCell<?> known = last;
     if (known == null || known.id < actor.id) {
       last = actor;
@@ -106,7 +110,7 @@ final class NamedRef<M> extends AbstractActorRef<M> {
   // --- messages
 
   @Override
-  void deliver(Envelope envelope) {
+  public void deliver(Envelope envelope) {
     pass(envelope, actor -> actor.take(envelope, false));
   }
 
@@ -151,7 +155,7 @@ final class NamedRef<M> extends AbstractActorRef<M> {
         }
         throw notStarted;
       }
-      Log.notStarted(this, notStarted);
+      RuntimeLog.notStarted(this, notStarted);
       Undeliverable.discardOne(
           this, envelope, DeadLetter.Reason.CRASHED, new AskFailure.Failed(notStarted));
       return null;
@@ -167,7 +171,7 @@ final class NamedRef<M> extends AbstractActorRef<M> {
   // --- life
 
   @Override
-  void stopAtOnce(ExitReason reason) {
+  public void stopAtOnce(ExitReason reason) {
     ActorCell<?> actor = latest();
     if (actor != null) {
       stopped = new Stopped(actor);
@@ -202,7 +206,7 @@ final class NamedRef<M> extends AbstractActorRef<M> {
   }
 
   @Override
-  AbstractActorRef<?> awaited() {
+  public AbstractActorRef<?> awaited() {
     Stopped before = stopped;
     if (before != null && before.isOfCaller()) {
       stopped = null;

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /// and its idle timeout.
 ///
 /// @param state the state that a move has brought
-record NamedStart(ActorType<?> type, String name, Optional<Object> state)
+public record NamedStart(ActorType<?> type, String name, Optional<Object> state)
     implements Consumer<ActorCell<?>> {
   @Override
   public void accept(ActorCell<?> child) {

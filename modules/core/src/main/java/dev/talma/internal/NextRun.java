@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ExitReason;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.observation.SystemEvent;
 import dev.talma.remote.AskFailure;
 import java.time.Duration;
@@ -20,7 +21,7 @@ final class NextRun {
     }
     ActorResources has = cell.resourcesIfAny();
     if (has != null) {
-      Log.abandoned(cell, has, again.reason());
+      RuntimeLog.abandoned(cell, has, again.reason());
       has.endRun(new AskFailure.Stopped(cell, again.reason()));
       has.stateSource = null;
       has.saved = null; // the next run must not inherit this state
@@ -28,7 +29,7 @@ final class NextRun {
     cell.steps().prepareRestart();
     Ending.putBackHeld(cell);
     if (cell.life == Life.RUNNING) { // otherwise the actor has an order to end
-      Log.restarting(cell, again.delay());
+      RuntimeLog.restarting(cell, again.delay());
       cell.publish(new SystemEvent.Restarting(AbstractActorRef.shown(cell), again.delay()));
     }
   }

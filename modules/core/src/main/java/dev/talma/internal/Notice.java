@@ -1,21 +1,22 @@
 package dev.talma.internal;
 
 import dev.talma.ActorRef;
+import dev.talma.internal.observe.Events;
 import dev.talma.spi.Tracing.Trace;
 import org.jspecify.annotations.Nullable;
 
 /// A message that the runtime creates for a signal, a timer or an event. The counters ignore a
 /// notice, and a full mailbox accepts it.
-class Notice extends Envelope {
+public class Notice extends Envelope {
   private final Trace trace;
 
-  Notice(Object message, @Nullable ActorRef<?> sender, Trace trace) {
+  public Notice(Object message, @Nullable ActorRef<?> sender, Trace trace) {
     super(message, sender);
     this.trace = trace;
   }
 
   @Override
-  final Trace trace() {
+  public final Trace trace() {
     return trace;
   }
 
@@ -66,11 +67,11 @@ class Notice extends Envelope {
   /// An event for a subscriber. The counters ignore events, because otherwise an event about a dead
   /// letter could cause the next dead letter. A full mailbox does not accept events, so a slow
   /// subscriber can use a bounded mailbox to limit the number of waiting events.
-  static final class OfEvent extends Notice {
+  public static final class OfEvent extends Notice {
     private final Events.Subscription subscription;
     private final EventTrail trail;
 
-    OfEvent(Object message, Events.Subscription subscription, EventTrail trail) {
+    public OfEvent(Object message, Events.Subscription subscription, EventTrail trail) {
       super(message, null, Trace.NONE);
       this.subscription = subscription;
       this.trail = trail;

@@ -4,6 +4,7 @@ import dev.talma.Cancellable;
 import dev.talma.ExitReason;
 import dev.talma.Mailbox;
 import dev.talma.Supervision;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.remote.Extension;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// [SystemSignal.IdleQuestion] into the mailbox. The actor then checks whether it is idle.
 ///
 /// *Threading*: only the actor uses this object, except for [#cancel()] and [#expired].
-final class Passivation {
+public final class Passivation {
   /// The shortest time between two checks, if the actor is not idle. Without this limit, a very
   /// short idle timeout would keep the actor busy.
   private static final long SHORTEST_WAIT = Duration.ofMillis(10).toNanos();
@@ -171,7 +172,7 @@ final class Passivation {
     if (kept == null || starts == null || !starts.isIdle(cell, kept.limit)) {
       return null;
     }
-    Log.neverStarted(cell);
+    RuntimeLog.neverStarted(cell);
     endUnused(cell);
     return REASON;
   }
@@ -233,7 +234,7 @@ final class Passivation {
 
   /// Whether a [SystemSignal.MemoryQuestion] can end an actor. Any thread may call this. A question
   /// in vain costs memory: a loop that wakes gets a second stack of about 1 kB.
-  static boolean mayLeave(ActorCell<?> cell) {
+  public static boolean mayLeave(ActorCell<?> cell) {
     return !cell.steps().stays() && !hasRelatives(cell);
   }
 
@@ -258,7 +259,7 @@ final class Passivation {
   }
 
   /// Whether an actor ends because it was idle.
-  static boolean hasEnded(ActorCell<?> cell) {
+  public static boolean hasEnded(ActorCell<?> cell) {
     Passivation kept = of(cell);
     return kept != null && kept.ended;
   }

@@ -2,6 +2,8 @@ package dev.talma.internal;
 
 import dev.talma.AskException;
 import dev.talma.AskTimeoutException;
+import dev.talma.internal.observe.LoadByType;
+import dev.talma.internal.observe.MessageHistory;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.work.Work;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// *responsible*. An actor that will not reply releases the ask with a reason. If no actor will
 /// reply, the reason of the last actor becomes the outcome. So the asker waits only while an actor
 /// can still reply.
-abstract class PendingAsk implements PendingReply {
+public abstract class PendingAsk implements PendingReply {
   private static final VarHandle OUTCOME;
   private static final VarHandle OTHERS;
 
@@ -39,16 +41,16 @@ abstract class PendingAsk implements PendingReply {
   /// The longest timeout of an ask, 36 years. A longer timeout means that the ask has no deadline.
   /// If another node sends an ask without a deadline, the ask arrives with the timeout
   /// `Long.MAX_VALUE / 4`. So this limit has to be lower than that value.
-  static final long LONGEST_NANOS = Long.MAX_VALUE / 8;
+  public static final long LONGEST_NANOS = Long.MAX_VALUE / 8;
 
-  final LocalSystem system;
+  public final LocalSystem system;
   final Object request;
 
   /// The asked actor, for the messages of exceptions.
-  final Object asked;
+  public final Object asked;
 
   final long timeoutNanos;
-  final long deadline;
+  public final long deadline;
 
   /// The [EventTrail] of the ask: the events that led to it.
   final @Nullable EventTrail trail;
@@ -124,12 +126,12 @@ abstract class PendingAsk implements PendingReply {
     }
     isMeasured = system.observations.load() != null && timeoutNanos < LONGEST_NANOS;
     if (system.recordsHistory) {
-      trace = History.onward(trace);
+      trace = MessageHistory.onward(trace);
     }
   }
 
   /// {@return the nanoseconds since the ask has begun}
-  final long nanosSinceBegin() {
+  public final long nanosSinceBegin() {
     return system.time().nanoTime() - (deadline - timeoutNanos);
   }
 
@@ -191,7 +193,7 @@ abstract class PendingAsk implements PendingReply {
   }
 
   /// Replies through the [EffectGate] of an actor, without waiting. Any thread may call this.
-  final void answerFrom(@Nullable ActorCell<?> actor, Object value) {
+  public final void answerFrom(@Nullable ActorCell<?> actor, Object value) {
     if (actor == null || actor.gate == null) {
       answer(value);
     } else {
@@ -228,7 +230,7 @@ abstract class PendingAsk implements PendingReply {
   }
 
   /// Called when one of the actors will not reply.
-  final void release(AskFailure failure) {
+  public final void release(AskFailure failure) {
     StackReserve.require(2);
     lastFailure = failure;
     if ((int) OTHERS.getAndAdd(this, -1) == 0) {
@@ -250,7 +252,7 @@ abstract class PendingAsk implements PendingReply {
     return timeoutNanos > LONGEST_NANOS;
   }
 
-  final @Nullable Object outcome() {
+  public final @Nullable Object outcome() {
     return outcome;
   }
 
@@ -313,7 +315,7 @@ abstract class PendingAsk implements PendingReply {
   }
 
   /// Whether an actor waits for its restart, its store or its cluster.
-  static boolean waitsForRuntime(Object asked) {
+  public static boolean waitsForRuntime(Object asked) {
     return !delayOf(asked).isEmpty();
   }
 

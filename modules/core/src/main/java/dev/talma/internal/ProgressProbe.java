@@ -3,6 +3,7 @@ package dev.talma.internal;
 import dev.talma.Cancellable;
 import dev.talma.Request;
 import dev.talma.TalmaException;
+import dev.talma.internal.stored.StoreHost;
 import dev.talma.spi.SystemRequest;
 import java.time.Duration;
 

@@ -5,6 +5,7 @@ import dev.talma.ExitReason;
 import dev.talma.MailboxFullException;
 import dev.talma.TalmaException;
 import dev.talma.durable.ActorId;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Names;
 import dev.talma.observation.DeadLetter;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// the end of the actor.
 ///
 /// @param <M> the type of the messages
-final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
+public final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   private final String path;
   private final Route route;
   private final @Nullable ActorId id;
@@ -49,7 +50,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   }
 
   @Override
-  @Nullable ActorId id() {
+  public @Nullable ActorId id() {
     return id;
   }
 
@@ -63,7 +64,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   }
 
   @Override
-  void deliver(Envelope envelope) {
+  public void deliver(Envelope envelope) {
     if (envelope instanceof SystemSignal.LinkExit exit) {
       boolean _ = relations().unlink(exit.from); // the link of `exit.from` ends, too
     }
@@ -106,7 +107,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
     try {
       route.carry(envelope);
     } catch (TalmaException e) {
-      Log.signalNotSent(this, e);
+      RuntimeLog.signalNotSent(this, e);
     }
   }
 
@@ -177,7 +178,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   }
 
   @Override
-  synchronized boolean onEnd(Consumer<? super ExitReason> callback) {
+  public synchronized boolean onEnd(Consumer<? super ExitReason> callback) {
     if (ended != null || !relations().onEnd(callback)) {
       return false;
     }
@@ -186,7 +187,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   }
 
   @Override
-  synchronized void offEnd(Consumer<? super ExitReason> callback) {
+  public synchronized void offEnd(Consumer<? super ExitReason> callback) {
     relations().offEnd(callback);
     endWatch();
   }
@@ -240,7 +241,7 @@ final class RemoteRef<M> extends AbstractActorRef<M> implements Handle<M> {
   // --- life
 
   @Override
-  void stopAtOnce(ExitReason reason) {
+  public void stopAtOnce(ExitReason reason) {
     deliver(new SystemSignal.StopCall(reason));
   }
 

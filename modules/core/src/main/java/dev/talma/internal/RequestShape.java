@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param type the class of the request
 /// @param protocol the class for M, or Object if the request class leaves M open
 /// @param answer the class for R, or Object if the request class leaves R open
-record RequestShape(Class<?> type, Class<?> protocol, Class<?> answer) {
+public record RequestShape(Class<?> type, Class<?> protocol, Class<?> answer) {
   private static final ClassValue<RequestShape> SHAPES =
       new ClassValue<>() {
         @Override
@@ -29,11 +29,11 @@ record RequestShape(Class<?> type, Class<?> protocol, Class<?> answer) {
         }
       };
 
-  static RequestShape of(Object request) {
+  public static RequestShape of(Object request) {
     return SHAPES.get(request.getClass());
   }
 
-  void check(Object request) {
+  public void check(Object request) {
     if (!protocol.isInstance(request)) {
       throw new IllegalArgumentException(
           type.getName()

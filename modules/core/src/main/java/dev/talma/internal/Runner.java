@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /// [LoopCell] as its uncaught-exception handler, so the look-up is one field access. Unlike a
 /// thread-local, the handler needs no map for each thread, and threads that an actor starts do not
 /// inherit it.
-final class Runner {
+public final class Runner {
   private Runner() {}
 
   /// {@return the actor that runs on the current thread; null if there is none}
-  static @Nullable ActorCell<?> currentCell() {
+  public static @Nullable ActorCell<?> currentCell() {
     Thread.UncaughtExceptionHandler handler = Thread.currentThread().getUncaughtExceptionHandler();
     if (handler instanceof Worker worker) {
       return (HandlerCell<?>) worker.current();

@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.Nanos;
 import dev.talma.observation.ActorSnapshot;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ final class RunningJobs {
         jobs.stream().filter(Job::runs).<ActorCell<?>>map(Job::actor).toList();
     if (!late.isEmpty()
         && !Thread.currentThread().isInterrupted()) { // an interrupt kills all actors
-      Log.killingAll(late, "their stop timeout");
+      RuntimeLog.killingAll(late, "their stop timeout");
       late.forEach(ActorCell::killHere);
     }
   }

@@ -4,6 +4,7 @@ import dev.talma.Actor;
 import dev.talma.ActorRef;
 import dev.talma.ActorScope;
 import dev.talma.ExitReason;
+import dev.talma.internal.stored.StepWaits;
 import dev.talma.internal.support.Names;
 import dev.talma.internal.support.Nanos;
 import java.time.Duration;

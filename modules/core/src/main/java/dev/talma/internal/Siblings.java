@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.SafeLog;
 import dev.talma.internal.support.SharedThread;
 import dev.talma.jdbc.Instances;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 /// for other clusters on their store.
 ///
 /// *Threading*: the heartbeats have a platform thread, so that busy actors cannot delay them.
-final class Siblings {
+public final class Siblings {
   private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
   private static final Duration BEAT_ALONE = Duration.ofSeconds(1);
   private static final Duration BEAT_TOGETHER = Duration.ofMillis(250);
@@ -34,7 +35,7 @@ final class Siblings {
   /// A shorter overlap counts as a deploy.
   private static final Duration STAYS = Duration.ofSeconds(30);
 
-  final InstanceRelay relay;
+  public final InstanceRelay relay;
   private final LocalSystem system;
   private final SystemStorage storage;
   private final Instances instances;
@@ -45,7 +46,7 @@ final class Siblings {
   private List<String> otherNodes = List.of();
   private long announcedAt;
 
-  Siblings(LocalSystem system, SystemStorage storage, Instances instances) {
+  public Siblings(LocalSystem system, SystemStorage storage, Instances instances) {
     this.system = system;
     this.storage = storage;
     this.instances = instances;
@@ -53,12 +54,12 @@ final class Siblings {
     this.relay = new InstanceRelay(system, storage, instances);
   }
 
-  boolean isInstance() {
+  public boolean isInstance() {
     return system.isWithoutCluster || system.extension().filter(Extension::startsAlone).isPresent();
   }
 
   /// Called before the first call of the store for each durable type.
-  void begin() {
+  public void begin() {
     if (!hasBegun.get() && (system.isWithoutCluster || system.extension().isPresent())) {
       if (isInstance()) {
         instances.join(system.extension().map(Extension::incarnation).orElse(system.name()));
@@ -158,7 +159,7 @@ final class Siblings {
   }
 
   /// Called when all actors have ended.
-  void close() {
+  public void close() {
     isClosed = true;
     LockSupport.unpark(thread);
   }

@@ -4,6 +4,7 @@ import dev.talma.AskException;
 import dev.talma.Down;
 import dev.talma.Exit;
 import dev.talma.ExitReason;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.spi.Tracing.Trace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +118,7 @@ final class Signals {
         throw unhandled;
       }
       // A crash would cost the actor its state, although the ask had time left.
-      Log.abandoned(cell, 1, Objects.requireNonNull(cell.move()).reason());
+      RuntimeLog.abandoned(cell, 1, Objects.requireNonNull(cell.move()).reason());
       return null;
     }
   }

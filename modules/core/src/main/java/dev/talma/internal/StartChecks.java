@@ -21,7 +21,7 @@ public final class StartChecks {
   private StartChecks() {}
 
   /// @throws IllegalArgumentException if the state of a durable type cannot be stored
-  static void run(LocalSystem system) {
+  public static void run(LocalSystem system) {
     StartChecks checks = new StartChecks();
     system.settings().types().forEach(type -> checks.check(system, type));
     checks.log();

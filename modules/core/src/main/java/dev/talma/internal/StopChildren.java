@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.Cancellable;
 import dev.talma.ExitReason;
+import dev.talma.internal.observe.RuntimeLog;
 import dev.talma.internal.support.GuardedBy;
 import dev.talma.internal.support.Nanos;
 import dev.talma.internal.support.Threads;
@@ -209,11 +210,11 @@ final class StopChildren {
       } else {
         String at = child.whereabouts(); // before the kill interrupts its code
         child.killHere();
-        Log.killing(child, child.stopTimeout(), at);
+        RuntimeLog.killing(child, child.stopTimeout(), at);
       }
     }
     if (!unlogged.isEmpty()) {
-      Log.killingAll(unlogged, "their stop timeout");
+      RuntimeLog.killingAll(unlogged, "their stop timeout");
     }
   }
 }

@@ -9,6 +9,7 @@ import dev.talma.durable.ActorId;
 import dev.talma.durable.UnreadableStateException;
 import dev.talma.internal.durable.DurableActor;
 import dev.talma.internal.durable.delivery.Deduplicator;
+import dev.talma.internal.stored.SystemStorage;
 import dev.talma.internal.support.Texts;
 import dev.talma.internal.support.Timeouts;
 import dev.talma.internal.work.FinalRefusal;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Passes the [Work] in the mailbox of an actor to its [DurableActor]. A named actor that is not
 /// durable can get stored messages, too; it has only a [Deduplicator]. Only the receiver calls
 /// these methods, unless a comment says otherwise.
-final class StoredWork {
+public final class StoredWork {
   private final Deduplicator deduplicator;
 
   private StoredWork(ActorCell<?> cell) {
@@ -297,7 +298,7 @@ final class StoredWork {
   }
 
   /// {@return how many calls of `ctx.ask` are lost with the run, although the state stays}
-  static int unstoredAsks(ActorCell<?> cell) {
+  public static int unstoredAsks(ActorCell<?> cell) {
     if (DurableGate.of(cell) != null) {
       return cell.resources().openAsks().size();
     }

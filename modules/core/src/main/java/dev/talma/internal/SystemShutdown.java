@@ -1,5 +1,6 @@
 package dev.talma.internal;
 
+import dev.talma.internal.observe.RuntimeLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ final class SystemShutdown {
     List<ActorCell<?>> late = interrupted ? List.of() : living(cell);
     cell.killHere();
     if (!late.isEmpty()) {
-      Log.killingAll(late, "the shutdown timeout");
+      RuntimeLog.killingAll(late, "the shutdown timeout");
     }
     long ended;
     boolean over = false;
@@ -41,7 +42,7 @@ final class SystemShutdown {
       }
     } while (!over && cell.system.systemCounters().ended() != ended);
     if (!over) {
-      Log.notClosed(cell, STANDSTILL);
+      RuntimeLog.notClosed(cell, STANDSTILL);
     }
     if (interrupted) {
       Thread.currentThread().interrupt();

@@ -2,6 +2,7 @@ package dev.talma.internal;
 
 import dev.talma.ActorRef;
 import dev.talma.ExitReason;
+import dev.talma.internal.named.Eviction;
 import dev.talma.internal.work.Work;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A signal: an envelope from the runtime. A signal waits in the mailbox between the messages, in
 /// order, and a full mailbox accepts it.
-abstract sealed class SystemSignal extends Envelope {
+public abstract sealed class SystemSignal extends Envelope {
   private SystemSignal() {
     super("signal", null);
   }
@@ -235,11 +236,11 @@ abstract sealed class SystemSignal extends Envelope {
   static final class IdleQuestion extends SystemSignal {}
 
   /// Asks a durable actor to end, if it loses nothing by that: see [Eviction].
-  static final class MemoryQuestion extends SystemSignal {
+  public static final class MemoryQuestion extends SystemSignal {
     final Eviction.Answers answers;
     final long lastUse;
 
-    MemoryQuestion(Eviction.Answers answers, long lastUse) {
+    public MemoryQuestion(Eviction.Answers answers, long lastUse) {
       this.lastUse = lastUse;
       this.answers = answers;
     }
@@ -269,7 +270,7 @@ abstract sealed class SystemSignal extends Envelope {
   }
 
   /// Tells a durable actor that the store's wake-up time for it has come.
-  static final class Due extends SystemSignal {}
+  public static final class Due extends SystemSignal {}
 
   /// Wakes the actor, so that it reads its [Life].
   static final class Nudge extends SystemSignal {}

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.Cancellable;
+import dev.talma.internal.named.TimerKeys;
 import dev.talma.internal.support.StackReserve;
 import dev.talma.observation.ActorInspection;
 import dev.talma.remote.AskFailure;

@@ -13,7 +13,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An actor as a node of its system's tree: its name, its owner and its children.
-abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell {
+public abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell {
   private static final VarHandle CHILDREN;
   private static final int NAMES_IN_TEXT = 32;
 
@@ -55,15 +55,15 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
     this.blueprint = blueprint;
   }
 
-  final @Nullable ActorCell<?> owner() {
+  public final @Nullable ActorCell<?> owner() {
     return owner;
   }
 
-  final @Nullable String givenName() {
+  public final @Nullable String givenName() {
     return givenName;
   }
 
-  final Blueprint<?> blueprint() {
+  public final Blueprint<?> blueprint() {
     return blueprint;
   }
 
@@ -71,7 +71,7 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
 
   // --- children
 
-  final Children children() {
+  public final Children children() {
     Children there = children;
     if (there != null) {
       return there;
@@ -86,7 +86,7 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
   }
 
   /// After this call, the actor cannot start a child.
-  final void closeChildren() {
+  public final void closeChildren() {
     if (!CHILDREN.compareAndSet(this, null, Children.CLOSED_AND_EMPTY)
         && children != Children.CLOSED_AND_EMPTY) {
       children().close();
@@ -99,7 +99,7 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
     }
   }
 
-  final List<ActorCell<?>> childList() {
+  public final List<ActorCell<?>> childList() {
     Children there = children;
     return there == null || there == Children.CLOSED_AND_EMPTY ? List.of() : there.list();
   }
@@ -152,7 +152,7 @@ abstract sealed class TreeNode<M> extends AbstractActorRef<M> permits ActorCell 
     return subject == null ? qualifiedPath() : system.name() + ":/" + subject.label();
   }
 
-  final String qualifiedPath() {
+  public final String qualifiedPath() {
     return system.name() + ":" + path(NAMES_IN_TEXT);
   }
 

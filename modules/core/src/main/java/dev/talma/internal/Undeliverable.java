@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides what happens to messages that an inbox refuses or that no actor will handle. There are
 /// four possibilities: the message waits for room, it goes to the next actor with the same name, it
 /// becomes a dead letter, or its sender gets an exception.
-final class Undeliverable {
+public final class Undeliverable {
   private Undeliverable() {}
 
   /// Called by any thread if the inbox has not accepted the envelope.
@@ -128,12 +128,12 @@ final class Undeliverable {
   }
 
   /// Makes dead letters of a linked list of messages, and fails their asks.
-  static void discard(
+  public static void discard(
       ActorCell<?> target, @Nullable Envelope list, DeadLetter.Reason fate, AskFailure failure) {
     Entry.drain(list, envelope -> discardOne(target, envelope, fate, failure));
   }
 
-  static void discardOne(
+  public static void discardOne(
       AbstractActorRef<?> target, Envelope envelope, DeadLetter.Reason fate, AskFailure failure) {
     report(target, envelope, fate); // first: the asker may read the counters when its ask fails
     switch (envelope) {

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// A reference that looks up its actor at each use.
-final class ViaRef<M> implements ActorRef<M> {
+public final class ViaRef<M> implements ActorRef<M> {
   private static final int MOST_STEPS = 100_000;
 
   final LocalSystem system;
@@ -25,7 +25,7 @@ final class ViaRef<M> implements ActorRef<M> {
     this.lookup = Objects.requireNonNull(lookup, "lookup");
   }
 
-  LocalSystem system() {
+  public LocalSystem system() {
     return system;
   }
 

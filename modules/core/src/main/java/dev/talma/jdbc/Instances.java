@@ -5,7 +5,7 @@ import dev.talma.AskTimeoutException;
 import dev.talma.durable.ActorId;
 import dev.talma.durable.Loaded;
 import dev.talma.durable.Store;
-import dev.talma.internal.SystemStorage;
+import dev.talma.internal.stored.SystemStorage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

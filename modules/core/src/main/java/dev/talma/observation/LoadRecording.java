@@ -1,7 +1,7 @@
 package dev.talma.observation;
 
 import dev.talma.ActorSystem;
-import dev.talma.internal.Observations;
+import dev.talma.internal.observe.Observations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

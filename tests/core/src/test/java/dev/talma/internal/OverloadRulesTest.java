@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.internal.named.EvictionRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

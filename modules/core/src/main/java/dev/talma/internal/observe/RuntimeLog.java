@@ -1,0 +1,370 @@
+package dev.talma.internal.observe;
+
+import dev.talma.ActorRef;
+import dev.talma.ActorType;
+import dev.talma.EscalatedException;
+import dev.talma.ExitReason;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.UnreadableStateException;
+import dev.talma.internal.AbstractActorRef;
+import dev.talma.internal.ActorCell;
+import dev.talma.internal.ActorResources;
+import dev.talma.internal.Instruments;
+import dev.talma.internal.LocalSystem;
+import dev.talma.internal.StoredWork;
+import dev.talma.internal.support.SafeLog;
+import dev.talma.internal.support.Texts;
+import dev.talma.observation.DeadLetter;
+import dev.talma.spi.PlainText;
+import java.time.Duration;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The log lines about actors and systems.
+public final class RuntimeLog {
+  private static final int MOST_CAUSES = 10;
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+
+  private RuntimeLog() {}
+
+  private static void say(ActorCell<?> cell, Runnable line) {
+    SafeLog.say(() -> LogContext.during(cell, line));
+  }
+
+  public static void instrumentFailed(Throwable failure) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "The metrics or the tracing of a system threw an exception. Their further exceptions"
+                    + " are not logged",
+                failure));
+  }
+
+  public static void crashed(ActorCell<?> cell, String messageType, Throwable cause) {
+    boolean stackSaysNothing =
+        cause instanceof EscalatedException // the child's crash is in the log, with its stack
+            || (cause instanceof UnreadableStateException && cause.getCause() == null);
+    if (stackSaysNothing) {
+      say(cell, () -> LOG.error("{} crashed: {}", cell, cause.getMessage()));
+      return;
+    }
+    String when =
+        messageType.equals("none") ? "outside of any message" : "while it handled " + messageType;
+    say(
+        cell,
+        () -> {
+          try {
+            Throwable last = endOfLongChain(cause);
+            if (last == null) {
+              LOG.error("{} crashed {}", cell, when, cause);
+            } else {
+              String text = Texts.of(cause);
+              LOG.error("{} crashed {}: {}. The last of many causes:", cell, when, text, last);
+            }
+          } catch (Throwable unsayable) {
+            LOG.error("{} crashed {}: {}", cell, when, cause.getClass().getName());
+          }
+        });
+  }
+
+  /// {@return the last cause if there are too many causes to log all; otherwise null} When actors
+  /// ask each other in a chain, each crash has all crashes before it as its causes.
+  private static @Nullable Throwable endOfLongChain(Throwable thrown) {
+    Throwable last = thrown;
+    int causes = 0;
+    // the limit ends the loop if the causes form a cycle
+    for (Throwable next = last.getCause(); next != null && causes < 100_000; causes++) {
+      last = next;
+      next = last.getCause();
+    }
+    return causes > MOST_CAUSES ? last : null;
+  }
+
+  public static void broken(ActorCell<?> cell, Throwable failure) {
+    say(
+        cell,
+        () ->
+            LOG.error(
+                "An error has stopped {} in the middle of its end; the runtime ends it now",
+                cell,
+                failure));
+  }
+
+  public static void restarting(ActorCell<?> cell, Duration delay) {
+    String when = delay.isZero() ? "at once" : "in " + Texts.of(delay);
+    say(cell, () -> LOG.warn("{} restarts {}", cell, when));
+  }
+
+  public static void limitReached(ActorCell<?> cell) {
+    say(cell, () -> LOG.error("{} has crashed too often and is not restarted again", cell));
+  }
+
+  public static void cleanUpFailed(ActorCell<?> cell, ExitReason reason, Throwable cause) {
+    say(
+        cell,
+        () ->
+            LOG.error(
+                "{} failed in its clean-up; its exit reason is still {}",
+                cell,
+                Texts.of(reason),
+                cause));
+  }
+
+  static void listenerFailed(Object event, Throwable cause) {
+    SafeLog.say(() -> LOG.error("A listener failed to handle {}", Texts.of(event), cause));
+  }
+
+  public static void stateLost(AbstractActorRef<?> successor, Throwable cause) {
+    SafeLog.say(
+        () ->
+            LOG.error("The saved state could not be given to the successor {}", successor, cause));
+  }
+
+  public static void movesUnsaved(ActorCell<?> cell) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} has handled messages, and moves without a saved state. Its variables and fields"
+                    + " begin afresh: begin with ctx.saved, call ctx.save after each change, and give the type withState."
+                    + " If the type needs no state, declare withConstantInitialState()",
+                cell));
+  }
+
+  public static void moveWouldLose(ActorCell<?> cell, ActorType<?> type, String what) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "If {} of the type \"{}\" moves to another node, as at a deploy, it loses {}. This is logged once for each type",
+                cell,
+                type.name(),
+                PlainText.of(what)));
+  }
+
+  public static void senderNotReachable(ActorCell<?> cell, Class<?> protocol) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} answers its sender with {}, which the cluster does not know. The sender has declared no class of messages, so that fails whenever it is on another node. Register the class with withMessages, on all nodes",
+                cell,
+                protocol.getName()));
+  }
+
+  public static void movedUnread(ActorCell<?> cell) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} replaces a moved state that it has not read. Begin with ctx.saved, or each move"
+                    + " of the actor loses its state",
+                cell));
+  }
+
+  public static void notKeptRunning(ActorType<?> type, String name, Throwable cause) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{}:{} should always run, but cannot be started. The system tries again within 10 s",
+                type.name(),
+                Texts.of(name),
+                cause));
+  }
+
+  public static void notWoken(ActorId actor, Throwable cause) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "{} has a reminder that is due, and could not be started", Texts.of(actor), cause));
+  }
+
+  public static void stopTimeoutIsCut(String type, Duration own, Duration ofSystem) {
+    SafeLog.say(
+        () ->
+            LOG.warn(
+                "The type {} has a stop timeout of {}, but the system has a shutdown timeout of {}. So a shutdown cuts its work off earlier. Raise or remove the shutdown timeout",
+                type,
+                Texts.of(own),
+                Texts.of(ofSystem)));
+  }
+
+  public static void notStarted(ActorRef<?> actor, Throwable cause) {
+    SafeLog.say(() -> LOG.error("{} could not be started", actor, cause));
+  }
+
+  /// Called at the end of a run. The next actor of the name knows nothing of the work that this run
+  /// has begun in the background.
+  public static void abandoned(ActorCell<?> cell, ActorResources had, ExitReason reason) {
+    abandoned(cell, had.asyncWork() + StoredWork.unstoredAsks(cell), reason);
+  }
+
+  public static void abandoned(ActorCell<?> cell, int work, ExitReason reason) {
+    if (cell.hasType() && work > 0) {
+      say(
+          cell,
+          () ->
+              LOG.warn(
+                  "{} does not get the results of {} calls of ctx.async or ctx.ask, because its run"
+                      + " has ended: {}. If the work must finish, do it in a workflow",
+                  cell,
+                  work,
+                  Texts.why(reason)));
+    }
+  }
+
+  public static void neverStarted(ActorCell<?> cell) {
+    say(
+        cell,
+        () ->
+            LOG.warn(
+                "{} has never started, and ends because its asks have expired. Its next message starts it again. If it has to run without messages, give its type withAlwaysRunning",
+                cell));
+  }
+
+  public static void signalNotSent(AbstractActorRef<?> other, Throwable cause) {
+    SafeLog.say(() -> LOG.warn("An exit or unlink signal could not be sent to {}", other, cause));
+  }
+
+  /// @param at where the actor's code was before the kill, in words
+  public static void killing(ActorCell<?> cell, Duration patience, String at) {
+    say(
+        cell,
+        () -> LOG.warn("{} did not stop within {} and is killed{}", cell, Texts.of(patience), at));
+  }
+
+  public static void killingAll(List<ActorCell<?>> cells, String limit) {
+    say(
+        cells.getFirst(),
+        () ->
+            LOG.warn(
+                "{} actors have not ended within {}, and are killed without their clean-up. By type: {}",
+                cells.size(),
+                limit,
+                cells.stream()
+                    .collect(
+                        Collectors.groupingBy(
+                            Instruments::typeOf, TreeMap::new, Collectors.counting()))));
+  }
+
+  public static void givenUp(ActorCell<?> cell, Thread thread) {
+    say(
+        cell,
+        () -> {
+          if (LOG.isErrorEnabled()) {
+            Throwable where = new Throwable("where it is");
+            where.setStackTrace(thread.getStackTrace());
+            LOG.error(
+                "{} was killed, but its thread ignores the interrupt. The actor counts as ended,"
+                    + " and its thread goes on",
+                cell,
+                where);
+          }
+        });
+  }
+
+  public static void clogged(ActorCell<?> cell) {
+    say(
+        cell,
+        () ->
+            LOG.warn(
+                "{} waits in a selective receive, and the messages that it has skipped fill its"
+                    + " mailbox: no message can come in, and with Overflow.BLOCK its senders wait"
+                    + " for it. Give the mailbox a larger bound, or let the receive accept these"
+                    + " messages",
+                cell));
+  }
+
+  public static void inExit(ActorCell<?> cell) {
+    say(
+        cell,
+        () ->
+            LOG.warn(
+                "{} has called System.exit, which waits until the system has closed; the system"
+                    + " closes without waiting for this actor",
+                cell));
+  }
+
+  public static void escalatedToTop(LocalSystem system, ActorCell<?> child, Throwable cause) {
+    SafeLog.say(
+        () ->
+            LOG.error(
+                "{} escalated its crash to the system {}, which closes now: {}",
+                child,
+                system,
+                Texts.of(cause)));
+  }
+
+  public static void notDecided(ActorCell<?> cell, Throwable failure) {
+    say(
+        cell,
+        () ->
+            LOG.error(
+                "{} has crashed and ends, because its supervision function has thrown",
+                cell,
+                failure));
+  }
+
+  public static void cannotResume(ActorCell<?> cell) {
+    say(
+        cell,
+        () ->
+            LOG.error(
+                "{} has crashed and ends. It cannot resume: only an actor of the event-driven style"
+                    + " can, and only after its init",
+                cell));
+  }
+
+  public static void noSuccessor(ActorCell<?> former, Throwable cause) {
+    say(
+        former,
+        () ->
+            LOG.error(
+                "{} has ended and left messages. They are dead letters, because the next actor of"
+                    + " its name could not be started",
+                former,
+                cause));
+  }
+
+  public static void notClosed(ActorCell<?> cell, Duration standstill) {
+    SafeLog.say(
+        () ->
+            LOG.error(
+                "{} was killed and does not end: no actor of its system has ended for {}. The JVM"
+                    + " runs no virtual threads any more, or actors that compute without end hold"
+                    + " every core",
+                cell,
+                Texts.of(standstill)));
+  }
+
+  public static void killsHeldUp(Throwable failure) {
+    SafeLog.say(
+        () -> LOG.error("The check of killed actors has failed and is tried again", failure));
+  }
+
+  /// @param last whether this is the last dead letter of the system that gets a line of its own
+  static void deadLetter(DeadLetter letter, boolean last) {
+    SafeLog.say(
+        () ->
+            LOG.info(
+                "Dead letter ({}): {} to {}{}",
+                letter.reason(),
+                letter.message().getClass().getName(),
+                letter.target(),
+                last ? "; further ones are summed up" : ""));
+  }
+
+  static void deadLetters(long count, DeadLetter last) {
+    SafeLog.say(
+        () ->
+            LOG.info(
+                "{} dead letters so far, the last one ({}) to {}",
+                count,
+                last.reason(),
+                last.target()));
+  }
+
+  static void deadLettersAtClose(LocalSystem system, long count) {
+    SafeLog.say(() -> LOG.info("{} has closed; it had {} dead letters", system, count));
+  }
+}

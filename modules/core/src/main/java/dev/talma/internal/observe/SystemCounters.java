@@ -1,0 +1,96 @@
+package dev.talma.internal.observe;
+
+import dev.talma.observation.Counters;
+import dev.talma.observation.DeadLetter;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
+
+/// The counters of one system.
+public final class SystemCounters {
+  private final LongAdder handled = new LongAdder();
+  private final LongAdder rejected = new LongAdder();
+  private final LongAdder lateReplies = new LongAdder();
+  private final LongAdder crashes = new LongAdder();
+  private final LongAdder restarts = new LongAdder();
+  private final LongAdder started = new LongAdder();
+  private final LongAdder stopped = new LongAdder();
+  private final LongAdder dying = new LongAdder();
+  private final LongAdder gone = new LongAdder();
+  private final Map<DeadLetter.Reason, LongAdder> dead = new EnumMap<>(DeadLetter.Reason.class);
+
+  public SystemCounters() {
+    for (DeadLetter.Reason reason : DeadLetter.Reason.values()) {
+      dead.put(reason, new LongAdder());
+    }
+  }
+
+  public void handled(int messages) {
+    handled.add(messages);
+  }
+
+  public void rejected() {
+    rejected.increment();
+  }
+
+  public void lateReply() {
+    lateReplies.increment();
+  }
+
+  public void crashed() {
+    crashes.increment();
+  }
+
+  public void restarted() {
+    restarts.increment();
+  }
+
+  public void started() {
+    started.increment();
+  }
+
+  public void stopped() {
+    stopped.increment();
+  }
+
+  /// Called when an actor begins its last steps, see `Ending`.
+  public void dying() {
+    dying.increment();
+  }
+
+  /// Called when the actor has done its last steps: all monitors, linked actors and callbacks have
+  /// been told.
+  public void gone() {
+    gone.increment();
+  }
+
+  /// {@return how many actors have ended, including the actors of the system itself}
+  public long ended() {
+    return gone.sum();
+  }
+
+  public void dead(DeadLetter.Reason reason) {
+    Objects.requireNonNull(dead.get(reason)).increment();
+  }
+
+  /// @param waiting see [Counters#waiting()]
+  public Counters counters(Map<String, Long> waiting) {
+    Map<DeadLetter.Reason, Long> letters = new EnumMap<>(DeadLetter.Reason.class);
+    dead.forEach((reason, count) -> letters.put(reason, count.sum()));
+    long ended = stopped.sum(); // read before `started`, so `begun - ended` is never negative
+    long begun = started.sum();
+    long over = gone.sum(); // read before `dying`, for the same reason
+    return new Counters(
+        handled.sum(),
+        letters,
+        rejected.sum(),
+        lateReplies.sum(),
+        crashes.sum(),
+        restarts.sum(),
+        begun,
+        begun - ended,
+        dying.sum() - over,
+        waiting);
+  }
+}

@@ -1,0 +1,175 @@
+package dev.talma.internal.stored;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskInterruptedException;
+import dev.talma.AskTimeoutException;
+import dev.talma.ExitReason;
+import dev.talma.SystemClosedException;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.BlockedActorsException;
+import dev.talma.durable.Companion;
+import dev.talma.internal.AbstractActorRef;
+import dev.talma.internal.ActorCell;
+import dev.talma.internal.LocalSystem;
+import dev.talma.internal.Runner;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.support.Names;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.Threads;
+import dev.talma.spi.PlainText;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/// Implements [ActorSystem#erase]. The store deletes the data and fences the actor in one
+/// transaction, so the actor need not be able to start.
+///
+/// A kill before that transaction drops the mailbox. A second kill ends an actor that has loaded
+/// the former state in between.
+///
+/// The ids of requests stay, without their data, because a repeated request would otherwise store
+/// the data again. A deleted message counts as handled, because its sender may still have it in
+/// memory. Messages from the actor carry its data, so they are deleted, too, after a short wait.
+///
+/// `talma-cli` leaves the erasure to the running program: with a store for one system, an actor
+/// answers from memory, and would not notice a deletion.
+public final class Erasure {
+  // These are real times, as the times of the store's calls are.
+  private static final Duration FOR_SENT_MESSAGES = Duration.ofSeconds(2);
+  private static final Duration FOR_LOCKS = Duration.ofSeconds(5);
+  private static final Duration PAUSE = Duration.ofMillis(20);
+
+  /// Longer than the `KillEnforcer` needs for an actor that ignores interrupts.
+  private static final Duration FOR_END = Duration.ofSeconds(20);
+
+  private final LocalSystem system;
+  private final SystemStorage storage;
+  private final ActorType<?> type;
+  private final ActorId actor;
+
+  private Erasure(LocalSystem system, ActorType<?> type, String name) {
+    this.system = system;
+    this.storage = system.storage(type);
+    this.type = type;
+    this.actor = new ActorId(type.name(), Names.checkNamed(type.name(), name));
+  }
+
+  static boolean erase(ActorSystem any, ActorId actor) {
+    return erase(any, local(any).typedActors().known(actor), actor.name());
+  }
+
+  /// See [ActorSystem#erase].
+  public static boolean erase(ActorSystem any, ActorType<?> type, String name) {
+    if (!type.isDurable()) {
+      throw new IllegalArgumentException(
+          "The type \"" + type.name() + "\" is not durable, so the store has nothing to erase");
+    }
+    return new Erasure(local(any), type, name).await();
+  }
+
+  static LocalSystem local(ActorSystem any) {
+    return ((SystemStorage) SystemStorage.of(any)).system;
+  }
+
+  /// The work has its own thread, so that an interrupt of the caller cannot leave it half done.
+  private boolean await() {
+    if (system.isClosing()) {
+      throw new SystemClosedException("The system has closed, so " + this + " was not erased");
+    }
+    storage.requireData("Erasing an actor");
+    system.typedActors().require(type);
+    ActorCell<?> caller = Runner.currentCell();
+    if (caller != null
+        && caller == system.typedActors().holder(Names.step(actor.type(), actor.name()))) {
+      throw new IllegalStateException(
+          this
+              + " cannot erase itself, because the call waits for its end. Call erase from outside the actor");
+    }
+    var work = new FutureTask<>(this::run);
+    Threads.virtual("talma-erase", system.loader, work).start();
+    Dispatcher.aboutToBlock();
+    try {
+      return work.get();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new AskInterruptedException(
+          "The thread was interrupted; the erasure of " + this + " goes on");
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException known
+          ? known
+          : new IllegalStateException("The erasure of " + this + " has failed", failed);
+    }
+  }
+
+  private boolean run() throws InterruptedException {
+    if (type.hasJournal()) {
+      Interventions.abandonIfPossible(type, actor.name(), system.facade());
+    }
+    awaitSentMessages();
+    kill();
+    try {
+      boolean hadData = delete();
+      system.companions.of(type).ifPresent(Companion::erased);
+      return hadData;
+    } finally {
+      kill(); // also if only the answer of the store was lost
+    }
+  }
+
+  /// Only messages that are stuck should be lost with their sender.
+  private void awaitSentMessages() throws InterruptedException {
+    long begin = System.nanoTime();
+    long last = storage.callNow(store -> store.lastMessage(actor));
+    while (last > 0
+        && System.nanoTime() - begin < FOR_SENT_MESSAGES.toNanos()
+        && !storage
+            .callNow(store -> store.messages(actor, Optional.empty(), 0, last, 1))
+            .isEmpty()) {
+      Thread.sleep(PAUSE);
+    }
+  }
+
+  private boolean delete() throws InterruptedException {
+    long begin = System.nanoTime();
+    while (true) {
+      try {
+        return storage.callNow(store -> store.erase(actor, system.time().now()));
+      } catch (BlockedActorsException blocked) {
+        if (System.nanoTime() - begin > FOR_LOCKS.toNanos()) {
+          throw blocked;
+        }
+        Thread.sleep(PAUSE);
+      }
+    }
+  }
+
+  /// The wait begins before the kill. Afterwards, it could be a wait for the next actor of the
+  /// name.
+  private void kill() throws InterruptedException {
+    AbstractActorRef<?> running = AbstractActorRef.of(system.typedActors().refer(actor)).awaited();
+    var ended = new CountDownLatch(1);
+    Consumer<ExitReason> callback = _ -> ended.countDown();
+    if (!running.onEnd(callback)) {
+      return;
+    }
+    try {
+      running.kill();
+      if (!ended.await(Nanos.of(FOR_END), TimeUnit.NANOSECONDS)) {
+        throw new AskTimeoutException(
+            "The node of " + this + " has not ended it, so it may not be erased. Call erase again");
+      }
+    } finally {
+      running.offEnd(callback);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return PlainText.of(actor.toString());
+  }
+}

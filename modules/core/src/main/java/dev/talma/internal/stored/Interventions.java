@@ -1,0 +1,226 @@
+package dev.talma.internal.stored;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.AskException;
+import dev.talma.admin.Operable;
+import dev.talma.admin.Operation;
+import dev.talma.admin.Operation.Verb;
+import dev.talma.admin.Operator;
+import dev.talma.admin.Rerun;
+import dev.talma.durable.ActionLog;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Intervention;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreAdmin;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.StoredFailure;
+import dev.talma.internal.LocalSystem;
+import dev.talma.internal.support.Texts;
+import dev.talma.spi.PlainText;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Carries out an [Intervention], and records it. All but parked work, lanes and erasure is left to
+/// the [Operable] of the type.
+public final class Interventions {
+  private static final Logger LOG = LoggerFactory.getLogger("dev.talma");
+  private static final int LONGEST_TEXT = 8_000;
+
+  private final Intervention wanted;
+  private final ActorSystem system;
+  private final Operator operator;
+
+  private Interventions(Intervention wanted, ActorSystem system) {
+    this.wanted = wanted;
+    this.system = system;
+    this.operator = Operator.of(wanted.by());
+  }
+
+  /// See [Operable#in].
+  public static Map<String, Operable> operables(ActorSystem system) {
+    Map<String, Operable> all = new TreeMap<>();
+    if (system.settings().store().isPresent()) {
+      for (ActorType<?> type : Erasure.local(system).typedActors().knownTypes()) {
+        Operable.of(type).ifPresent(it -> all.put(type.name(), it));
+      }
+    }
+    return all;
+  }
+
+  /// See [Intervention#attempt].
+  public static Optional<String> attempt(Intervention wanted, ActorSystem system) {
+    return new Interventions(wanted, system).attempt();
+  }
+
+  private Optional<String> attempt() {
+    String what = PlainText.of(wanted.toString());
+    Optional<Operation> operation = Operation.of(wanted);
+    try {
+      if (operation.isPresent() && Rerun.of(operation.get()).isPreview()) {
+        return operable(operation.get()).perform(system, operation.get());
+      }
+      Optional<String> refusal = operation.map(this::perform).orElseGet(this::changeParkedWork);
+      LOG.info(
+          "An operator ({}) has asked to {}: {}",
+          operator,
+          what,
+          refusal.map(why -> "not possible. " + PlainText.of(why)).orElse("done"));
+      return refusal;
+    } catch (RuntimeException failure) {
+      LOG.warn(
+          "An operator ({}) has asked to {}, which has failed: {}",
+          operator,
+          what,
+          Texts.of(failure));
+      throw failure;
+    }
+  }
+
+  /// Ends the running step of a workflow that is about to be erased, and tells the actors that wait
+  /// for its end.
+  static void abandonIfPossible(ActorType<?> type, String name, ActorSystem system) {
+    try {
+      Optional<String> _ =
+          Operable.of(type)
+              .filter(it -> it.has(Verb.ABANDON))
+              .flatMap(it -> it.perform(system, new Operation(Verb.ABANDON, List.of(name))));
+    } catch (IllegalArgumentException | AskException _) {
+      // the actor cannot start; it is erased nevertheless
+    }
+  }
+
+  private ActorId actor(Operation operation) {
+    return new ActorId(wanted.type(), operation.arguments().getFirst());
+  }
+
+  private Operable operable(Operation operation) {
+    return Operable.of(Erasure.local(system).typedActors().known(actor(operation)))
+        .filter(it -> it.has(operation.verb()))
+        .orElseThrow(() -> operation.notFor(wanted.type()));
+  }
+
+  private Optional<String> perform(Operation operation) {
+    ActorId actor = actor(operation);
+    if (operation.verb() == Verb.ERASE) {
+      ActorId erased = ActionLog.erased(actor);
+      return recorded(
+          List.of(entry(erased, operation.word(), "", new Operable.Before("", "", ""))),
+          erased,
+          () -> unless(Erasure.erase(system, actor), "The store has no data of " + actor));
+    }
+    if (operation.verb() == Verb.RELEASE_RETRIES) {
+      var before = new Operable.Before("", "", "");
+      return recorded(
+          List.of(entry(actor, operation.word(), wanted.toString(), before)),
+          actor,
+          () -> releaseRetries(actor));
+    }
+    Operable operable = operable(operation);
+    Supplier<Optional<String>> change = () -> operable.perform(system, operation);
+    List<ActionLog.Entry> entries = new ArrayList<>();
+    BiConsumer<ActorId, Operable.Before> add =
+        (each, before) -> entries.add(entry(each, operation.word(), wanted.toString(), before));
+    operable.before(system, actor.name()).ifPresent(it -> add.accept(actor, it));
+    operable.others(system, operation).forEach(add);
+    return recorded(entries, actor, change);
+  }
+
+  private Optional<String> releaseRetries(ActorId all) {
+    LocalSystem local = Erasure.local(system);
+    String type = local.typedActors().known(all).name();
+    Objects.requireNonNull(local.storageIfAny()).releaseRetries(type);
+    return Optional.empty();
+  }
+
+  private Optional<String> changeParkedWork() {
+    String id = wanted.name();
+    boolean isRetry = wanted.action() == Intervention.Action.RETRY;
+    Supplier<Optional<String>> change =
+        () ->
+            unless(
+                isRetry ? system.parkedWork().retry(id) : system.parkedWork().discard(id),
+                "No work with the id " + id + " is parked");
+    StoredFailure work = admin().flatMap(it -> it.parked(id)).orElse(null);
+    if (work == null) {
+      return change.get();
+    }
+    var before = new Operable.Before("", work.summary(), work.trace().orElse(""));
+    return recorded(
+        List.of(entry(work.receiver(), isRetry ? "retry" : "discard", wanted.toString(), before)),
+        work.owner(),
+        change);
+  }
+
+  private static Optional<String> unless(boolean isDone, String refusal) {
+    return isDone ? Optional.empty() : Optional.of(refusal);
+  }
+
+  // --- the record
+
+  private Optional<StoreAdmin> admin() {
+    return system.settings().store().flatMap(Store::admin);
+  }
+
+  /// The id begins with the real time, because the clock of a test may stand still.
+  private ActionLog.Entry entry(ActorId actor, String verb, String what, Operable.Before before) {
+    return new ActionLog.Entry(
+        ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()) + "-" + UUID.randomUUID(),
+        actor,
+        before.instance(),
+        system.settings().timeSource().now(),
+        cut(operator.name()),
+        verb,
+        cut(what),
+        cut(operator.reason()),
+        cut(before.status()),
+        cut(before.trace()),
+        ActionLog.Outcome.UNKNOWN,
+        "");
+  }
+
+  private static String cut(String text) {
+    return text.length() > LONGEST_TEXT ? text.substring(0, LONGEST_TEXT) + "…" : text;
+  }
+
+  /// The entries are stored first, so no crash leaves a change without one.
+  private Optional<String> recorded(
+      List<ActionLog.Entry> entries, ActorId owner, Supplier<Optional<String>> change) {
+    ActionLog log = admin().flatMap(StoreAdmin::actions).orElse(null);
+    if (log == null) {
+      return change.get();
+    }
+    entries.forEach(it -> log.add(it, owner));
+    try {
+      Optional<String> refusal = change.get();
+      settle(log, entries, refusal);
+      return refusal;
+    } catch (IllegalArgumentException | IllegalStateException refused) {
+      settle(log, entries, Optional.of(String.valueOf(refused.getMessage())));
+      throw refused;
+    }
+  }
+
+  /// The entry of an erasure gets no text that could have the name of its actor.
+  private static void settle(
+      ActionLog log, List<ActionLog.Entry> entries, Optional<String> refusal) {
+    try {
+      for (ActionLog.Entry entry : entries) {
+        log.settle(entry, refusal.map(why -> entry.what().isEmpty() ? "" : cut(why)));
+      }
+    } catch (StoreException outage) { // the caller must still hear the outcome
+      LOG.debug("The outcome of an operator's action is not recorded", outage);
+    }
+  }
+}

@@ -1,0 +1,373 @@
+package dev.talma.internal.stored;
+
+import dev.talma.ActorSystem;
+import dev.talma.ActorType;
+import dev.talma.admin.Bound;
+import dev.talma.admission.WorkGate;
+import dev.talma.durable.ActorId;
+import dev.talma.durable.Companion;
+import dev.talma.durable.ParkedWork;
+import dev.talma.durable.References;
+import dev.talma.durable.Storage;
+import dev.talma.durable.Store;
+import dev.talma.durable.StoreException;
+import dev.talma.durable.Transactions;
+import dev.talma.durable.Translator;
+import dev.talma.durable.ValueCodec;
+import dev.talma.durable.ValueType;
+import dev.talma.internal.ActorCell;
+import dev.talma.internal.ActorRuntime;
+import dev.talma.internal.DurableCell;
+import dev.talma.internal.DurableGate;
+import dev.talma.internal.EffectGate;
+import dev.talma.internal.Envelope;
+import dev.talma.internal.LeaseGate;
+import dev.talma.internal.LocalSystem;
+import dev.talma.internal.Runner;
+import dev.talma.internal.Siblings;
+import dev.talma.internal.ViaRef;
+import dev.talma.internal.dispatch.Dispatcher;
+import dev.talma.internal.durable.DurableActor;
+import dev.talma.internal.durable.DurableSystem;
+import dev.talma.internal.durable.actor.ScheduledMessages;
+import dev.talma.internal.durable.admission.BoundGauges;
+import dev.talma.internal.durable.io.StoreWriter;
+import dev.talma.internal.named.Eviction;
+import dev.talma.internal.observe.RejectedCommits;
+import dev.talma.internal.support.Nanos;
+import dev.talma.internal.support.Texts;
+import dev.talma.internal.work.Work;
+import dev.talma.jdbc.Instances;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The [Storage] of one system. The runtime reaches the store only through this class.
+public final class SystemStorage implements Storage {
+  final LocalSystem system;
+  private final Store store;
+  public final DurableSystem durable;
+  private final References references;
+  private final Transactions transactions;
+  private final Instant openedAt;
+  final Queries queries;
+  final Eviction eviction;
+  final RejectedCommits rejected;
+  public final Optional<Siblings> siblings;
+  private final Optional<Instances> instances;
+
+  /// The codecs, and the calls that still wait for one. A refused codec is asked for again.
+  private final Map<Values, CompletableFuture<ValueCodec<?>>> codecs = new ConcurrentHashMap<>();
+
+  private record Values(String owner, String storedAs, ValueType<?> type) {}
+
+  public SystemStorage(LocalSystem system, Store store) {
+    this.system = system;
+    this.store = store;
+    var host = new StoreHost(system);
+    this.rejected = new RejectedCommits(system);
+    this.eviction = new Eviction(host);
+    this.durable = new DurableSystem(store, host);
+    this.references = host;
+    this.transactions = new SystemTransactions(system, store, this, references);
+    this.openedAt = system.time().now();
+    this.queries = new Queries(system, store, this);
+    this.instances = Instances.of(store);
+    this.siblings = instances.map(it -> new Siblings(system, this, it));
+  }
+
+  /// {@return the instances of a system's store} Does not call the store, which may be down.
+  public static Optional<Instances> instancesOf(ActorSystem system) {
+    return system.settings().store().flatMap(_ -> ((SystemStorage) of(system)).instances);
+  }
+
+  /// See [dev.talma.remote.Extension#expectsHost].
+  public boolean expectsHost(String type, Throwable failure) {
+    return system.extension().filter(node -> node.expectsHost(type, failure)).isPresent();
+  }
+
+  /// See [Storage#of]. A node of a cluster and a system of the testkit wrap the local system; a
+  /// reference that they make leads to it.
+  public static Storage of(ActorSystem any) {
+    Objects.requireNonNull(any, "system");
+    if (any instanceof LocalSystem local) {
+      return local.storage();
+    }
+    if (any.via("storage", Optional::empty) instanceof ViaRef<?> reference) {
+      return reference.system().storage();
+    }
+    throw new IllegalArgumentException(
+        "The system is a " + any.getClass().getName() + " and was not made by Talma");
+  }
+
+  @Override
+  public <T> ValueCodec<T> codec(ActorType<?> owner, String storedAs, ValueType<T> type) {
+    requireJournal(owner);
+    return compared(owner, storedAs, type);
+  }
+
+  @Override
+  public <E> ValueCodec<E> events(ActorType<?> type, Class<E> events) {
+    if (!type.events().equals(Optional.of(events))) {
+      throw new IllegalArgumentException(
+          "The type \"%s\" does not emit events of %s; name this class in withEvents"
+              .formatted(type.name(), events.getName()));
+    }
+    return compared(type, StoreWriter.EVENTS, ValueType.of(events));
+  }
+
+  @Override
+  public Transactions transactions() {
+    requireData("A message in a transaction");
+    return transactions;
+  }
+
+  @SuppressWarnings("unchecked") // the key has the type
+  private <T> ValueCodec<T> compared(ActorType<?> owner, String storedAs, ValueType<T> type) {
+    var key = new Values(owner.name(), storedAs, type);
+    CompletableFuture<ValueCodec<?>> codec = codecs.get(key);
+    if (codec == null || codec.isCompletedExceptionally()) {
+      durable.learn(owner);
+      codec =
+          codecs.compute(
+              key,
+              (_, known) ->
+                  known != null && !known.isCompletedExceptionally()
+                      ? known
+                      : durable.writer.insist(
+                          null, it -> it.codec(owner, storedAs, type, references)));
+    }
+    return (ValueCodec<T>) resultOf(codec);
+  }
+
+  @Override
+  public Translator translator(String type) {
+    return resultOf(durable.writer.translator(system.typedActors().known(new ActorId(type, "*"))));
+  }
+
+  @Override
+  public Object readReminder(String type, String text) {
+    return ScheduledMessages.decode(text, translator(type));
+  }
+
+  @Override
+  public References references() {
+    return references;
+  }
+
+  @Override
+  public List<String> labelled(ActorType<?> type, String label, String after, int limit) {
+    Objects.requireNonNull(label, "label");
+    Objects.requireNonNull(after, "after");
+    if (limit < 1) {
+      throw new IllegalArgumentException("The limit of a list is at least 1, not " + limit);
+    }
+    requireJournal(type);
+    durable.learn(type);
+    Dispatcher.aboutToBlock();
+    return durable.callNow(it -> it.labelled(type.name(), label, after, limit));
+  }
+
+  @Override
+  public Companion companion(String type) {
+    return system
+        .companions
+        .of(system.typedActors().known(new ActorId(type, "*")))
+        .orElseThrow(() -> new IllegalStateException("The type \"" + type + "\" has no companion"));
+  }
+
+  @Override
+  public boolean isLocal(ActorId actor) {
+    return system.extension().map(node -> node.owns(actor)).orElse(true);
+  }
+
+  @Override
+  public boolean isClosing() {
+    return system.isClosing();
+  }
+
+  @Override
+  public Instant openedAt() {
+    return openedAt;
+  }
+
+  private static void requireJournal(ActorType<?> type) {
+    if (!type.hasJournal()) {
+      throw new IllegalArgumentException(
+          "The type \"" + type.name() + "\" has no journal; call withJournal() on its ActorType");
+    }
+  }
+
+  private <T> T resultOf(CompletableFuture<T> call) {
+    try {
+      if (call.isDone()) {
+        return call.join();
+      }
+      DurableActor caller = DurableGate.of(Runner.currentCell());
+      if (caller != null) {
+        return caller.committer().answerTo(call);
+      }
+      Dispatcher.aboutToBlock();
+      return call.get(Nanos.of(system.settings().askTimeout()), TimeUnit.NANOSECONDS);
+    } catch (CompletionException | ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException known
+          ? known
+          : new StoreException("The store " + store + " has failed", failed);
+    } catch (TimeoutException late) {
+      throw new StoreException(
+          "The store %s has not answered within %s; nothing was changed. Try again when it works"
+              .formatted(store, Texts.of(system.settings().askTimeout())),
+          late);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new StoreException(
+          "The thread was interrupted while it waited for the store " + store, interrupted);
+    }
+  }
+
+  // --- for the runtime
+
+  /// Begins to load the data of a durable actor that has not started yet. {@return its gate}
+  public EffectGate load(
+      ActorRuntime<?> cell, ActorType<?> type, String name, @Nullable LeaseGate lease) {
+    eviction.look();
+    return new DurableGate(new DurableActor(new DurableCell(cell), type, name, durable), lease);
+  }
+
+  /// Whether a store keeps the messages of a sender until their named receivers have handled them.
+  public static boolean keepsMessagesOf(@Nullable ActorCell<?> sender) {
+    return DurableGate.of(sender) != null;
+  }
+
+  public void learn(ActorType<?> type) {
+    siblings.ifPresent(Siblings::begin);
+    durable.learn(type);
+  }
+
+  void requireData(String feature) {
+    durable.writer.adapter.requireData(feature);
+  }
+
+  public void startDueActors(ActorType<?> type) {
+    durable.jobs.add(type);
+    if (system.extension().map(node -> node.runs(type)).orElse(true)) {
+      durable.sql.publish(type, system.companions.of(type));
+    }
+  }
+
+  public void awaitSqlCalls() {
+    durable.sql.await();
+  }
+
+  /// See [WorkGate#of].
+  public WorkGate gate(String type) {
+    return durable.admission.gate(type);
+  }
+
+  /// See [WorkGate#afterCommit].
+  public static void afterCommit(Runnable task) {
+    Objects.requireNonNull(DurableGate.of(Runner.currentCell())).afterCommit(task);
+  }
+
+  /// See [Bound#in].
+  public List<Bound> bounds() {
+    return durable.admission.bounds();
+  }
+
+  public List<Bound> bounds(String type) {
+    return durable.admission.bounds(type);
+  }
+
+  public Optional<String> laneAdvice(String type) {
+    return durable.admission.laneAdvice(type);
+  }
+
+  void releaseRetries(String type) {
+    durable.admission.shared.releaseRetries(type);
+  }
+
+  public void publishBounds(String type) {
+    BoundGauges.publish(system.problems(), bounds(type));
+  }
+
+  public boolean isOld(Work work) {
+    return durable.admission.isOld(work);
+  }
+
+  /// Whether the load of an actor was refused, because another instance holds it.
+  public static boolean wasLeftToHolder(ActorCell<?> cell) {
+    DurableActor actor = DurableGate.of(cell);
+    return actor != null && actor.committer().isHeldElsewhere();
+  }
+
+  /// Passes the messages of an actor that [was left to its holder][#wasLeftToHolder] on to that holder.
+  public static void relay(ActorCell<?> cell, @Nullable Envelope messages) {
+    Objects.requireNonNull(cell.system().storageIfAny())
+        .siblings
+        .orElseThrow()
+        .relay
+        .add(Objects.requireNonNull(cell.id()), messages);
+  }
+
+  /// Whether another instance holds an actor. May wait for the store.
+  public boolean isHeldElsewhere(ActorId actor) {
+    return siblings.filter(Siblings::isInstance).isPresent()
+        && durable
+            .writer
+            .insist(null, it -> instances.orElseThrow().holders(List.of(actor)))
+            .join()
+            .containsKey(actor);
+  }
+
+  public void ownersChanged() {
+    durable.jobs.searchAfterCrash();
+  }
+
+  public void expectInbox() {
+    durable.jobs.expectInbox();
+  }
+
+  <T> T callNow(Function<Store, T> call) {
+    return durable.callNow(call);
+  }
+
+  public ParkedWork parkedWork() {
+    return durable.parkedWork();
+  }
+
+  OptionalLong health() {
+    return durable.writer.health();
+  }
+
+  public boolean fails() {
+    return durable.writer.fails();
+  }
+
+  public void close() {
+    siblings.ifPresent(Siblings::close);
+    durable.close();
+  }
+
+  public boolean awaitClosed(long nanos) throws InterruptedException {
+    return durable.writer.awaitClosed(nanos);
+  }
+
+  public void awaitClosedOrGiveUp(long nanos) {
+    durable.awaitClosedOrGiveUp(nanos);
+  }
+
+  public boolean isClosed() {
+    return durable.writer.isClosed();
+  }
+}
