@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaModifier.PUBLIC;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noMethods;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +15,7 @@ import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
@@ -93,6 +95,43 @@ class ArchitectureTest {
                     resideOutsideOfPackages(
                         own, "dev.talma.internal.work", "dev.talma.internal.support")))
         .check(MAIN);
+  }
+
+  /// Only the runtime's own package may change an actor.
+  @Test
+  void runtimeHasNoPublicMutableField() {
+    fields()
+        .that()
+        .arePublic()
+        .and()
+        .areDeclaredInClassesThat()
+        .resideInAnyPackage(
+            "dev.talma.internal",
+            "dev.talma.internal.named",
+            "dev.talma.internal.stored",
+            "dev.talma.internal.observe")
+        .should()
+        .beFinal()
+        .check(MAIN);
+  }
+
+  /// A program may write a reference as JSON, for example in a snapshot. Jackson would follow each
+  /// public field and getter into the runtime.
+  @Test
+  void referencesShowNoInternalsAsProperties() {
+    assertEquals(
+        Set.of("isAlive", "isEnding", "isRestarting"),
+        MAIN.stream()
+            .filter(resideInAPackage("dev.talma.internal.."))
+            .filter(type -> type.isAssignableTo("dev.talma.ActorRef"))
+            .flatMap(type -> type.getMembers().stream())
+            .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
+            .filter(
+                member ->
+                    member instanceof JavaField
+                        || member.getFullName().matches(".*\\.(is|get)\\w+\\(\\)"))
+            .map(member -> member.getName())
+            .collect(Collectors.toSet()));
   }
 
   /// All other classes of the runtime reach a durable actor through `EffectGate` and `Steps`.
