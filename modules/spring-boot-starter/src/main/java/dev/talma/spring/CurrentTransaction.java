@@ -8,7 +8,7 @@ import java.sql.Connection;
 /// *Threading*: each thread gets the connection of its own transaction.
 public interface CurrentTransaction {
   /// {@return the connection, for [dev.talma.durable.Transactions]} Do not close it. If the store
-  /// is in memory, as in a test, the connection serves only to send. In a listener after the commit
+  /// is in memory, as in a test, the connection cannot run SQL. In a listener after the commit
   /// or rollback, it commits each send at once.
   ///
   /// @throws IllegalStateException if no transaction is active on the data source of the store

@@ -51,7 +51,7 @@ final class SendingConnections {
               case "afterCommit" -> afterCommit((Runnable) arguments[0]);
               default ->
                   throw new UnsupportedOperationException(
-                      "With a store in memory, this connection serves only to send");
+                      "With a MemoryStore, this connection can send messages, but cannot run SQL. Use your DataSource for SQL");
             },
         MemoryStore.Transaction.class);
   }
