@@ -3,6 +3,8 @@
 /// This package has the life cycle, the references and the asks. It uses five packages, none of
 /// which refers to it: [dev.talma.internal.durable], [dev.talma.internal.work],
 /// [dev.talma.internal.dispatch], [dev.talma.internal.mailbox] and [dev.talma.internal.support].
+/// Three further packages use this one, and are used by it: [dev.talma.internal.named],
+/// [dev.talma.internal.stored] and [dev.talma.internal.observe]. Begin at [Life] and [ActorCell].
 ///
 /// Each message, reply and stop signal of an actor passes its [EffectGate], if it has one.
 ///
