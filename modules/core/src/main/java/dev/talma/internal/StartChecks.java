@@ -20,6 +20,8 @@ public final class StartChecks {
 
   private StartChecks() {}
 
+  /// Checks the registered types.
+  ///
   /// @throws IllegalArgumentException if the state of a durable type cannot be stored
   public static void run(LocalSystem system) {
     StartChecks checks = new StartChecks();

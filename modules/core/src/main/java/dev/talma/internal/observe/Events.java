@@ -88,6 +88,8 @@ public final class Events {
     publish(event, null);
   }
 
+  /// Sends an event to its subscribers.
+  ///
   /// @param cause the trail of the message that the event is about; used if the current thread has
   ///   no trail
   public void publish(SystemEvent event, @Nullable EventTrail cause) {

@@ -226,6 +226,8 @@ public final class RuntimeLog {
     SafeLog.say(() -> LOG.warn("An exit or unlink signal could not be sent to {}", other, cause));
   }
 
+  /// Logs that an actor is killed because it has not stopped in time.
+  ///
   /// @param at where the actor's code was before the kill, in words
   public static void killing(ActorCell<?> cell, Duration patience, String at) {
     say(

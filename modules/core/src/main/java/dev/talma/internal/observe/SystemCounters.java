@@ -74,6 +74,8 @@ public final class SystemCounters {
     Objects.requireNonNull(dead.get(reason)).increment();
   }
 
+  /// {@return the current values}
+  ///
   /// @param waiting see [Counters#waiting()]
   public Counters counters(Map<String, Long> waiting) {
     Map<DeadLetter.Reason, Long> letters = new EnumMap<>(DeadLetter.Reason.class);
