@@ -32,12 +32,11 @@ public final class WarmUp {
   /// @param settings the settings of that system, with all its types
   /// @param byDefault decides if the settings do not
   public static void before(SystemSettings settings, BooleanSupplier byDefault) {
-    if (!HAS_BEGUN.get()
-        && settings.types().stream().anyMatch(it -> it.companion().isPresent())
-        && settings.warmUp().orElseGet(byDefault::getAsBoolean)) {
+    if (!HAS_BEGUN.get() && settings.types().stream().anyMatch(it -> it.companion().isPresent())) {
       settings
           .store()
           .flatMap(it -> StoreFeatures.of(it, StoreDatabase.class))
+          .filter(_ -> settings.warmUp().orElseGet(byDefault::getAsBoolean))
           .ifPresent(WarmUp::await);
     }
   }
