@@ -48,8 +48,11 @@
     <module>tests/core</module>
     <module>tests/chaos</module>
     <module>tests/durable</module>
+    <module>tests/workflow</module>
+    <module>tests/upgrade</module>
     <module>tests/jcstress</module>
     <module>tests/integration</module>
+    <module>tests/project</module>
   </modules>
 
   <properties>

@@ -12,8 +12,8 @@ logs=$root/target/test-logs
 shard_of() {
   $side_by_side || set -- all
   case $1 in
-    all | tests/durable | modules/cluster) echo 1 ;;
-    modules/store | modules/testkit | tests/*) echo 2 ;;
+    all | tests/durable | tests/workflow | tests/upgrade | modules/cluster) echo 1 ;;
+    modules/core | modules/store | modules/testkit | tests/*) echo 2 ;;
     *) echo 3 ;;
   esac
 }

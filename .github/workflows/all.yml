@@ -32,4 +32,4 @@ jobs:
           name: results
           path: |
             target/ci
-            tests/integration/target/site/jacoco-aggregate
+            tests/project/target/site/jacoco-aggregate

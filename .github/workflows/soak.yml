@@ -43,5 +43,5 @@ jobs:
           path: |
             **/target/surefire-reports
             tests/chaos/target/chaos/*.log
-            tests/core/target/storm
+            modules/core/target/storm
             tests/jcstress/target/stress

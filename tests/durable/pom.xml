@@ -112,41 +112,20 @@
 
   <build>
     <plugins>
-      <!-- ReleasedCode needs these to compile a release. The tests themselves run without Spring. -->
+      <!-- tests/workflow and tests/upgrade use fixtures of this module, such as Spy. Maven resolves their
+           dependency even with -Dmaven.test.skip, so the jar is never skipped. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>optional-libraries</id>
-            <phase>generate-test-resources</phase>
+            <id>fixtures</id>
             <goals>
-              <goal>copy</goal>
+              <goal>test-jar</goal>
             </goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/optional-libraries</outputDirectory>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.springframework</groupId>
-                  <artifactId>spring-beans</artifactId>
-                  <version>${spring-framework.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.springframework</groupId>
-                  <artifactId>spring-core</artifactId>
-                  <version>${spring-framework.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.springframework</groupId>
-                  <artifactId>spring-jdbc</artifactId>
-                  <version>${spring-framework.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.springframework</groupId>
-                  <artifactId>spring-tx</artifactId>
-                  <version>${spring-framework.version}</version>
-                </artifactItem>
-              </artifactItems>
+              <skip>false</skip>
+              <skipIfEmpty>false</skipIfEmpty>
             </configuration>
           </execution>
         </executions>

@@ -13,7 +13,7 @@
 
   <artifactId>talma-tests-integration</artifactId>
   <name>Talma integration tests</name>
-  <description>Tests of several modules together, of the architecture, and of the code in the manual. Not published.</description>
+  <description>Tests of several modules together, and of the programs in the manual. Not published.</description>
 
   <properties>
     <talma.forks>2</talma.forks>
@@ -21,54 +21,55 @@
   </properties>
 
   <dependencies>
-    <!-- The report of coverage leaves out modules with the scope test. -->
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-core</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-codec</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-otp</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-workflow</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-cron</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-cluster</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-store</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-opentelemetry</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-micrometer</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-testkit-junit</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
       <artifactId>talma-examples</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>dev.talma</groupId>
@@ -88,96 +89,6 @@
       <version>1.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
-    <!-- The tests of the API and of the architecture read the class files of all modules, so Maven has to
-         build these first. The type pom keeps them off the class path. -->
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-cli</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>compile</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-observer</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>compile</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-spring-boot-starter</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>compile</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-spring-boot-starter-test</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>compile</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-agent</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-sample</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-benchmarks</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-core</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-chaos</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-durable</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency>
-      <groupId>dev.talma</groupId>
-      <artifactId>talma-tests-jcstress</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -189,38 +100,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.reactivestreams</groupId>
       <artifactId>reactive-streams-tck-flow</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>coverage</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.jacoco</groupId>
-            <artifactId>jacoco-maven-plugin</artifactId>
-            <executions>
-              <!-- The tests of core are in other modules, so this report counts the tests of all modules. -->
-              <execution>
-                <id>coverage-of-all</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>report-aggregate</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

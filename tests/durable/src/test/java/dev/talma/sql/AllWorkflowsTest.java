@@ -52,7 +52,7 @@ class AllWorkflowsTest extends OnPostgres {
 
   /// Replaces the schema by a database of release 6. {@return a new role without rights}
   private String restoreRelease6() throws IOException, SQLException {
-    Path dump = Path.of("src/test/resources/released/version-6/postgres.sql");
+    Path dump = Path.of("../upgrade/src/test/resources/released/version-6/postgres.sql");
     source = TestPostgres.newDatabase(Files.readString(dump));
     String role = "role_" + source.getDatabaseName();
     sql("create role " + role + " login");

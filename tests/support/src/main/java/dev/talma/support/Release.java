@@ -1,4 +1,4 @@
-package dev.talma.upgrade;
+package dev.talma.support;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

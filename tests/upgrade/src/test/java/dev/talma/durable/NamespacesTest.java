@@ -6,6 +6,7 @@ import dev.talma.ActorSystem;
 import dev.talma.postgres.PostgresServer;
 import dev.talma.support.JavaProcess;
 import dev.talma.upgrade.ReleasedCode;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -53,7 +54,10 @@ class NamespacesTest {
   @Test
   @Tag("C-50")
   void releasedNodesAreReplacedOneByOneUnderLoad(@TempDir Path folder) throws Exception {
-    runInNamespace(ReleasedCode.classPath(folder));
+    // The replicas use BankProcess, which is a fixture of tests/durable.
+    Path fixtures =
+        Path.of(BankProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    runInNamespace(ReleasedCode.classPath(folder) + File.pathSeparator + fixtures);
   }
 
   private static void runInNamespace(String... args) throws Exception {

@@ -9,6 +9,7 @@ import dev.talma.store.Rehearsal;
 import dev.talma.store.RehearsalReport;
 import dev.talma.store.RehearsalReport.Finding;
 import dev.talma.store.Stores;
+import dev.talma.support.Release;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.talma.laws;
 import dev.talma.ActorType;
 import dev.talma.laws.History.Option;
 import dev.talma.store.RehearsalReport;
+import dev.talma.support.Release;
 import dev.talma.testkit.Deploys;
-import dev.talma.upgrade.Release;
 import java.util.Optional;
 
 /// Deploys the second version of a history's program: a shutdown, a rehearsal if the store has a
