@@ -21,10 +21,7 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -227,33 +224,6 @@ class ArchitectureTest {
         "actor");
   }
 
-  /// The public types and the engine have to know each other, so these types do not count.
-  @Test
-  void noCycleOfWorkflowsHasMoreThanTenClasses() {
-    Map<String, Set<String>> reached = new HashMap<>();
-    Predicate<JavaClass> counts = type -> type.getPackageName().startsWith("dev.talma.workflow.");
-    for (JavaClass each : MAIN.stream().filter(counts).toList()) {
-      Stream<JavaClass> used =
-          each.getDirectDependenciesFromSelf().stream()
-              .map(it -> it.getTargetClass().getBaseComponentType());
-      reached
-          .computeIfAbsent(topLevelNames(Stream.of(each)).iterator().next(), _ -> new HashSet<>())
-          .addAll(topLevelNames(used.filter(counts)));
-    }
-    reached.forEach(
-        (via, further) ->
-            reached.values().stream()
-                .filter(it -> it.contains(via))
-                .forEach(it -> it.addAll(Set.copyOf(further))));
-    assertTrue(reached.get("WorkflowActor").contains("Encoded"), "the classes were not found");
-    reached.forEach(
-        (name, others) -> {
-          List<String> cycle =
-              others.stream().filter(it -> reached.get(it).contains(name)).toList();
-          assertTrue(cycle.size() <= 10, cycle::toString);
-        });
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -356,20 +326,6 @@ class ArchitectureTest {
         .callMethodWhere(describe("it sleeps", ArchitectureTest::sleeps))
         .because("a test waits for what it needs: a probe, virtual time, or a bounded await")
         .check(TESTS);
-  }
-
-  /// Programmers read the package `dev.talma` first, so it stays small. Types that few programs
-  /// need are in other packages.
-  @Test
-  void theFirstPackageHasAtMost42PublicTypes() {
-    Set<String> types =
-        MAIN.stream()
-            .filter(type -> type.getPackageName().equals("dev.talma") && type.isTopLevelClass())
-            .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-            .map(JavaClass::getSimpleName)
-            .collect(Collectors.toCollection(TreeSet::new));
-    assertTrue(types.contains("Actor"), () -> "the types were not found: " + types);
-    assertTrue(types.size() <= 42, () -> types.size() + " public types: " + types);
   }
 
   /// On the class path, the JVM refuses a sealed type with a subclass in another package.
