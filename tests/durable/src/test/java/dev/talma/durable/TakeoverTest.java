@@ -3,6 +3,7 @@ package dev.talma.durable;
 import dev.talma.internal.AbstractActorRef;
 import dev.talma.testkit.Await;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class TakeoverTest extends AtDesk {
   /// No other process can have died of such a message, so it needs no crash marks from the store.
   @Test
+  @Tag("OV-4")
   void messageThatWasSentOnlyOnceDoesNotWaitForTheStore() {
     var hasTakenOver = new CountDownLatch(1);
     desk.on("first", _ -> hasTakenOver.await());
