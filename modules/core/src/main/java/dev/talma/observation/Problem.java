@@ -130,7 +130,7 @@ public record Problem(Kind kind, String subject, String detail, Instant since) {
             "lagging_projection",
             Severity.DEGRADED,
             "A projection lags",
-            "Its handler is slow, or fails. Mend the cause, and it goes on by itself. A skipped event is never applied.");
+            "Its handler is slow, or fails. Fix the cause, and the projection continues by itself. A skipped event is never applied.");
 
     /// The retention has deleted events that a projection had not applied. The subject is the name
     /// of the projection.

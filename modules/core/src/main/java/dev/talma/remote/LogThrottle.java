@@ -88,7 +88,7 @@ public final class LogThrottle {
   }
 
   private void beginPeriod(Object topic) {
-    periods.put(topic, new Period(time.nanoTime() + periodNanos));
+    periods.putLast(topic, new Period(time.nanoTime() + periodNanos));
     if (periods.size() > MAX_TOPICS) {
       periods.pollFirstEntry();
     }

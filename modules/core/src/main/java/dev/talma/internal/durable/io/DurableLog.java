@@ -268,7 +268,7 @@ public final class DurableLog {
     host.log(
         () ->
             LOG.error(
-                "The reminder {} of {} keeps failing, and misses its period of {}: {}. Its first {} failed periods were parked. Mend the cause, and retry these",
+                "The reminder {} of {} keeps failing, and misses its period of {}: {}. Its first {} failed periods were parked. Fix the cause, and retry these",
                 plain(work.reminder().orElseThrow()),
                 plain(work.receiver()),
                 work.origin(),

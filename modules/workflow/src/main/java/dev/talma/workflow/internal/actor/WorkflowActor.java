@@ -416,7 +416,7 @@ public final class WorkflowActor {
               why);
       case Action.Notice.UnusedUndos(String calls) ->
           LOG.warn(
-              "The workflow {} is done, but {}. Check for a side effect that was not undone. With WorkflowType.strict(), these undos run. This is logged once for each type",
+              "The workflow {} is done, but {}. Check for a side effect that was not compensated. With WorkflowType.strict(), these undos run. This is logged once for each type",
               self,
               calls);
       case Action.Notice.Uncompensated(String steps) ->
