@@ -39,7 +39,7 @@ import org.sqlite.SQLiteOpenMode;
 /// It writes nothing, joins no cluster, and starts no actor. The service may run meanwhile, and its
 /// tables may be those of an earlier release. Each page of rows is one short transaction.
 ///
-/// *SizeLimits*: the functions of workflows do run, so their effects outside of steps happen again.
+/// *Limits*: the functions of workflows do run, so their effects outside of steps happen again.
 /// Handlers, steps, and code after a workflow's present place are not checked. Nor is work that the
 /// service stores after its page was read. A replay that takes more than a minute is a break.
 ///
