@@ -117,7 +117,7 @@ class ArchitectureTest {
   @Test
   void referencesShowNoInternalsAsProperties() {
     assertEquals(
-        Set.of("isAlive", "isEnding", "isRestarting"),
+        Set.of("isAlive", "isEnding", "isRestarting", "isWatched"),
         MAIN.stream()
             .filter(resideInAPackage("dev.talma.internal.."))
             .filter(type -> type.isAssignableTo("dev.talma.ActorRef"))
