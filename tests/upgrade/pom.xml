@@ -104,12 +104,6 @@
       <version>${hikari.version}</version>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>org.mariadb.jdbc</groupId>
-      <artifactId>mariadb-java-client</artifactId>
-      <version>${mariadb.version}</version>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
