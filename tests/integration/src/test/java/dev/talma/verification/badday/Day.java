@@ -16,6 +16,7 @@ import dev.talma.workflow.WorkflowStatus.Phase;
 import dev.talma.workflow.WorkflowType;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Collections;
@@ -103,12 +104,11 @@ final class Day implements AutoCloseable {
     system.await(
         "the job has its reminder",
         () -> !searches.store.admin().orElseThrow().reminders(1).isEmpty());
-    var due = time.now().atZone(ZoneId.of("Europe/Berlin")).with(LocalTime.of(2, 30));
-    if (!due.toInstant().isAfter(time.now())) {
-      due = due.plusDays(1);
-    }
-    Duration wait = Duration.between(time.now(), due.toInstant());
+    Duration wait = Duration.between(time.now(), nextReport());
     time.advance(wait.minusMinutes(1));
+    system.settle();
+    assertEquals(
+        List.of(), services.standing(customer(night)), "an early report in night " + night);
     pass(Duration.ofMinutes(1).minus(TICK));
     if (event == Event.RESTART) {
       pass(TICK);
@@ -119,6 +119,16 @@ final class Day implements AutoCloseable {
     assertEquals(program.effects(), services.standing(customer(night)), "night " + night);
     assertEquals(List.of(), services.standing(customer(night + 1)), "a second report");
     requireHealth();
+  }
+
+  /// {@return the next 02:30 in Berlin} When the clocks jump from 02:00 to 03:00, the job is due at 03:00.
+  private Instant nextReport() {
+    var zone = ZoneId.of("Europe/Berlin");
+    var now = LocalDateTime.ofInstant(time.now(), zone);
+    var today = now.with(LocalTime.of(2, 30));
+    var due = today.isAfter(now) ? today : today.plusDays(1);
+    var jump = zone.getRules().getTransition(due);
+    return jump != null && jump.isGap() ? jump.getInstant() : due.atZone(zone).toInstant();
   }
 
   private void runCustomers() throws ReflectiveOperationException {
