@@ -6,6 +6,7 @@ import dev.talma.internal.support.Ticker;
 import dev.talma.internal.support.Timeouts;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
+import dev.talma.spi.Poll;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,11 +26,17 @@ final class LateRequests {
   /// with an actor that the test releases just after a timeout.
   private static final long SWEEP_NANOS = 900_000_000;
 
+  /// A handled request that times out is a sign of overload if it has waited this long for its turn.
+  private static final long LONG_WAIT_NANOS = 1_000_000_000;
+
   private final LocalSystem system;
   private final Map<Key, Meter> meters = new ConcurrentHashMap<>();
 
   /// The actors that have got an abandoned request since the last tick.
   private final Set<ActorCell<?>> littered = ConcurrentHashMap.newKeySet();
+
+  /// The actors that have handled a request too late since the last tick.
+  private final Set<ActorCell<?>> tooLate = ConcurrentHashMap.newKeySet();
 
   /// When each actor has got an abandoned request that is not removed yet, in real time.
   private final Map<ActorCell<?>, Long> unswept = new ConcurrentHashMap<>();
@@ -47,11 +54,13 @@ final class LateRequests {
   }
 
   /// The measurement of one request, from its turn.
-  static final class Sample {
+  final class Sample {
+    private final ActorCell<?> cell;
     private final Meter meter;
     private final long left;
 
-    private Sample(Meter meter, long left) {
+    private Sample(ActorCell<?> cell, Meter meter, long left) {
+      this.cell = cell;
       this.meter = meter;
       this.left = left;
     }
@@ -61,6 +70,13 @@ final class LateRequests {
       boolean isMissed = ask.isLate && (rest == 0 || outcome instanceof AskFailure.TimedOut);
       Pace before = meter.pace;
       meter.pace = before.after(left - rest, isMissed, ask.system.time().nanoTime());
+      // This can be the only sign: if the timeout ends the actor, no request stays in its mailbox.
+      if (isMissed
+          && ask.timeoutNanos - left >= LONG_WAIT_NANOS
+          && !(ask.request instanceof Poll)) {
+        tooLate.add(cell);
+        ticker.start();
+      }
     }
   }
 
@@ -125,7 +141,7 @@ final class LateRequests {
       report(cell);
       return false;
     }
-    ask.sample = new Sample(meter, left);
+    ask.sample = new Sample(cell, meter, left);
     return true;
   }
 
@@ -156,13 +172,22 @@ final class LateRequests {
     ticker.start();
   }
 
+  /// An outage of the store is a problem of its own.
+  private boolean isStoreDown() {
+    SystemStorage storage = system.storageIfAny();
+    return storage != null && storage.fails();
+  }
+
   private boolean tidy() {
+    for (ActorCell<?> cell : List.copyOf(tooLate)) {
+      tooLate.remove(cell);
+      if (!isStoreDown() && !system.isClosing()) {
+        report(cell);
+      }
+    }
     for (ActorCell<?> cell : List.copyOf(littered)) {
       littered.remove(cell);
-      SystemStorage storage = system.storageIfAny();
-      if (cell.inbox.canRemove()
-          && cell.inbox.has(LateRequests::isAbandoned)
-          && (storage == null || !storage.fails())) {
+      if (cell.inbox.canRemove() && cell.inbox.has(LateRequests::isAbandoned) && !isStoreDown()) {
         report(cell);
       }
     }
