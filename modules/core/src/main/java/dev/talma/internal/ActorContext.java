@@ -378,9 +378,16 @@ final class ActorContext<M> implements BehaviourContext<M> {
       Callable<? extends R> work, Function<? super TaskResult<R>, ? extends M> onEnd) {
     Objects.requireNonNull(onEnd, "onEnd");
     cell.requireSelf("Context.spawnMonitored"); // which starts the worker
-    Class<?> code = Objects.requireNonNull(work, "work").getClass();
-    return AsyncWork.<R, M>start(
-        cell, code, onEnd, counted -> BehaviourContext.super.async(work, counted));
+    var tracked = new AsyncWork(cell, Objects.requireNonNull(work, "work").getClass());
+    ActorRef<?> worker =
+        BehaviourContext.super.<R>async(
+            work,
+            result -> {
+              tracked.ended();
+              return onEnd.apply(result);
+            });
+    tracked.started(worker);
+    return worker;
   }
 
   @Override

@@ -113,9 +113,10 @@ public final class Asks {
     AskEnvelope envelope(Object request, @Nullable ActorCell<?> asker, PendingAsk ask);
   }
 
+  // The request determines the type of the reply.
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-  public // the request determines the type of the reply
-  static <R> R blocking(AbstractActorRef<?> target, Object request, Duration timeout, Kind kind) {
+  public static <R> R blocking(
+      AbstractActorRef<?> target, Object request, Duration timeout, Kind kind) {
     ActorCell<?> asker = Runner.currentCell();
     if (asker != null && target.isSame(asker)) {
       throw new AskException(

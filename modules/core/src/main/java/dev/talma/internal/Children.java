@@ -98,7 +98,7 @@ public final class Children {
   private static NameTakenException taken(ActorCell<?> holder) {
     String start = "The name \"" + holder.name() + "\" is taken by ";
     return new NameTakenException(
-        holder.isEnding() || holder.life.order() != null
+        holder.isEnding() || holder.hasOrder()
             ? start
                 + holder
                 + ", which is still stopping; nothing was started. Start the next actor of this"

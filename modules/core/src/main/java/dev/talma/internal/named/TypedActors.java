@@ -362,9 +362,8 @@ public final class TypedActors {
 
   /// Implements `system.actor` without a cluster. A durable actor gets the reference even if the
   /// named actor cannot start now, because its messages are stored.
-  @SuppressWarnings("unchecked")
-  public // learn() has checked the protocol of the type
-  <M> ActorRef<M> actor(ActorType<M> type, String name) {
+  @SuppressWarnings("unchecked") // learn() has checked the protocol of the type
+  public <M> ActorRef<M> actor(ActorType<M> type, String name) {
     NamedRef<?> reference = named(type.name(), Names.checkNamed(type.name(), name));
     if (types.get(type.name()) != type) {
       learn(type);
