@@ -60,10 +60,13 @@ class TripTest {
           test -> test.withVirtualTime().withSystem(s -> s.withStore(new MemoryStore())));
 
   @Test
-  void tripWaitsForItsApproval(TestSystem system) {
+  void cancelledTripFreesItsRoom(TestSystem system) {
     var trip = trips.on(system, "4711").start("Oslo");
     assertEquals(Phase.WAITING, TestWorkflows.settle(system, trip).phase());
     assertEquals(1, bookings.size());
+    trip.cancel();
+    assertEquals(Phase.CANCELLED, TestWorkflows.settle(system, trip).phase());
+    assertEquals(Map.of(), bookings);
   }
 
   @Test
