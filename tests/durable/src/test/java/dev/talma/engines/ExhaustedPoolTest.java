@@ -161,6 +161,11 @@ class ExhaustedPoolTest {
     try (var pool = new HikariDataSource()) {
       pool.setDataSource(database);
       try (Nodes nodes = on(pool, s -> s).start(1)) {
+        // A demoted primary has no writable connection, but one that is just opening would stay so.
+        Await.until(
+            "the pool is full",
+            LONG,
+            () -> pool.getHikariPoolMXBean().getTotalConnections() == pool.getMaximumPoolSize());
         database.setOptions("-c default_transaction_read_only=on"); // as a demoted primary
         endConnections(database);
         Await.until("the lease has lapsed", LONG, () -> !nodes.get(0).isReady());
