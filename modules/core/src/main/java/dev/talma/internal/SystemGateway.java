@@ -79,6 +79,11 @@ public final class SystemGateway implements Gateway {
   }
 
   @Override
+  public boolean isClosing() {
+    return system.isClosing();
+  }
+
+  @Override
   public boolean storeFails() {
     SystemStorage storage = system.storageIfAny();
     return storage != null && storage.fails();

@@ -74,6 +74,9 @@ public interface Gateway {
   /// {@return whether the calls of this system's store fail now; false if it has no store}
   boolean storeFails();
 
+  /// {@return whether this system has begun to stop its actors}
+  boolean isClosing();
+
   /// Kills all actors of this system, and does not wait. None of their clean-up code runs.
   void kill();
 

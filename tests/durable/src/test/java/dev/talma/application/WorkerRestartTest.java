@@ -1,8 +1,15 @@
 package dev.talma.application;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.talma.Actor;
+import dev.talma.ActorType;
+import dev.talma.Done;
+import dev.talma.NodeLostException;
+import dev.talma.Request;
 import dev.talma.cluster.Cluster;
 import dev.talma.cluster.ClusterUnavailableException;
 import dev.talma.cluster.DevelopmentCluster;
@@ -15,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -79,6 +87,46 @@ class WorkerRestartTest {
         call.get();
       }
       assertEquals("paid", result.get());
+    }
+  }
+
+  record Ping() implements Request<Ping, Done> {}
+
+  /// Calls to workflows and `askOnce` repeat a request after this failure.
+  @Test
+  void requestCountsAsNotSentIfTheWorkerClosesDuringTheStartOfItsActor() {
+    var isStarting = new CompletableFuture<Done>();
+    var isClosing = new CompletableFuture<Done>();
+    ActorType<Ping> slow =
+        ActorType.of(
+                "slow",
+                Ping.class,
+                () -> {
+                  isStarting.complete(Done.DONE);
+                  Done _ = isClosing.join();
+                  return Actor.<Ping>handler(() -> (ping, ctx) -> ctx.reply(ping));
+                })
+            .withRole("worker");
+    try (var cluster = DevelopmentCluster.start(1, c -> c.withTypes(slow))) {
+      Cluster worker = cluster.add(c -> c.withRoles("worker"));
+      CompletableFuture<Done> reply = cluster.node(0).actor(slow, "1").askAsync(new Ping(), LONG);
+      var isWaiting = new CompletableFuture<Done>();
+      Actor<Ping> delaysTheClose =
+          (mailbox, ctx) -> {
+            isWaiting.complete(Done.DONE);
+            for (Ping ping : mailbox) {
+              ctx.reply(ping);
+            }
+            isClosing.complete(Done.DONE);
+            Await.until("the asker has its outcome", reply::isDone);
+          };
+      var _ = worker.spawn(delaysTheClose.stopTimeout(LONG));
+      Await.until("both actors wait", () -> isStarting.isDone() && isWaiting.isDone());
+
+      cluster.leave(worker);
+
+      var failure = assertInstanceOf(NodeLostException.class, reply.exceptionNow());
+      assertTrue(failure.getMessage().contains("was not sent"), failure::getMessage);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.talma.cluster.internal.link;
 
+import dev.talma.SystemClosedException;
 import dev.talma.observation.DeadLetter;
 import dev.talma.remote.AskFailure;
 
@@ -23,6 +24,11 @@ public final class StartFailure extends RuntimeException {
     super(unknown.getMessage(), unknown);
     this.thrown = unknown;
     this.reason = DeadLetter.Reason.NO_PROCESS;
+  }
+
+  /// {@return whether a closed system has prevented the start}
+  public boolean isFromClosedSystem() {
+    return thrown instanceof SystemClosedException;
   }
 
   /// {@return the reason for the dead letters}

@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.link.Link;
 import dev.talma.cluster.internal.link.NodeLog;
 import dev.talma.cluster.internal.link.StartFailure;
 import dev.talma.observation.DeadLetter;
+import dev.talma.remote.AskFailure;
 import dev.talma.remote.Parcel;
 import dev.talma.remote.PendingReply;
 
@@ -71,7 +72,15 @@ public sealed interface Item {
 
     @Override
     public void notStarted(Desk desk, ActorRef<?> ref, StartFailure failure) {
-      parcel.undeliverable(ref, failure.reason(), failure.told());
+      if (failure.isFromClosedSystem() && desk.gateway().isClosing() && isAskedElsewhere(parcel)) {
+        // The actor has not failed, so the asker may repeat the request for the next owner.
+        parcel.undeliverable(
+            ref,
+            DeadLetter.Reason.NODE_LOST,
+            new AskFailure.NotSent(ref, "the node is closing, and could not start the actor"));
+      } else {
+        parcel.undeliverable(ref, failure.reason(), failure.told());
+      }
     }
 
     @Override

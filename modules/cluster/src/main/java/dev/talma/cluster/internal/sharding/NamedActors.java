@@ -226,7 +226,8 @@ public final class NamedActors implements Activations.Relatives {
           try {
             started = activations.start(activation);
           } catch (StartFailure failure) {
-            parcel.undeliverable(to.ref(), failure.reason(), failure.told());
+            new Item.OfParcel(to, parcel, desk.outgoing().self())
+                .notStarted(desk, to.ref(), failure);
             return;
           }
         }
