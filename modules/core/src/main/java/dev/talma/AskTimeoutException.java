@@ -8,6 +8,9 @@ public final class AskTimeoutException extends AskException {
   /// See [#isOverload()].
   private final boolean isOverload;
 
+  /// See [#isCutOff()].
+  private final boolean isCutOff;
+
   /// Called by the runtime.
   ///
   /// @param message what happened
@@ -20,8 +23,24 @@ public final class AskTimeoutException extends AskException {
   /// @param message what happened
   /// @param isOverload see [#isOverload()]
   public AskTimeoutException(String message, boolean isOverload) {
+    this(message, isOverload, false);
+  }
+
+  /// Called by the runtime.
+  ///
+  /// @param message what happened
+  /// @param isOverload see [#isOverload()]
+  /// @param isCutOff see [#isCutOff()]
+  public AskTimeoutException(String message, boolean isOverload, boolean isCutOff) {
     super(message);
     this.isOverload = isOverload;
+    this.isCutOff = isCutOff;
+  }
+
+  /// {@return whether a `ctx.ask` has ended before its timeout, because the asker had to leave a
+  /// closing node} The request may still be handled, so repeat only an idempotent request.
+  public boolean isCutOff() {
+    return isCutOff;
   }
 
   /// {@return whether the request has lost its time in a mailbox, while the actor has handled other

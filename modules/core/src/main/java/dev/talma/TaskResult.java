@@ -1,5 +1,6 @@
 package dev.talma;
 
+import dev.talma.internal.AskWait;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
@@ -25,6 +26,12 @@ public sealed interface TaskResult<R> {
   /// @param reason [ExitReason.Crashed] with the exception, or the reason why the work was stopped
   /// @param <R> the type of the value after a success
   record Failure<R>(ExitReason reason) implements TaskResult<R> {
+
+    /// {@return whether Talma has interrupted the work, because the node closes or has lost its
+    /// lease} The work itself has not failed then, so the actor can begin it again.
+    public boolean isCutOff() {
+      return AskWait.isCutOff(reason);
+    }
 
     /// {@return the exception of the work; if the work was stopped or killed, an exception that
     /// says so}

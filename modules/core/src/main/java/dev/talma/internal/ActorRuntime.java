@@ -207,6 +207,9 @@ public abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCe
     if (envelope.getClass() == Envelope.class) {
       return envelope; // most messages
     }
+    if (gate != null && AskWait.postpones(this, envelope)) {
+      return null;
+    }
     return switch (envelope) {
       case Adapter.Adapted adapted -> Adapter.admit(this, adapted);
       case AskEnvelope ask when !system.lateRequests.admits(this, ask, isNext) -> abandoned(ask);
@@ -521,7 +524,8 @@ public abstract sealed class ActorRuntime<M> extends ActorCell<M> permits LoopCe
 
   final Life stopTaking(ExitReason reason) {
     LeftMessages leftMessages = system.typedActors().leftMessagesOf(this, reason);
-    return change(now -> now.end(reason, leftMessages));
+    Life before = change(now -> AskWait.atEnd(this, now, reason).end(reason, leftMessages));
+    return move() == null ? before.stopInsteadOfMove(reason) : before;
   }
 
   final void settleMailbox(Life before, ExitReason reason) {

@@ -1,6 +1,7 @@
 package dev.talma.internal;
 
 import dev.talma.ExitReason;
+import dev.talma.internal.stored.ReminderTick;
 import dev.talma.internal.support.Nanos;
 import dev.talma.remote.Extension;
 import dev.talma.remote.Stay;
@@ -19,7 +20,12 @@ import org.jspecify.annotations.Nullable;
 /// timeout. C-64 has the rule. Real time counts, as for all parts of a move.
 ///
 /// *Threading*: only the receiver, except for the methods of [Stay].
-final class AskWait implements Stay {
+public final class AskWait implements Stay {
+  private static final ExitReason CUT_BY_MOVE =
+      ExitReason.shutdown("its actor has to move to another node");
+  private static final ExitReason CUT_BY_LEASE =
+      ExitReason.shutdown("the lease of its node has ended");
+
   /// How often a waiting actor looks at the time, and whether its node has begun to leave.
   private static final Duration RECHECK = Duration.ofMillis(100);
 
@@ -27,11 +33,13 @@ final class AskWait implements Stay {
   private final long limit;
   private volatile long begin = System.nanoTime();
   private final AtomicReference<@Nullable Demand> demand = new AtomicReference<>();
+  private final HeldBack heldBack = new HeldBack();
 
   private volatile boolean hasFetched;
   private volatile boolean isLimited;
   private volatile boolean isOver;
   private volatile boolean hasAlarm;
+  private volatile boolean ownMessagesDetour;
 
   /// Whether a new message has opened further work. Only then does it help to hold messages back.
   private boolean isFed;
@@ -79,6 +87,59 @@ final class AskWait implements Stay {
     }
   }
 
+  /// {@return the life of an actor that ends now} An end that the move has not caused calls the move
+  /// off: a session that logs out must not start again on its new node.
+  @SuppressWarnings("ReferenceEquality") // a linked actor can end with an equal reason
+  static Life atEnd(ActorRuntime<?> cell, Life life, ExitReason reason) {
+    Handoff move = life.move();
+    if (move == null || of(cell) == null || reason == move.reason() || Passivation.hasEnded(cell)) {
+      return life;
+    }
+    boolean isOwnEnd =
+        cell.runEndReason == null
+            ? !(reason instanceof ExitReason.Crashed) || move.hasCrashed
+            : cell.runEndReason != move.reason();
+    return isOwnEnd ? life.stopInsteadOfMove(reason) : life;
+  }
+
+  /// Whether work in the background has ended with this reason because Talma has cut it off.
+  public static boolean isCutOff(ExitReason reason) {
+    return CUT_BY_MOVE.equals(reason) || CUT_BY_LEASE.equals(reason);
+  }
+
+  /// Called before an actor takes a message. {@return true if that is the message of a timer, and
+  /// comes again after the messages that were [held back][HeldBack]}
+  static boolean postpones(ActorRuntime<?> cell, Envelope envelope) {
+    AskWait wait = of(cell);
+    if (wait == null || !isDueTimer(envelope) || !wait.delaysTimer()) {
+      return false;
+    }
+    wait.heldBack.keep(envelope);
+    return true;
+  }
+
+  private static boolean isDueTimer(Envelope envelope) {
+    return switch (envelope) {
+      case Timer.Tick tick -> !tick.wasTaken() && tick.isWanted();
+      case ReminderTick _, AskEnvelope.OfTimer _ -> true;
+      default -> false;
+    };
+  }
+
+  /// Whether a receive has to wait beyond its timeout, for the messages that were held back.
+  static boolean postponesTimeout(ActorRuntime<?> cell) {
+    AskWait wait = of(cell);
+    return wait != null && wait.delaysTimer();
+  }
+
+  private boolean delaysTimer() {
+    if (cell.current != null || hasLimit() || !heldBack.delaysTimer(begin)) {
+      return false;
+    }
+    demand.set(new Demand(Optional.empty()));
+    return true;
+  }
+
   /// Whether an actor leaves its timers and polls to its successor. It does so only if it is certain
   /// to move soon.
   static boolean windsDown(ActorRuntime<?> cell) {
@@ -124,6 +185,7 @@ final class AskWait implements Stay {
 
   /// Called between two messages. {@return whether the actor has to stay for now}
   boolean holds() {
+    heldBack.releaseTimers(cell);
     ActorResources has = cell.resourcesIfAny();
     if (has == null || !has.awaitsOutcome() || !awaitLease(has) || isOver) {
       return false;
@@ -136,7 +198,11 @@ final class AskWait implements Stay {
       return !cut.isHandled(has);
     }
     if (demand.get() == null) {
-      boolean holdsBack = isFed && age() >= limit / 8 && age() < limit;
+      boolean holdsBack =
+          isFed
+              && age() >= limit / 8
+              && age() < limit
+              && (hasLimit() || !heldBack.hasDelayedSince(begin));
       demand.set(new Demand(holdsBack ? Optional.of(askedActors(has)) : Optional.empty()));
     }
     hasStayed = true;
@@ -156,9 +222,8 @@ final class AskWait implements Stay {
       ask.cutOff();
       urgent.add(new SystemSignal.AskEnded(ask));
     }
-    var reason = ExitReason.shutdown("its actor has to move to another node");
-    List<ActorMonitor> workers = interrupt(has, reason);
-    workers.forEach(it -> urgent.add(new SystemSignal.WatchDown(it, reason)));
+    List<ActorMonitor> workers = interrupt(has, CUT_BY_MOVE);
+    workers.forEach(it -> urgent.add(new SystemSignal.WatchDown(it, CUT_BY_MOVE)));
     return new Cut(asks, workers);
   }
 
@@ -180,7 +245,7 @@ final class AskWait implements Stay {
       return true;
     }
     demand.set(null);
-    var _ = interrupt(has, ExitReason.shutdown("the lease of its node has ended"));
+    var _ = interrupt(has, CUT_BY_LEASE);
     return lease.pause(
         cell, () -> isOver || cell.system.isClosing() || (node().isLeaving() && age() >= limit));
   }
@@ -208,11 +273,22 @@ final class AskWait implements Stay {
   @Override
   public Optional<Demand> takeDemand() {
     Demand taken = demand.getAndSet(null);
+    heldBack.beginFetch(taken);
     if (taken != null) {
       hasFetched = true;
       nudge();
     }
     return Optional.ofNullable(taken);
+  }
+
+  /// Own messages can open work without an end, so they are held back like all others. Later ones
+  /// must not overtake them.
+  @Override
+  public boolean takesOwnMessage() {
+    if (heldBack.hasMessages() || hasLimit()) {
+      ownMessagesDetour = true;
+    }
+    return !ownMessagesDetour;
   }
 
   @Override

@@ -75,7 +75,7 @@ public final class Companions {
   }
 
   @SuppressWarnings("ReferenceEquality") // see the constant
-  private boolean isTimeoutSet() {
+  boolean isTimeoutSet() {
     return system.settings().shutdownTimeout() != DEFAULT_SHUTDOWN_TIMEOUT;
   }
 

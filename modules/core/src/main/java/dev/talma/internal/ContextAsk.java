@@ -109,7 +109,9 @@ final class ContextAsk<R> extends PendingAsk {
           isCutOff
               ? new AskTimeoutException(
                   "%s had not replied to %s when %s had to move to another node. The request may still be handled. A longer withLeaveTimeout lets a move wait longer"
-                      .formatted(asked, request.getClass().getName(), asker))
+                      .formatted(asked, request.getClass().getName(), asker),
+                  /* isOverload= */ false,
+                  /* isCutOff= */ true)
               : failed(failure);
       exception.setStackTrace(place.getStackTrace());
       return onFailure.apply(exception);

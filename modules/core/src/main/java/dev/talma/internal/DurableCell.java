@@ -39,7 +39,8 @@ public record DurableCell(ActorRuntime<?> cell) implements ActorHost {
   @Override
   public void endRun(ExitReason reason) {
     if (cell.runEndReason == null) {
-      cell.runEndReason = reason;
+      Handoff move = cell.move(); // a takeover must not call the move off
+      cell.runEndReason = move == null ? reason : move.reason();
     }
   }
 

@@ -108,7 +108,8 @@ final class Ending {
     freeName(cell, end.reason()); // before any thread can see that the actor has ended
     cell.system.systemCounters().dying();
     try {
-      Life before = cell.change(now -> now.ended(end.reason(), last));
+      Life before =
+          cell.change(now -> AskWait.atEnd(cell, now, end.reason()).ended(end.reason(), last));
       boolean ours = before.stage().compareTo(last) <= 0;
       if (ours) {
         int first = last == Life.Stage.ENDING ? 0 : 1;

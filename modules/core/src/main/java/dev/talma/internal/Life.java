@@ -91,6 +91,11 @@ record Life(
         : with(new Order.Leave(move));
   }
 
+  /// {@return the [Life] of an actor that ends by itself before its move has begun}
+  Life stopInsteadOfMove(ExitReason why) {
+    return move() != null && !isEnding() ? with(new Order.Stop(why)) : this;
+  }
+
   /// {@return the [Life] of the actor after a kill}
   Life kill() {
     return order instanceof Order.Kill || stage == Stage.ENDED ? this : with(Order.Kill.NOW);

@@ -256,7 +256,7 @@ public final class LocalSystem implements ActorSystem {
 
   /// See [RunningJobs#await].
   void awaitJobs() {
-    jobs.await(top, Nanos.of(settings.shutdownTimeout()));
+    long _ = jobs.await(top, Nanos.of(settings.shutdownTimeout()));
   }
 
   private ActorCell<?> scopeCell(@Nullable ActorCell<?> owner) {
@@ -553,9 +553,7 @@ public final class LocalSystem implements ActorSystem {
     }
     long left = Nanos.of(drain(() -> {}));
     if (storage != null && !isClosing()) {
-      long begin = System.nanoTime();
-      jobs.await(top, left);
-      left = Math.max(0, left - (System.nanoTime() - begin));
+      left = jobs.await(top, left);
     }
     var order = new CloseOrder(top, left);
     order.conveyors.flush(); // while named receivers can still start

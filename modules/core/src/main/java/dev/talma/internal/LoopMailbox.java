@@ -324,13 +324,14 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
   private <T> @Nullable T selectAfter(
       @Nullable Envelope start, Function<? super M, Selection<T>> selector, Deadline wait) {
     Envelope before = start;
+    boolean isTimer = cell.gate != null && !wait.isOver();
 
     while (true) {
       requireRunning();
       before = dropOverdue(before);
       Envelope e = before == null ? cell.front : before.next;
       if (e == null) {
-        if (!arrives(before, wait)) {
+        if (!arrives(before, wait) && !(isTimer && arrivesLate(before, wait))) {
           return null;
         }
         continue;
@@ -451,6 +452,12 @@ final class LoopMailbox<M> implements Mailbox<M>, Iterator<M> {
         return false;
       }
     }
+  }
+
+  /// As [#arrives], after the timeout, while a move holds messages back. The move's signals end this wait.
+  private boolean arrivesLate(@Nullable Envelope last, Deadline wait) {
+    wait.lastLook = false;
+    return AskWait.postponesTimeout(cell) && arrives(last, Deadline.forever());
   }
 
   private void replace(@Nullable Envelope before, Envelope e, @Nullable Envelope by) {

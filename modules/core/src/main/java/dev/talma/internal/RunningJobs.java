@@ -26,8 +26,10 @@ final class RunningJobs {
 
   /// Waits for the jobs that run now. Kills a job at its stop timeout, so that it stays in the store.
   ///
-  /// @param timeout the nanoseconds for the whole close. A fifth of them is left for the other actors
-  void await(ActorCell<?> top, long timeout) {
+  /// @param timeout the nanoseconds of the shutdown timeout that are left
+  /// @return the nanoseconds for the stop of the actors. A shutdown timeout that the program has set
+  ///   covers both waits, and the jobs get at most four fifths of it
+  long await(ActorCell<?> top, long timeout) {
     List<Job> jobs = new ArrayList<>();
     for (ActorCell<?> cell : top.childList()) {
       if (cell instanceof ActorRuntime<?> actor) {
@@ -40,8 +42,10 @@ final class RunningJobs {
     }
     long begin = System.nanoTime();
     long beginOnClock = top.system.time().nanoTime();
+    boolean isShared = top.system.companions.isTimeoutSet();
+    long budget = isShared ? timeout - timeout / 5 : timeout;
     for (Job job : jobs) {
-      long most = Math.min(timeout - timeout / 5, Nanos.of(job.actor.stopTimeout()));
+      long most = Math.min(budget, Nanos.of(job.actor.stopTimeout()));
       while (job.runs()
           && System.nanoTime() - begin < most
           && top.system.time().nanoTime() - beginOnClock < most
@@ -56,5 +60,6 @@ final class RunningJobs {
       RuntimeLog.killingAll(late, "their stop timeout");
       late.forEach(ActorCell::killHere);
     }
+    return isShared ? Math.max(0, timeout - (System.nanoTime() - begin)) : timeout;
   }
 }

@@ -23,7 +23,11 @@ final class Signals {
         Life.Order order = cell.life.order();
         cell.runEndReason = order == null ? stop.reason : order.reason();
         if (order instanceof Life.Order.Leave(Handoff move) && !cell.system.isClosing()) {
-          move.stop = stop.reason;
+          if (AskWait.of(cell) == null) {
+            move.stop = stop.reason;
+          } else {
+            cell.runEndReason = stop.reason; // calls the move off
+          }
         }
         yield null;
       }

@@ -357,6 +357,11 @@ final class Timer implements Cancellable {
       }
     }
 
+    /// True for a message that comes back from its hold.
+    boolean wasTaken() {
+      return taken;
+    }
+
     boolean isOfMovedTimer() {
       return origin == Origin.MOVE;
     }

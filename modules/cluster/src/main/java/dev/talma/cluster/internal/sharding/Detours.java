@@ -8,6 +8,7 @@ import dev.talma.cluster.internal.link.Note;
 import dev.talma.cluster.internal.link.Target;
 import dev.talma.cluster.internal.placement.Place;
 import dev.talma.cluster.internal.placement.Routing;
+import dev.talma.remote.Parcel;
 import dev.talma.remote.Stay;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -23,7 +24,7 @@ import java.util.function.LongFunction;
 /// Brings messages to the actors that [stay][Stay] on their former owner. All nodes send to the new
 /// owner, which keeps the messages in their order, and the former owner fetches them from there.
 ///
-/// *Threading*: the thread of the [Mover]; any thread may call [#hold].
+/// *Threading*: the thread of the [Mover]; any thread may call [#hold] and [#isSpared].
 final class Detours {
   private final NamedActors actors;
   private final Desk desk;
@@ -57,6 +58,17 @@ final class Detours {
 
   Optional<Stay> stayOf(Activation activation) {
     return Optional.<ActorRef<?>>ofNullable(activation.actor()).flatMap(desk.gateway()::stay);
+  }
+
+  /// Whether a message needs no detour, because an actor that is still here sends it to itself.
+  boolean isSpared(NamedRoute to, Parcel parcel) {
+    if (!parcel.kind().isMessage() || parcel.from().isEmpty()) {
+      return false;
+    }
+    Activation activation = actors.activations().find(to.target());
+    return activation != null
+        && activation.last() == parcel.from().get()
+        && stayOf(activation).map(Stay::takesOwnMessage).orElse(true);
   }
 
   private Optional<Detour.Wanted> wanted(Target.Named actor, Stay stay) {

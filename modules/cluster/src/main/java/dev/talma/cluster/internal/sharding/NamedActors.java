@@ -254,7 +254,8 @@ public final class NamedActors implements Activations.Relatives {
   /// Encodes a message for the node that probably owns the actor. {@return the encoded message;
   /// null if no other node owns the actor, or if there is no link with the owner}
   private Outgoing.@Nullable Draft expected(NamedRoute to, Parcel parcel) {
-    if (!(to.place(mover.routing()) instanceof Place.There(NodeId owner, _))) {
+    if (!(to.place(mover.routing()) instanceof Place.There(NodeId owner, _))
+        || handoffs.detours.isSpared(to, parcel)) {
       return null;
     }
     Optional<Link> link = links.find(owner);
@@ -286,7 +287,7 @@ public final class NamedActors implements Activations.Relatives {
           return Outcome.DONE;
         }
       }
-      return place instanceof Place.There(NodeId owner, _)
+      return place instanceof Place.There(NodeId owner, _) && !handoffs.detours.isSpared(to, parcel)
           ? forward(to, parcel, draft, wait, owner)
           : here(to, parcel, place == Place.HERE);
     } finally {
