@@ -56,8 +56,7 @@ final class Invoices {
 
   /// {@return the file with the attempts of these workflows in a database}
   static Path attemptsOf(Path database) {
-    return database.resolveSibling(
-        database.getFileName().toString().replaceAll("\\..*", "-invoice-attempts.txt"));
+    return ReleasedDatabase.beside(database, "-invoice-attempts.txt");
   }
 
   private String collect(Workflow flow) {

@@ -34,9 +34,10 @@ public final class ReleasedCode {
   static final String RELEASE_4 = "3fb49833cb82e55a1f0631c0e182cda84eeb2881";
   static final String RELEASE_5 = "6e0b0a579b6fe91730fe9795330c6c6d89527004";
   static final String RELEASE_6 = "14a635119c51caa770b5fa5f555ffc68d8bcacec";
+  static final String RELEASE_7 = "971fe1ac5b3ec5418c5564237c0bc7cca5f93666";
 
   /// The commit of the last release. `docs/contributors/releasing.md` says when to change it.
-  static final String COMMIT = RELEASE_6;
+  static final String COMMIT = RELEASE_7;
 
   private static final List<String> MODULES =
       List.of("core", "codec", "store", "cluster", "workflow", "observer");

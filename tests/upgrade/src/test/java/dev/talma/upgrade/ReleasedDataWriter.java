@@ -103,14 +103,19 @@ final class ReleasedDataWriter {
                 || frozen.contains(change.actor().name())
                 || (change.actor().name().equals("carol") && !change.confirmed().isEmpty());
     OpenOrders open = new OpenOrders();
+    Rentals rentals = new Rentals();
     ActorType<?>[] types =
-        Stream.of(work.types(), open.orders.types())
+        Stream.of(work.types(), open.orders.types(), rentals.types())
             .flatMap(Stream::of)
             .toArray(ActorType<?>[]::new);
     ActorSystem system = Wallet.system(losing(stores.get(), isLost), new VirtualTime(), types);
     work.write(system);
     open.write(system);
+    rentals.write(system, frozen);
     writeWallets(system, frozen);
+    Files.write(
+        Rentals.attemptsOf(database),
+        rentals.attempts.stream().map(Jobs.Attempt::toString).toList());
     Files.write(
         ReleasedDatabase.attemptsOf(database),
         work.attempts().stream().map(Jobs.Attempt::toString).toList());

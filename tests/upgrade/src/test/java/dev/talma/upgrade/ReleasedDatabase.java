@@ -1,5 +1,7 @@
 package dev.talma.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.talma.ActorSystem;
 import dev.talma.ActorType;
 import dev.talma.durable.Store;
@@ -7,6 +9,8 @@ import dev.talma.store.Stores;
 import dev.talma.support.TestPostgres;
 import dev.talma.testkit.Await;
 import dev.talma.testkit.VirtualTime;
+import dev.talma.workflow.WorkflowStatus.Phase;
+import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,14 +63,16 @@ abstract class ReleasedDatabase {
 
   /// {@return the file with the attempts that the workflows in a database have made}
   static Path attemptsOf(Path database) {
-    return database.resolveSibling(
-        database.getFileName().toString().replaceAll("\\..*", "-attempts.txt"));
+    return beside(database, "-attempts.txt");
   }
 
   /// {@return the file with the attempts of the [Orders] in a database, from `version-3` on}
   static Path orderAttemptsOf(Path database) {
-    return database.resolveSibling(
-        database.getFileName().toString().replaceAll("\\..*", "-order-attempts.txt"));
+    return beside(database, "-order-attempts.txt");
+  }
+
+  static Path beside(Path database, String ending) {
+    return database.resolveSibling(database.getFileName().toString().replaceAll("\\..*", ending));
   }
 
   static DataSource sqlite(Path file) {
@@ -119,6 +125,13 @@ abstract class ReleasedDatabase {
     close();
     time.advance(outage);
     system = Wallet.system(store.get(), time, types);
+  }
+
+  /// Reads only the store, so the workflow has to continue without a caller.
+  void await(WorkflowType<?, ?> type, String name, Phase phase) {
+    advanceUntil(
+        () ->
+            assertTrue(type.list(system, phase, "", 9).contains(name), name + " is not " + phase));
   }
 
   /// Moves the clock in small steps until a check passes, because the system uses timers to look

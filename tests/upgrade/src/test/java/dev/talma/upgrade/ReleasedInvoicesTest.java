@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.talma.upgrade.Jobs.Attempt;
 import dev.talma.workflow.WorkflowHandle;
 import dev.talma.workflow.WorkflowStatus.Phase;
-import dev.talma.workflow.WorkflowType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,13 +85,6 @@ class ReleasedInvoicesTest extends ReleasedDatabase {
 
   private WorkflowHandle<String, String> invoice(String name) {
     return invoices.invoice.on(system, name);
-  }
-
-  /// Reads only the store, so the workflow has to continue without a caller.
-  private void await(WorkflowType<?, ?> type, String name, Phase phase) {
-    advanceUntil(
-        () ->
-            assertTrue(type.list(system, phase, "", 9).contains(name), name + " is not " + phase));
   }
 
   private void assertStored(String export, String text) throws SQLException {

@@ -41,7 +41,8 @@ class ReleasedObserverTest {
   private static final String START = "'after':{'type':'','name':''}";
 
   @ParameterizedTest
-  @ValueSource(strings = {RELEASE_4, ReleasedCode.RELEASE_5, ReleasedCode.COMMIT})
+  @ValueSource(
+      strings = {RELEASE_4, ReleasedCode.RELEASE_5, ReleasedCode.RELEASE_6, ReleasedCode.COMMIT})
   void pagesWorkInBothDirections(String commit, @TempDir Path folder) throws Exception {
     String url = TestPostgres.newDatabase("select 1").getUrl();
     String released = ReleasedCode.classPath(commit, folder);
@@ -53,7 +54,9 @@ class ReleasedObserverTest {
       UnaryOperator<String> ofOld = question -> ObservedNode.ask(page, "old", question);
       String first = startOn("old", node);
       awaitReply(ofOld, details(first), "'action':'retry'");
-      assertContains("'release':null", ofOld.apply("{'type':'Pulse'}"));
+      assertContains(
+          commit.equals(ReleasedCode.RELEASE_7) ? "'release':'" : "'release':null",
+          ofOld.apply("{'type':'Pulse'}"));
       assertContains(
           "'release':'" + dev.talma.admin.Release.CURRENT + "'",
           ObservedNode.ask(page, "new", "{'type':'Pulse'}"));
@@ -95,7 +98,7 @@ class ReleasedObserverTest {
     WorkflowQuery tea = WorkflowQuery.all().withKey(item, "tea");
     Process old =
         JavaProcess.start(
-            ReleasedCode.classPath(ReleasedCode.COMMIT, folder),
+            ReleasedCode.classPath(ReleasedCode.RELEASE_6, folder),
             ObservedNode.class,
             ProcessBuilder.Redirect.INHERIT,
             url);

@@ -32,6 +32,7 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
     var parcels = new Parcels();
     var trips = new Trips();
     var invoices = new Invoices();
+    var rentals = new Rentals();
     List<String> before = RehearsalTest.dump(source);
 
     var report =
@@ -55,7 +56,10 @@ class ReleasedRehearsalTest extends ReleasedDatabase {
                 trips.trip.actors(),
                 trips.payout.actors(),
                 invoices.invoice.actors(),
-                invoices.export.actors())
+                invoices.export.actors(),
+                rentals.rental.actors(),
+                rentals.station,
+                rentals.inspection)
             .run();
 
     // From version-4 on, the store has the times of ends. By the real clock, they are long ago.
